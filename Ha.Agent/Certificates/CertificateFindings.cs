@@ -1,4 +1,5 @@
 using Ha.Agent.Haproxy;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Certificates;
 
@@ -44,6 +45,8 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
                 CertificateMessages.CertificateExpiryRemedy(first.Name, first.Source == CertificateSource.Upload));
         }
 
+        if (FindRejected(inventory, now) is { } rejected) yield return rejected;
+
         StoredCertificate[] ByExpiry(Func<StoredCertificate, bool> filter) =>
             [.. inventory.All.Where(filter).OrderBy(static stored => stored.Facts.NotAfter)];
 
@@ -54,6 +57,25 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
     public ServiceFinding OfStorage(string cause) => Finding(sources.Committed()?.Name ?? "", Storage,
         CertificateMessages.CertificateStorageFailed(sources.Node, cause.TrimEnd('.')),
         CertificateMessages.CertificateStorageRemedy(sources.Node));
+
+    private ServiceFinding? FindRejected(CertificateInventory inventory, DateTimeOffset now)
+    {
+        // A certificate that a new service selects may still be on its way.
+        var services = sources.Services().Where(service =>
+            !service.Certificates.IsEmpty && service.Certificates.All(inventory.Served.ContainsKey)).ToList();
+        var warnings = new ServiceWarnings(services, inventory.Served, now);
+        var affected = services.Where(static service => service.Maintenance != true)
+            .Select(service => (service.Id, Cause: warnings.FindRejected(service)))
+            .Where(static service => service.Cause is not null).ToList();
+        if (affected is not [(var id, var (name, host)), ..]) return null;
+        return Finding(inventory.Content.Name, ServiceFinding.CertificateRejected,
+            host is null ? CertificateMessages.CertificateExpiredInUse(id, name, affected.Count - 1)
+                : CertificateMessages.CertificateMismatchInUse(id, name, host, affected.Count - 1),
+            host is null
+                ? CertificateMessages.CertificateExpiryRemedy(
+                    name, inventory.Find(name)!.Source == CertificateSource.Upload)
+                : CertificateMessages.CertificateMismatchRemedy(id));
+    }
 
     private ServiceFinding Finding(string set, string kind, Message problem, Message remedy) =>
         new(sources.Node, set, kind, problem.Text, remedy.Text);

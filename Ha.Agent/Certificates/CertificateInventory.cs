@@ -1,4 +1,5 @@
 using Ha.Agent.Files;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Certificates;
 
@@ -37,6 +38,11 @@ internal sealed class CertificateInventory
 
     /// <summary>The certificates, sorted by name.</summary>
     public IEnumerable<StoredCertificate> All => certificates.Values;
+
+    /// <summary>The certificates as clients see them, by name.</summary>
+    public ImmutableDictionary<string, ServedCertificate> Served => field ??= All.ToImmutableDictionary(
+        static stored => stored.Name, static stored => new ServedCertificate(
+            stored.Facts.Names, stored.Facts.NotAfter, stored.Facts.IsPlaceholder, stored.Facts.LacksIssuer));
 
     /// <summary>Created with the first ACME certificate, and never removed.</summary>
     public AcmeAccount? Account { get; }

@@ -7,7 +7,7 @@ using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands <c>config show</c>, <c>history</c>, <c>diff</c>, <c>check</c> and <c>set</c>.</summary>
+/// <summary>The commands below <c>config</c>, except <c>edit</c> and <c>rollback</c>.</summary>
 internal static class ConfigurationCommands
 {
     public static int Show(AgentPaths paths, string? version, bool json)
@@ -30,6 +30,15 @@ internal static class ConfigurationCommands
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         return ReadVersion(agent, version: null).Document!.Value.ToArray();
+    }
+
+    public static int Resolve(AgentPaths paths, string node, string? reason, bool force, TimeSpan? wait)
+    {
+        ConfigurationView resolved;
+        using (var agent = ControlClient.Connect(paths.RuntimeDirectory))
+            resolved = ReadVersion(agent, ConfigurationReplies.ResolvedPrefix + node);
+        return Submit(paths, resolved.Document!.Value.ToArray(), resolved.Version,
+            reason ?? $"Resolve the conflict in favour of {node}", force, wait);
     }
 
     public static int History(AgentPaths paths, bool json)

@@ -1,3 +1,5 @@
+using Ha.Agent.Control;
+using Ha.Agent.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands;
@@ -14,6 +16,9 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
     /// <param name="wait">How long to wait until the cluster runs it; null: not at all.</param>
     public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
     {
+        // Submitting this node's version would discard the other side's changes.
+        if (ControlClient.Request(paths, new(ControlMethod.Snapshot)).Snapshot is { HasConfigurationConflict: true })
+            throw new CommandException(ConfigurationEditor.ConflictDetail, ExitCode.Refused);
         var before = ConfigurationCommands.Present(paths);
         return new EditorSession(responses, output, errors).Run(FileName, [.. before, (byte)'\n'],
             draft => Preview(paths, before, draft),

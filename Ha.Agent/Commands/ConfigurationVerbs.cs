@@ -59,6 +59,12 @@ internal static class ConfigurationVerbs
                 paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
             force, Reason, Wait, WaitTimeout);
 
+        var kept = Required("NODE", "Node whose version wins where both have changed the same object");
+        yield return Verb("resolve", "End a conflict between two nodes' configurations",
+            (paths, line) => ConfigurationCommands.Resolve(
+                paths, line.GetRequiredValue(kept), line.GetValue(Reason), line.GetValue(force), Limit(line)),
+            force, Reason, Wait, WaitTimeout, kept);
+
         var version = Required("VERSION", "Version to restore, for example 3.0");
         yield return Operation("rollback", "Restore an earlier version as a new version", CommandKind.RollBack,
             (command, line) => command with

@@ -20,8 +20,11 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     public ControlReply Send(FileRequest request) =>
         Send(new ControlRequest(ControlMethod.Files) { Files = request with { Reason = Reason } });
 
-    public ControlReply Send(ServiceRequest request) =>
-        Send(new ControlRequest(ControlMethod.Services) { Services = request with { Reason = Reason } });
+    public ControlReply Send(ServiceRequest request) => Accepted(TrySend(request));
+
+    /// <summary>Returns a rejection instead of throwing it.</summary>
+    public ControlReply TrySend(ServiceRequest request) =>
+        Exchange(new ControlRequest(ControlMethod.Services) { Services = request with { Reason = Reason } });
 
     public ControlReply Send(CertificateRequestMessage request) =>
         Send(new ControlRequest(ControlMethod.Certificates) { Certificates = request with { Reason = Reason } });
@@ -68,15 +71,14 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
         return agent.Request(request);
     }
 
-    private ControlReply Send(ControlRequest request)
-    {
-        var reply = Exchange(request);
-        return reply.Rejection is not { } rejection ? reply : throw new CommandException(
+    public static ControlReply Accepted(ControlReply reply) =>
+        reply.Rejection is not { } rejection ? reply : throw new CommandException(
             $"rejected ({ValueText.Of(rejection.Kind)}): {rejection.Detail}"
                 + string.Concat(rejection.Errors.Select(static error =>
                     $"\nerror: {(error.Pointer.Length > 0 ? $"{error.Pointer}: " : "")}{error.Detail}")),
             rejection.Kind == ChangeRejectionKind.Invalid ? ExitCode.Configuration : ExitCode.Refused);
-    }
+
+    private ControlReply Send(ControlRequest request) => Accepted(Exchange(request));
 
     private Rollout Poll(Rollout rollout)
     {

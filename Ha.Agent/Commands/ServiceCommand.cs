@@ -5,6 +5,9 @@ namespace Ha.Agent.Commands;
 /// <summary>The commands below <c>service</c> (docs/services.md). Each returns its exit code.</summary>
 internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 {
+    // Of concurrent commands, one succeeds in each round.
+    private const int MaxAttempts = 100, MaxRetryDelayMs = 200;
+
     public int List() => client.Print(All(), HaJson.Default.ImmutableArrayServiceStatus, Table);
 
     public int Show(string id) =>
@@ -20,11 +23,20 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 
     public int Remove(string id) => Change(new() { Action = ServiceAction.Remove, Id = id });
 
-    /// <summary>Changes a service, unless another user changes it in the meantime.</summary>
+    /// <summary>Changes a part of a service. If another change comes first, it is applied to that one's result.
+    /// </summary>
     public int Update(string id, Func<ServiceStatus, ServiceDefinition> change)
     {
-        var status = Find(id);
-        return Put(change(status), status.Tag);
+        for (var attempt = 1; ; attempt++)
+        {
+            var status = Find(id);
+            var request = Replacement(change(status), status.Tag);
+            if (dryRun) return Preview(request);
+            var reply = client.TrySend(request);
+            if (reply.Rejection?.Kind != ChangeRejectionKind.Outdated || attempt == MaxAttempts)
+                return client.Follow(RolloutClient.Accepted(reply));
+            Thread.Sleep(RandomNumberGenerator.GetInt32(MaxRetryDelayMs));
+        }
     }
 
     public int AddServer(string id, ServiceServer server) => Update(id, status =>

@@ -5,7 +5,10 @@ namespace Ha.Agent.Control;
 /// <summary>Responds to configuration requests from this node's stored history.</summary>
 internal static class ConfigurationReplies
 {
-    public static ControlReply Of(ControlRequest request, ConfigurationHistory history)
+    /// <summary>With a node's name, the version that resolves a conflict in that node's favour.</summary>
+    public const string ResolvedPrefix = "resolved:";
+
+    public static ControlReply Of(ControlRequest request, ConfigurationHistory history, ConfigurationSides? sides)
     {
         if (history.Current is null) return Failed(request, "this node has no cluster configuration yet");
         return request.Method switch
@@ -15,6 +18,8 @@ internal static class ConfigurationReplies
                 Id = request.Id, History = [.. history.Records.Reverse().Select(View)],
             },
             ControlMethod.ConfigurationDifferences => Differences(request, history),
+            ControlMethod.Configuration when request.Version?.Split(ResolvedPrefix, 2) is ["", var node] =>
+                Resolved(request, sides, node),
             ControlMethod.Configuration => Find(history, request.Version, history.Current) is { } record
                 ? new ControlReply
                 {
@@ -31,6 +36,20 @@ internal static class ConfigurationReplies
                 or ControlMethod.SupportBundle
                 or ControlMethod.ResourceAgents or ControlMethod.FenceAgents or ControlMethod.TestFenceDevice =>
                 throw new System.Diagnostics.UnreachableException($"{request.Method} is not a configuration method"),
+        };
+    }
+
+    private static ControlReply Resolved(ControlRequest request, ConfigurationSides? sides, string node)
+    {
+        if (sides is null)
+            return Failed(request, "this node has no conflict to resolve; 'ha-agent status' names the node that has");
+        if (node != sides.Node && node != sides.OtherNode)
+            return Failed(request, $"the conflict is between {sides.Node} and {sides.OtherNode}; name one of them");
+        var text = ConfigurationText.Write(sides.Resolve(keepsOwn: node == sides.Node));
+        return new()
+        {
+            Id = request.Id,
+            Configuration = View(sides.Own) with { Document = text, Hash = ConfigurationText.Hash(text) },
         };
     }
 

@@ -75,7 +75,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
             case ControlMethod.Configuration:
             case ControlMethod.ConfigurationHistory:
             case ControlMethod.ConfigurationDifferences:
-                return ConfigurationReplies.Of(request, sources.Node.Configurations);
+                return ConfigurationReplies.Of(request, sources.Node.Configurations, sources.Node.Sides);
             case ControlMethod.Haproxy:
                 return await HaproxyReplyAsync(request.Id, cancellation);
             case ControlMethod.HaproxyReload:

@@ -10,6 +10,9 @@ internal interface INodeQueries
 
     ConfigurationHistory Configurations { get; }
 
+    /// <summary>Set while this node runs another node's configuration instead of its own.</summary>
+    ConfigurationSides? Sides { get; }
+
     /// <summary>Journal entries after a position, oldest first.</summary>
     ImmutableArray<JournalEntry> ReadEvents(long after, int max);
 

@@ -25,7 +25,7 @@ internal sealed class ConfigurationEffects(ConfigurationStore store, NodeService
     private void Activate(StoreConfiguration adopted)
     {
         var before = store.Current.Current?.Document;
-        store.Store(adopted.History);
+        store.Store(adopted.History, adopted.Sides);
         if (adopted.History.Current is { } current) WarnAbout(current.Document, before);
         safety.Configure(adopted.Active.Safety);
         services.Configure(adopted.Active);

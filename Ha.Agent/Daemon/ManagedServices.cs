@@ -16,26 +16,29 @@ internal sealed class ManagedServices : IDisposable
     private readonly LocalServices local;
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
+    private readonly ConfigurationStore store;
+    private readonly ConfigurationMerger merger;
     private readonly PeerWatch peerWatch;
     private readonly ServicePlanner planner;
 
     public ManagedServices(AgentContext agent, LocalServices local, ConfigurationStore store,
         PendingCommands commands, ClusterFacts facts, bool canEncrypt)
     {
-        this.local = local;
+        (this.local, this.store) = (local, store);
         var state = agent.Paths.StateDirectory;
         var blobs = new BlobStore(Path.Combine(state, StoreDisk.Blobs));
         Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
             new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal)),
-            () => store.Current.Current?.Document, agent.Inputs.TryPost, agent.Reports.Warn);
-        editor = new ConfigurationEditor(() => store.Current, commands.SubmitAsync, FindFailure);
+            () => store.Current.Current, agent.Inputs.TryPost, agent.Reports.Warn);
+        editor = new ConfigurationEditor(store, commands.SubmitAsync, local.Cluster);
         Certificates = new ManagedCertificates(new()
         {
             Node = agent.Node, RuntimeDirectory = agent.Paths.RuntimeDirectory, Blobs = blobs,
             Committed = () => Files.Local.ImplicitSets() is [var first, ..] ? Files.Committed(first.Name) : null,
             LayoutOf = Files.Local.LayoutOf, Submit = Files.Submit, Find = Files.Find, IsLeader = () => Files.IsLeader,
             IsCoordinator = () => Files.Overview.Cluster.Coordinator == agent.Node,
-            Services = () => editor.Current.Services, Warn = agent.Reports.Warn, Scripts = agent.Scripts,
+            Services = () => editor.InUse.Services.UnionBy(editor.Current.Services, static service => service.Id),
+            Warn = agent.Reports.Warn, Scripts = agent.Scripts,
         });
         addresses = new NodeAddresses(agent.Settings.Media);
         var host = new ServiceHost
@@ -51,6 +54,7 @@ internal sealed class ManagedServices : IDisposable
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));
         Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
         planner = new ServicePlanner(host, Generator, facts);
+        merger = new ConfigurationMerger(editor, planner);
         var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument);
         Requests = new ServiceRequests(host, Generator, planner, editor);
         peerWatch = new PeerWatch(host, Peers,
@@ -58,6 +62,7 @@ internal sealed class ManagedServices : IDisposable
             set => Files.Submit(new(set, ServiceRollback.Actor, "the nodes or their addresses have changed", [])),
             TimeProvider.System);
         Files.Generate = Generator.Generate;
+        Files.MergeCertificates = new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve;
         Files.ConfigurationFailed = failure => _ = Task.Run(() => rollback.RestoreAsync(failure));
         Files.UndoingVersions = () => store.Current.Records
             .Where(static record => record.Actor == ServiceRollback.Actor).Select(static record => record.Version);
@@ -75,7 +80,7 @@ internal sealed class ManagedServices : IDisposable
     public PeerDirectory Peers { get; }
 
     /// <summary>The problems that this node reports. Only one thread may call this.</summary>
-    public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
+    public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings).Concat(Merge())
         .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
 
     /// <summary>The bridge calls this again if the change fails.</summary>
@@ -98,8 +103,9 @@ internal sealed class ManagedServices : IDisposable
         return table.Read().ConvertAll(static listener => listener.EndPoint);
     }
 
-    private string? FindFailure(string operation) => local.Cluster()?.Operations
-        .FirstOrDefault(other => other.Id == operation && other.State == CommandState.Failed)?.Detail;
+    private IEnumerable<ServiceFinding> Merge() =>
+        merger.Poll(editor.Conflict is not null && Files.Overview.CanMerge ? store.Sides : null) is { } conflict
+            ? [conflict] : [];
 
     private LocalHaproxy? FindHaproxy(string resource) =>
         Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings

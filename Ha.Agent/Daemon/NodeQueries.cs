@@ -19,6 +19,8 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
 
     public ConfigurationHistory Configurations => store.Current;
 
+    public ConfigurationSides? Sides => store.Sides;
+
     public ImmutableArray<JournalEntry> ReadEvents(long after, int max) => journal.Read(after, max);
 
     public ClusterSituation Describe(PublishedState published) => new()

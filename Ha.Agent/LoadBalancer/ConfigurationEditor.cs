@@ -10,11 +10,14 @@ internal sealed record EditResult(ConfigurationDocument? Document, ChangeRejecti
 
 /// <summary>Submits partial changes of the configuration, and plans them again if another change came first.</summary>
 /// <param name="submit">Passes a command to the engine.</param>
-/// <param name="findFailure">Why an operation has failed, by its id; null if it has not.</param>
-internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
+/// <param name="cluster">The latest snapshot.</param>
+internal sealed class ConfigurationEditor(ConfigurationStore store,
     Func<OperatorCommand, ProposedConfiguration, CancellationToken, Task<CommandAnswer>> submit,
-    Func<string, string?> findFailure) : IDisposable
+    Func<ClusterSnapshot?> cluster) : IDisposable
 {
+    public const string ConflictDetail = "the nodes have conflicting versions of the cluster configuration, so nothing "
+        + "was changed; 'ha-agent status' shows how to resolve that";
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
@@ -23,11 +26,19 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
     /// <summary>The limit of a change, which is less than the time that clients of the control socket wait.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(9);
 
-    public ConfigurationHistory History => history();
+    public ConfigurationHistory History => store.Current;
 
-    public ConfigurationDocument Current => history().Current?.Document ?? new();
+    /// <summary>This node's own configuration.</summary>
+    public ConfigurationDocument Current => History.Current?.Document ?? new();
 
-    /// <summary>Applies a change, and returns when this node has adopted it.</summary>
+    /// <summary>The configuration that the members run, which during a conflict may be another node's.</summary>
+    public ConfigurationDocument InUse => store.Sides?.InUse ?? Current;
+
+    /// <summary>Why no partial change is possible; null if one is.</summary>
+    public ChangeRejection? Conflict => cluster() is { HasConfigurationConflict: true }
+        ? new() { Kind = ChangeRejectionKind.Conflict, Detail = ConflictDetail } : null;
+
+    /// <summary>Applies a change, and returns when this node has stored it.</summary>
     /// <param name="plan">Derives the next configuration from the current one, and keeps its version.</param>
     public async Task<EditResult> ApplyAsync(Func<ConfigurationDocument, EditPlan> plan, string actor, string reason)
     {
@@ -39,14 +50,16 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
             hasTurn = true;
             while (true)
             {
+                if (Conflict is { } conflict) return new(null, conflict);
                 var basis = Current;
                 var (proposed, rejection) = plan(basis);
                 if (proposed is null) return new(null, rejection);
-                if (proposed.Hash == History.Find(basis.Version)?.Hash) return new(basis);
-                while (Current.Version == basis.Version)
+                var hash = History.Find(basis.Version)?.Hash ?? "";
+                if (proposed.Hash == hash) return new(basis);
+                while (Current.Version == basis.Version && Conflict is null)
                 {
                     var response =
-                        await submit(Command(proposed, basis.Version, actor, reason), proposed, deadline.Token);
+                        await submit(Command(proposed, basis.Version, [hash], actor, reason), proposed, deadline.Token);
                     if (Permanent(response.Rejection) is { } permanent) return new(null, permanent);
                     obstacle = "the coordinator has not confirmed it";
                     var failure = response.Rejection?.Detail
@@ -56,8 +69,12 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
                     await Task.Delay(RetryDelay, deadline.Token);
                 }
 
-                if (FindAdopted(basis, proposed.Reading.Document!) is { } adopted) return new(adopted);
                 deadline.Token.ThrowIfCancellationRequested();
+                if (FindAdopted(basis, proposed.Reading.Document!) is not { } adopted) continue;
+                obstacle = "this node cannot write it to its disk";
+                while (!(store.Written.Current?.Version >= adopted.Version))
+                    await Task.Delay(PollInterval, deadline.Token);
+                return new(adopted);
             }
         }
         catch (Exception e) when (e is OperationCanceledException or TimeoutException)
@@ -74,13 +91,23 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
         }
     }
 
+    /// <summary>Submits the merge of two sides once. It fails if the members have any other version.</summary>
+    public async Task SubmitMergeAsync(
+        ProposedConfiguration merged, ConfigurationSides sides, string actor, string reason)
+    {
+        using var deadline = new CancellationTokenSource(Timeout);
+        var command = Command(merged, sides.Own.Version, [sides.Own.Hash, sides.Offer.Hash], actor, reason);
+        if (await submit(command, merged, deadline.Token) is { Rejection: null, OperationId: { } operation })
+            await AwaitOutcomeAsync(operation, sides.Own.Version, deadline.Token);
+    }
+
     public void Dispose() => turn.Dispose();
 
-    private static OperatorCommand Command(
-        ProposedConfiguration proposed, ConfigurationVersion basis, string actor, string reason) => new()
+    private static OperatorCommand Command(ProposedConfiguration proposed, ConfigurationVersion basis,
+        ImmutableArray<string> sources, string actor, string reason) => new()
     {
         Id = Guid.NewGuid().ToString("N"), Kind = CommandKind.Configure, Document = proposed.Text,
-        ExpectedVersion = basis.ToString(), Actor = actor, Reason = reason,
+        ExpectedVersion = basis.ToString(), DerivesFrom = sources, Actor = actor, Reason = reason,
     };
 
     private static ChangeRejection? Permanent(CommandRejection? rejection) =>
@@ -97,7 +124,8 @@ internal sealed class ConfigurationEditor(Func<ConfigurationHistory> history,
     {
         while (Current.Version == basis)
         {
-            if (findFailure(operation) is { } failure) return failure;
+            if (cluster()?.Operations.FirstOrDefault(other => other.Id == operation)
+                is { State: CommandState.Failed, Detail: { } failure }) return failure;
             await Task.Delay(PollInterval, cancellation);
         }
 

@@ -142,8 +142,7 @@ internal sealed class ServiceGenerator(
     {
         var inventory = new CertificateInventory(content, layout, host.Blobs, certificates);
         if (inventory.All.Any()) certificates = inventory;
-        return inventory.All.ToImmutableDictionary(static stored => stored.Name, static stored => new ServedCertificate(
-            stored.Facts.Names, stored.Facts.NotAfter, stored.Facts.IsPlaceholder, stored.Facts.LacksIssuer));
+        return inventory.Served;
     }
 
     private AcmeResponse? AcmeOf(

@@ -22,6 +22,7 @@ internal sealed class ServiceRequests(
         if (control.Services is not { } request)
             return reply with { Error = "method services needs the field services" };
         if (request.Action == ServiceAction.List) return reply with { Services = List(request.Restricted) };
+        if (editor.Conflict is { } conflict) return reply with { Rejection = conflict };
         try
         {
             return request.Preview ? await PreviewAsync(request, reply) : await ChangeAsync(request, actor, reply);
@@ -36,7 +37,7 @@ internal sealed class ServiceRequests(
 
     private ImmutableArray<ServiceStatus> List(bool isRestricted)
     {
-        var document = editor.Current;
+        var document = editor.InUse;
         var topology = new ServiceTopology(document);
         // A failing disk must not hide the services.
         var warnings = topology.Haproxies.ToDictionary(static resource => resource,

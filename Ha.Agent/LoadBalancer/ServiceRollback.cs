@@ -20,7 +20,8 @@ internal sealed class ServiceRollback(ConfigurationEditor editor, ServicePlanner
         ImmutableArray<ServiceDefinition> Of(ConfigurationDocument document) =>
             new ServiceTopology(document).ServicesOf(failure.Set);
         var (history, version) = (editor.History, failure.Failed.ToString());
-        if (history.Find(failure.Failed)?.Document is not { } failed) return;
+        // Undoing a merge would discard acknowledged changes, so its failure stays a problem for the operator.
+        if (history.Find(failure.Failed) is not { Actor: not ConfigurationMerger.Actor, Document: var failed }) return;
         var cause = failure.Errors switch
         {
             [{ Path: { } path, Line: { } line } first, ..] => $"{first.Node}: [{path}:{line}] {first.Message}",

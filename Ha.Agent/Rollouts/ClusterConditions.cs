@@ -1,3 +1,5 @@
+using Ha.Core.Configuration.Versions;
+
 namespace Ha.Agent.Rollouts;
 
 /// <summary>What rollouts need to know about the cluster.</summary>
@@ -24,19 +26,32 @@ internal sealed record ClusterConditions(
     /// <summary>The active configuration; null while the members disagree about it.</summary>
     public ConfigurationDocument? Configuration { get; init; }
 
+    /// <summary>Distinguishes diverged configurations with equal versions; empty without a configuration.</summary>
+    public string ConfigurationHash { get; init; } = "";
+
+    /// <summary>The number of members, including those with which no files can be exchanged.</summary>
+    public int ViewSize { get; init; }
+
+    /// <summary>The members that hold a virtual IP.</summary>
+    public ImmutableArray<string> Serving { get; init; } = [];
+
     /// <summary>The sets of the HAProxy resources.</summary>
     public ImmutableArray<string> ImplicitSets { get; init; } = [];
 
-    public static ClusterConditions Of(ClusterSnapshot cluster, ConfigurationDocument? document, bool canEncrypt)
+    public static ClusterConditions Of(ClusterSnapshot cluster, ConfigurationRecord? own, bool canEncrypt)
     {
+        var active = !cluster.HasConfigurationConflict && own?.Version.ToString() == cluster.ConfigurationVersion
+            ? own : null;
         var view = cluster.View;
         var unsupported = view?.WithoutManagedFiles ?? [];
         var members = (view?.Members ?? []).Except(unsupported).Where(node => canEncrypt || node == cluster.Node);
         return new(view?.Id, view?.Coordinator, [.. members], [.. cluster.Nodes.Select(static node => node.Name)])
         {
             Unsupported = unsupported, Obstacle = FindObstacle(cluster, canEncrypt), Maintenance = cluster.Maintenance,
-            Configuration = !cluster.HasConfigurationConflict
-                && document?.Version.ToString() == cluster.ConfigurationVersion ? document : null,
+            Configuration = active?.Document, ConfigurationHash = active?.Hash ?? "",
+            ViewSize = view?.Members.Length ?? 0,
+            Serving = [.. cluster.Groups.Where(static group => group.Resources.Any(static one => one.Vip is not null))
+                .SelectMany(static group => group.ActiveOn).Distinct()],
             ImplicitSets = [.. cluster.Groups.SelectMany(static group => group.Resources)
                 .Where(static resource => resource.Type == "builtin:haproxy").Select(static resource => resource.Id)],
         };

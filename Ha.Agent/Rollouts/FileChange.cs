@@ -41,3 +41,9 @@ internal sealed record Generation(ImmutableArray<GeneratedFile> Files, Immutable
 /// <param name="Live">A version that generates the committed files; null if none were ever generated.</param>
 internal sealed record ConfigurationFailure(
     string Set, ConfigurationVersion Failed, ConfigurationVersion? Live, ImmutableArray<FileError> Errors);
+
+/// <summary>A set whose sides have been joined, before the other side's changes are in use.</summary>
+/// <param name="Other">The other side's files; null if they are not stored on this node.</param>
+/// <param name="Configuration">The merged configuration; null until the members agree on it.</param>
+internal sealed record MergingFiles(
+    FileSetContent Content, FileValues Values, FileSetContent? Other, ConfigurationDocument? Configuration);

@@ -29,6 +29,10 @@ internal static class FileEdits
         return content with { Files = [.. files.Values.OrderBy(static file => file.Path, StringComparer.Ordinal)] };
     }
 
+    /// <summary>Whether a value is that of a user's file, or removes one.</summary>
+    public static bool IsOfUser(FileSetContent content, FileValue value) =>
+        (value.File ?? content.Files.FirstOrDefault(file => file.Path == value.Path))?.Origin == FileOrigin.User;
+
     /// <summary>The limit that the content exceeds; null if there is none.</summary>
     public static string? CheckLimits(FileSetContent content) =>
         content.Files.FirstOrDefault(static file => file.Size > FileSet.MaxFileBytes) is { } large

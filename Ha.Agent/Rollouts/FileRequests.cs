@@ -61,7 +61,7 @@ internal sealed class FileRequests(FileSets sets)
             Name = content.Name, Definition = content.Definition, Version = set.Head?.Version ?? 0,
             Files = set.Content?.Files ?? [], Unmanaged = sets.Local.Unmanaged(content),
             Nodes = [.. overview.Cluster.Nodes.Select(node => set.Describe(node, overview.Cluster))],
-            Rollout = sets.Latest(content.Name), Conflict = set.Head?.Find(set.Head.Conflict)?.Summary,
+            Rollout = sets.Latest(content.Name), Conflict = set.Conflict,
         };
     }
 

@@ -1,4 +1,5 @@
 using Ha.Agent.Files;
+using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Rollouts;
 
@@ -18,7 +19,7 @@ internal sealed class FileSets : IDisposable
     private static readonly TimeSpan QueryLimit = TimeSpan.FromSeconds(8);
 
     private readonly FileSetsOptions _options;
-    private readonly Func<ConfigurationDocument?> _configuration;
+    private readonly Func<ConfigurationRecord?> _configuration;
     private readonly Action<string> _warn;
     private readonly RolloutContext _context;
     private readonly RolloutNode _node;
@@ -30,11 +31,12 @@ internal sealed class FileSets : IDisposable
     /// <param name="local">This node's disk and services.</param>
     /// <param name="post">Passes events and messages to the engine.</param>
     public FileSets(FileSetsOptions options, BlobStore blobs, ILocalFiles local,
-        Func<ConfigurationDocument?> configuration, Func<ClusterInput, bool> post, Action<string> warn)
+        Func<ConfigurationRecord?> configuration, Func<ClusterInput, bool> post, Action<string> warn)
     {
         (_options, Blobs, _configuration, _warn) = (options, blobs, configuration, warn);
         var effects = new RolloutEffects(Send, _threads.Schedule, input => post(input),
-            (document, content) => Generate(document, content), failure => ConfigurationFailed(failure));
+            (document, content) => Generate(document, content), failure => ConfigurationFailed(failure),
+            sides => MergeCertificates(sides));
         _context = new RolloutContext(
             options.Node, NewId(), new RevisionStore(new StoreDisk(options.StateDirectory, blobs)), local, effects);
         _node = new RolloutNode(_context, warn);
@@ -49,6 +51,9 @@ internal sealed class FileSets : IDisposable
     /// <summary>Generates all files of the <c>services</c> section for a proposed version of an HAProxy set.</summary>
     public Func<ConfigurationDocument, FileSetContent, Generation> Generate { get; set; } =
         static (_, _) => new([], []);
+
+    /// <summary>Decides which files of managed certificates a merge keeps.</summary>
+    public Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates { get; set; } = static _ => [];
 
     /// <summary>Is called on the coordinator when a configuration cannot be rolled out. It must not block.</summary>
     public Action<ConfigurationFailure> ConfigurationFailed { get; set; } = static _ => { };

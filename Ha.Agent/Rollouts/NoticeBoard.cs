@@ -15,6 +15,9 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
     private string _view = "";
     private long _last;
 
+    /// <summary>Whether every member runs a release that merges diverged changes.</summary>
+    public bool CanMerge => context.Peers.All(peer => StatusOf(peer)?.ConfigurationHash is not null);
+
     /// <summary>Whether this node is a member and has the state of all others.</summary>
     public bool IsComplete => context.Cluster.View is not null && context.Peers.All(peer => Of(peer).IsKnown);
 

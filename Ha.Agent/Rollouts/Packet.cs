@@ -14,7 +14,9 @@ internal sealed record NoticeAck(string View, long Last);
 internal sealed record Notice(NodeStatus? Node = null, SetStatus? Set = null, Rollout? Rollout = null);
 
 /// <summary>A node's configuration, and the unfinished changes that were submitted on it.</summary>
-internal sealed record NodeStatus(ConfigurationVersion? Configuration, ImmutableArray<Submission> Queue);
+/// <param name="ConfigurationHash">Empty without a configuration; null from a release that does not merge.</param>
+internal sealed record NodeStatus(
+    ConfigurationVersion? Configuration, ImmutableArray<Submission> Queue, string? ConfigurationHash = null);
 
 /// <summary>A submitted change; <paramref name="Change"/> is the blob of its <see cref="FileChange"/>.</summary>
 internal sealed record Submission(string Id, string Set, string Change);

@@ -14,8 +14,53 @@ internal sealed class ProposalBuilder(
     private const int MaxChangedPaths = 50;
     private const int MaxChangedCharacters = 4000;
 
+    private readonly FileValues values = FileValues.Of(head, committed);
+
     /// <summary>Builds the proposal. Without a configuration, the generated files stay as they are.</summary>
     public Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration)
+    {
+        var open = values.Unused(committed).Where(value => FileEdits.IsOfUser(committed!, value))
+            .Select(static value => value.Path).ToList();
+        if (!change.EndsConflict && change.Edits.FirstOrDefault(edit => open.Contains(edit.Path)) is { } disputed)
+        {
+            return Without(context.Error("nodes that were out of contact both changed the file; choose one version "
+                + "first, as 'ha-agent status' describes", disputed.Path));
+        }
+
+        // An edit that changes nothing must not conflict with another node's later change.
+        var files = (committed?.Files ?? []).ToDictionary(static file => file.Path);
+        var decided = change.Edits.Where(edit => edit.File != files.GetValueOrDefault(edit.Path))
+            .Select(static edit => edit.Path).Concat(change.EndsConflict ? open : []);
+        return Build(rolloutId, change, configuration, new([.. decided], EndsMerge: false));
+    }
+
+    /// <summary>Puts the other side's changes into use, except those that conflict with this side's.</summary>
+    /// <param name="configuration">Without one, the merge stays open, because services may need any certificate.
+    /// </param>
+    /// <param name="withUserFiles">False after the complete merge has failed.</param>
+    public Proposal BuildMerge(string rolloutId, ConfigurationDocument? configuration, bool withUserFiles)
+    {
+        var content = committed!;
+        var other = context.Store.FindContent(head!.Find(head.Conflict)?.Manifest);
+        var certificates = context.Effects.MergeCertificates(new(content, values, other, configuration))
+            .Where(edit => withUserFiles || edit.File is not null).ToList();
+        var replaced = values.Unused(content)
+            .Where(value => withUserFiles && FileEdits.IsOfUser(content, value) && values.Replaces(content, value.Path))
+            .Select(static value => new FileEdit(value.Path, value.File)).ToList();
+        var change = new FileChange(content.Name, Revision.ClusterAuthor,
+            $"merged the changes of version {head.Conflict}", [.. certificates, .. replaced])
+        {
+            // A node of the other side has kept its own copy of a file that this side lacks.
+            Overwrite = [.. replaced.Select(static edit => edit.Path)
+                .Except(content.Files.Select(static file => file.Path))],
+        };
+        var isComplete = withUserFiles
+            && (configuration is not null || !context.Local.ImplicitSets().Any(set => set.Name == content.Name));
+        return Build(rolloutId, change, withUserFiles ? configuration : null,
+            new([.. certificates.Select(static edit => edit.Path)], isComplete));
+    }
+
+    private Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration, Decision decision)
     {
         var isConfiguration = RecentRollouts.ConfigurationOf(rolloutId) is not null;
         var haproxy = context.Local.ImplicitSets().FirstOrDefault(set => set.Name == change.Set);
@@ -33,7 +78,7 @@ internal sealed class ProposalBuilder(
         }
 
         if (FileEdits.CheckLimits(after) is { } excess) return Without(context.Error(excess));
-        var isForced = change.OverwritesAll || !change.Overwrite.IsEmpty
+        var isForced = change.OverwritesAll || !change.Overwrite.IsEmpty || decision.EndsMerge
             || (change.EndsConflict && head?.Conflict is not null);
         if (!isForced && after.Files.SequenceEqual(before.Files)
             && (change.Definition is null || context.Store.Add(after) == head?.Manifest)) return Without();
@@ -41,7 +86,7 @@ internal sealed class ProposalBuilder(
         var revision = (head ?? new Revision([], [], 0, now)) with
         {
             Configuration = configuration?.Version ?? head?.Configuration,
-            Conflict = change.EndsConflict ? null : head?.Conflict,
+            IsMerging = decision.EndsMerge ? null : head?.IsMerging,
         };
         ImmutableArray<FileEdit> originals =
             [.. change.Originals.Select(static file => new FileEdit(file.Path, file, FileEdit.Absent))];
@@ -52,6 +97,11 @@ internal sealed class ProposalBuilder(
             before = found;
         }
 
+        // A conflict without unused values is that of an older release, which only a user ends.
+        var next = values.With(decision.Paths, after, context.Writer, revision.Version + 1);
+        var isResolved = (change.EndsConflict || decision.EndsMerge) && revision.IsMerging != true
+            && !next.Unused(after).Exists(value => FileEdits.IsOfUser(after, value));
+        revision = revision with { Values = next.Pack(after), Conflict = isResolved ? null : revision.Conflict };
         return new Proposal(context.Store.Add(Append(revision, rolloutId, change, before, after)),
             context.Store.Add(change with { Edits = [] }, RolloutJson.Default.FileChange), []);
     }
@@ -84,4 +134,7 @@ internal sealed class ProposalBuilder(
         return revision.Append(new HistoryEntry(
             summary, kind, rolloutId, context.Writer, context.Store.Add(after), written.Sum(static file => file.Size)));
     }
+
+    /// <param name="Paths">The paths whose values the version replaces.</param>
+    private sealed record Decision(ImmutableArray<string> Paths, bool EndsMerge);
 }

@@ -76,8 +76,12 @@ internal sealed class RequestedChange(FileSets sets, FileRequest request, string
         if (written.Find(file => !sets.Blobs.Contains(file.Hash)) is { } missing)
             throw RequestedSet.NotFound($"version {version} of {missing.Path} is not stored on this node");
         var removed = UserFiles.ExceptBy(target.Files.Select(static file => file.Path), static file => file.Path);
-        return Change([.. written.Select(Write), .. removed.Select(Delete)], $"rollback to version {version}")
-            with { EndsConflict = true };
+        return Change([.. written.Select(Write), .. removed.Select(Delete)], $"rollback to version {version}") with
+        {
+            EndsConflict = Set.Overview.Conflicts.Count == 0 || Set.IsOpenConflict(version),
+            Overwrite = !Set.IsOpenConflict(version) ? []
+                : [.. written.Select(static file => file.Path).Where(path => Set.Find(path) is null)],
+        };
     }
 
     /// <summary>Makes one node's copies the committed ones. A file that it has deleted is no longer managed.</summary>

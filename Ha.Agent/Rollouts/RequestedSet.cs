@@ -53,8 +53,12 @@ internal sealed class RequestedSet
     /// <summary>The files of a version; null selects the committed one.</summary>
     public FileSetContent At(long? version) => version is null ? Content
         : version == 0 ? Content with { Files = [] }
+        // Choosing the other side of a conflict must not undo the changes that were merged, or made later.
+        : IsOpenConflict(version) ? FileEdits.Apply(Content, Overview.Conflicts)
         : _sets.Store.FindContent(Overview.Head?.Find(version)?.Manifest) ?? throw NotFound(
             $"version {version} of file set {Content.Name} is not stored on this node; see 'ha-agent files history'");
+
+    public bool IsOpenConflict(long? version) => version == Overview.Head?.Conflict && Overview.Conflicts.Count > 0;
 
     /// <summary>The retained versions that were live before one, newest first.</summary>
     public IEnumerable<long> VersionsBefore(long? version) => (Overview.Head?.History ?? [])

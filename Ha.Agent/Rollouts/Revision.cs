@@ -49,6 +49,12 @@ internal sealed record Revision(
     /// <summary>The superseded version that no user has acknowledged yet.</summary>
     public long? Conflict { get; init; }
 
+    /// <summary>The stored form of <see cref="FileValues"/>; null if an older release has written it.</summary>
+    public ImmutableArray<FileValue>? Values { get; init; }
+
+    /// <summary>Whether the changes of the side in <see cref="Conflict"/> have yet to be rolled out.</summary>
+    public bool? IsMerging { get; init; }
+
     /// <summary>The configuration from which the files were generated.</summary>
     public ConfigurationVersion? Configuration { get; init; }
 
@@ -63,8 +69,40 @@ internal sealed record Revision(
     [JsonIgnore]
     public string Manifest => History[0].Manifest;
 
-    /// <summary>Ends a divergence. The result descends from both and has the files of the winner.</summary>
-    public static Revision Merge(Revision one, Revision other, string writer, DateTimeOffset now)
+    /// <summary>The contents of the values that are not in use.</summary>
+    [JsonIgnore]
+    public IEnumerable<string> UnusedBlobs => (Values ?? []).Select(static value => value.File?.Hash).OfType<string>();
+
+    /// <summary>
+    /// Ends a divergence without changing the winner's files. The values keep the other side's changes for the
+    /// rollout that follows.
+    /// </summary>
+    public static Revision Join(
+        Revision winner, Revision loser, ImmutableArray<FileValue> values, string writer, DateTimeOffset now)
+    {
+        var version = Math.Max(winner.Version, loser.Version) + 1;
+        var (other, changes) = (loser.History[0], Math.Max(winner.Changes, loser.Changes));
+        var joined = winner with
+        {
+            Lineage = [.. winner.Lineage, .. loser.Lineage], Values = values, Conflict = version, IsMerging = true,
+            Changes = changes,
+        };
+        var summary = new FileSetVersion
+        {
+            Version = version + 1, At = now, Author = ClusterAuthor,
+            Reason = $"the nodes had diverged; version {winner.Version} is in use until version {version} is merged",
+        };
+        return joined
+            .Append(other with
+            {
+                Summary = other.Summary with { Version = version }, Kind = VersionKind.Superseded, Writer = writer,
+                RolloutId = "",
+            })
+            .Append(new HistoryEntry(summary, VersionKind.Derived, "", writer, winner.Manifest, Bytes: 0));
+    }
+
+    /// <summary>Ends a divergence that cannot be merged. The result has only the files of the winner.</summary>
+    public static Revision Supersede(Revision one, Revision other, string writer, DateTimeOffset now)
     {
         var (winner, loser) = one.Outranks(other) ? (one, other) : (other, one);
         var unseen = loser.History.Where(entry => !winner.Includes(entry) && winner.Committed(entry.RolloutId) is null)
@@ -133,14 +171,16 @@ internal sealed record Revision(
         };
     }
 
-    private bool Includes(HistoryEntry entry) =>
-        Lineage.Any(last => last.Writer == entry.Writer && last.Version >= entry.Summary.Version);
+    public bool Includes(string writer, long version) =>
+        Lineage.Any(last => last.Writer == writer && last.Version >= version);
 
     // Derived versions do not count, so a blank or stale node gains nothing by generating files.
-    private bool Outranks(Revision other)
+    public bool Outranks(Revision other)
     {
         var order = (Changes, other.CreatedAt, History[0].Summary.At)
             .CompareTo((other.Changes, CreatedAt, other.History[0].Summary.At));
         return (order == 0 ? string.CompareOrdinal(Hash, other.Hash) : order) > 0;
     }
+
+    private bool Includes(HistoryEntry entry) => Includes(entry.Writer, entry.Summary.Version);
 }

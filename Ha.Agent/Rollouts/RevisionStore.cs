@@ -70,7 +70,7 @@ internal sealed class RevisionStore(IStoreDisk disk)
         foreach (var set in Names())
         {
             var (head, installed) = (ReadHead(set), ReadInstallation(set));
-            if (head is not null) keep.Add(head.Hash);
+            if (head is not null) keep.UnionWith(head.UnusedBlobs.Append(head.Hash));
             string?[] manifests =
             [
                 installed.Manifest, installed.Attempt?.Before, installed.Attempt?.After,

@@ -8,8 +8,10 @@ namespace Ha.Agent.Rollouts;
 /// <param name="Post">Passes an event or the installed versions to the engine.</param>
 /// <param name="Generate">Generates the files of the <c>services</c> section; called by a scheduled task.</param>
 /// <param name="ConfigurationFailed">Asks for the previous <c>services</c> section to be restored.</param>
+/// <param name="MergeCertificates">Chooses among the files of certificates; called by a scheduled task.</param>
 internal sealed record RolloutEffects(Action<string, Packet> Send, Action<Task> Schedule, Action<ClusterInput> Post,
-    Func<ConfigurationDocument, FileSetContent, Generation> Generate, Action<ConfigurationFailure> ConfigurationFailed);
+    Func<ConfigurationDocument, FileSetContent, Generation> Generate, Action<ConfigurationFailure> ConfigurationFailed,
+    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates);
 
 /// <summary>What the parts of a <see cref="RolloutNode"/> share: its identity, its boundaries and the step.</summary>
 internal sealed class RolloutContext(

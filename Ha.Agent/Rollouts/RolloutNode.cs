@@ -66,7 +66,7 @@ internal sealed class RolloutNode
         if (isNewView) EnterView();
         foreach (var (peer, packet) in packets) Receive(peer, packet);
         Recent.Expire(_context);
-        _board.Publish(new Notice(Node: new(cluster.Configuration?.Version, Recent.Queue)));
+        _board.Publish(new Notice(Node: new(cluster.Configuration?.Version, Recent.Queue, cluster.ConfigurationHash)));
         var running = Recent.Where(static rollout => rollout.State == RolloutState.Running);
         foreach (var name in _board.SetsOfPeers.Concat(cluster.ImplicitSets)) Open(name);
         foreach (var rollout in running) Open(rollout.Set);
@@ -137,12 +137,13 @@ internal sealed class RolloutNode
     private StoreOverview Summarize() => new(_context.Cluster,
         _sets.ToImmutableDictionary(static set => set.Key, set => Summarize(set.Value)),
         IsLeader: _context.IsCoordinator && _hasCaughtUp && _context.Cluster.Obstacle is null,
-        IsCatchingUp: !_hasCaughtUp && _sets.Values.Any(static set => set.Replica.IsBehind));
+        IsCatchingUp: !_hasCaughtUp && _sets.Values.Any(static set => set.Replica.IsBehind),
+        CanMerge: _board.CanMerge && _context.Cluster.Members.Length == _context.Cluster.ViewSize);
 
     private SetOverview Summarize(Roles set) => new(set.Replica.Head, set.Replica.Content,
         _context.Cluster.Members.Where(node => _board.StatusOf(node, set.Replica.Name) is not null)
             .ToImmutableDictionary(static node => node, node => _board.StatusOf(node, set.Replica.Name)!),
-        set.Coordinator is { HasFailedConfiguration: true });
+        set.Coordinator is { HasFailedConfiguration: true }, set.Coordinator is { HasTriedMerge: true });
 
     // Only while nothing is in progress, which may rely on blobs that no record refers to yet.
     private void Prune()

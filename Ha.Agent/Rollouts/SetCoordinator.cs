@@ -1,7 +1,7 @@
 namespace Ha.Agent.Rollouts;
 
 /// <summary>
-/// Chooses the next rollout of one set: that of a changed configuration first, then the submitted changes in order.
+/// Chooses the next rollout of one set: a merge first, then a changed configuration, then the submitted changes.
 /// Each membership has a new instance, which repeats the changes that the members still have queued.
 /// </summary>
 internal sealed class SetCoordinator(
@@ -15,12 +15,16 @@ internal sealed class SetCoordinator(
     private ConfigurationVersion? _attempted, _live;
     private MonotonicTime _retryAt = MonotonicTime.Never;
 
+    private MergeAttempt? _merge;
+
     public RolloutOrder? Order => _run?.Order;
 
     public bool IsIdle => _run is null;
 
     /// <summary>Whether the generated files are not those of the last configuration, whose rollout failed.</summary>
     public bool HasFailedConfiguration => _attempted != _live;
+
+    public bool HasTriedMerge => _merge is { HasEnded: true };
 
     // A coordinator that has just returned must not generate files from its outdated configuration.
     private ConfigurationDocument? Configuration => context.Cluster.Configuration is { } own
@@ -31,7 +35,7 @@ internal sealed class SetCoordinator(
     public void Step()
     {
         if (_run is { IsOvertaken: true }) _run = null;
-        if (_run is null && replica.IsCurrent) _run = NextOfConfiguration() ?? NextSubmitted();
+        if (_run is null && replica.IsCurrent) _run = NextMerge() ?? NextOfConfiguration() ?? NextSubmitted();
         if (_run is null)
         {
             if (replica.Problem is { } problem) Waiting().ForEach(waiting => Interrupt(waiting, problem.Message));
@@ -44,8 +48,47 @@ internal sealed class SetCoordinator(
         if (rollout.State == RolloutState.Running) return;
         _run = null;
         context.StepBy(context.Now);
-        if (RecentRollouts.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
+        if (rollout.Id == _merge?.Id) EndMerge(rollout, _merge);
+        else if (RecentRollouts.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
         else if (rollout.State != RolloutState.Succeeded) ReportFailure(rollout);
+    }
+
+    private RolloutRun? NextMerge()
+    {
+        if (replica.Head is not { IsMerging: true } head) _merge = null;
+        else if (context.Cluster.Obstacle is null)
+        {
+            // A member's configuration may be about to turn out as diverged.
+            var document = context.Peers.All(peer =>
+                board.StatusOf(peer)?.ConfigurationHash == context.Cluster.ConfigurationHash) ? Configuration : null;
+            var last = _merge is { HasEnded: true } && (_merge.Head, _merge.Version) == (head.Hash, document?.Version)
+                ? _merge : null;
+            var isFallback = last is { HasFailed: true, WithUserFiles: true };
+            if (last is not null && !isFallback && !context.IsDue(last.RetryAt)) return null;
+            var attempt = _merge = new(context.NewId(), head.Hash, document?.Version, WithUserFiles: !isFallback)
+            {
+                RetryAt = last?.RetryAt ?? MonotonicTime.Never, HasEnded = last is not null,
+            };
+            var builder = new ProposalBuilder(context, head, replica.Content, context.Time.Wall);
+            return Begin(RecentRollouts.Queued(attempt.Id, replica.Name),
+                () => () => builder.BuildMerge(attempt.Id, document, attempt.WithUserFiles));
+        }
+
+        return null;
+    }
+
+    // Certificates alone follow a failed merge, so that no service loses one. Only validation is retried.
+    private void EndMerge(Rollout rollout, MergeAttempt attempt)
+    {
+        var hasFailed = rollout.State != RolloutState.Succeeded;
+        if (hasFailed && !attempt.HasEnded) ReportFailure(rollout);
+        _merge = attempt with
+        {
+            Head = replica.Head!.Hash, HasEnded = true, HasFailed = hasFailed,
+            RetryAt = !attempt.WithUserFiles ? attempt.RetryAt
+                : rollout.State == RolloutState.Rejected ? context.Now + RetryInterval : MonotonicTime.Never,
+        };
+        _retryAt = context.Now;
     }
 
     private RolloutRun? NextOfConfiguration()
@@ -121,7 +164,8 @@ internal sealed class SetCoordinator(
         if (!isRetry) ReportFailure(rollout);
         // Otherwise the cause may be that this node lacks files which an absent node has, such as a certificate.
         var isAtFault = _live is not null || context.Cluster.Members.Length == context.Cluster.Nodes.Length;
-        if (!isAtFault || version != Configuration?.Version) return;
+        // During a merge, the services may need files that are not in use yet.
+        if (!isAtFault || replica.Head?.IsMerging == true || version != Configuration?.Version) return;
         context.Effects.ConfigurationFailed(
             new(replica.Name, version, _live ?? replica.Head?.Configuration, rollout.Errors));
     }
@@ -135,5 +179,15 @@ internal sealed class SetCoordinator(
             rollout.State == RolloutState.Rejected
                 ? RolloutMessages.RolloutRejected(replica.Name, error.Node, location)
                 : RolloutMessages.RolloutRolledBack(replica.Name, error.Node, location));
+    }
+
+    /// <summary>The last rollout of a merge, with the revision and configuration that it has left.</summary>
+    private sealed record MergeAttempt(string Id, string Head, ConfigurationVersion? Version, bool WithUserFiles)
+    {
+        public bool HasEnded { get; init; }
+
+        public bool HasFailed { get; init; }
+
+        public MonotonicTime RetryAt { get; init; }
     }
 }

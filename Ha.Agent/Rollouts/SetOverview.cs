@@ -6,11 +6,24 @@ namespace Ha.Agent.Rollouts;
 /// <param name="Head">The committed revision; null before the first.</param>
 /// <param name="Statuses">The states of the members that have reported one.</param>
 /// <param name="HasFailedConfiguration">Whether this node has failed to roll out the configuration.</param>
+/// <param name="HasTriedMerge">Whether the changes that are still not in use need a user.</param>
 internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
-    ImmutableDictionary<string, SetStatus> Statuses, bool HasFailedConfiguration)
+    ImmutableDictionary<string, SetStatus> Statuses, bool HasFailedConfiguration, bool HasTriedMerge = false)
 {
+    private const int MaxNamedPaths = 5;
+
     /// <summary>A set that has never been changed.</summary>
     public static SetOverview Unused { get; } = new(null, null, ImmutableDictionary<string, SetStatus>.Empty, false);
+
+    /// <summary>What the other side of an open conflict has in the files of users.</summary>
+    public List<FileEdit> Conflicts => field ??= Head?.Conflict is null ? []
+        : [.. FileValues.Of(Head, Content).Unused(Content).Where(value => FileEdits.IsOfUser(Content!, value))
+            .Select(static value => new FileEdit(value.Path, value.File))];
+
+    /// <summary>The superseded version that needs a user's decision; null if there is none.</summary>
+    public FileSetVersion? Conflict => Head?.Find(Head.Conflict)?.Summary is not { } lost ? null
+        : Conflicts.Count > 0 ? lost with { Changed = [.. Conflicts.Select(static edit => edit.Path)] }
+        : Head.IsMerging == true ? null : lost;
 
     /// <summary>The state of a node, as users see it.</summary>
     public FileSetNode Describe(string node, ClusterConditions cluster)
@@ -62,9 +75,13 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
                 RolloutMessages.FilesFailureRemedy());
         }
 
-        if (isCoordinator && Head?.Conflict is { } version)
+        if (isCoordinator && Conflict is { Version: var version } && (Head!.IsMerging != true || HasTriedMerge))
         {
-            yield return Finding(ServiceFinding.FileConflict, RolloutMessages.FileConflictProblem(own.Name, version),
+            var paths = string.Join(", ", Conflicts.Take(MaxNamedPaths).Select(static edit => edit.Path))
+                + (Conflicts.Count > MaxNamedPaths ? $" and {Conflicts.Count - MaxNamedPaths} more" : "");
+            yield return Finding(ServiceFinding.FileConflict, Conflicts.Count == 0
+                    ? RolloutMessages.FileConflictProblem(own.Name, version)
+                    : MergeMessages.MergeFileConflict(own.Name, paths, version),
                 RolloutMessages.FileConflictRemedy(own.Name, version));
         }
 
@@ -76,8 +93,9 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
 /// <summary>All sets after a step of the protocol, for other threads.</summary>
 /// <param name="IsLeader">Whether this node leads rollouts, has the newest versions, and may change them.</param>
 /// <param name="IsCatchingUp">Whether this node has yet to fetch what was committed while it was away.</param>
-internal sealed record StoreOverview(
-    ClusterConditions Cluster, ImmutableDictionary<string, SetOverview> Sets, bool IsLeader, bool IsCatchingUp)
+/// <param name="CanMerge">Whether every member runs a release that merges diverged changes.</param>
+internal sealed record StoreOverview(ClusterConditions Cluster, ImmutableDictionary<string, SetOverview> Sets,
+    bool IsLeader, bool IsCatchingUp, bool CanMerge)
 {
     public SetOverview this[string set] => Sets.TryGetValue(set, out var overview) ? overview : SetOverview.Unused;
 }

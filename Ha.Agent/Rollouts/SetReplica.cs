@@ -9,12 +9,15 @@ namespace Ha.Agent.Rollouts;
 internal sealed class SetReplica(string name, RolloutContext context, NoticeBoard board, BlobTransfer transfer)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxChoiceDelay = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ChoicePollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Dictionary<string, Revision> _peerHeads = [];
 
     // For each peer, the manifests of the history that it has been asked for.
     private readonly HashSet<(string Peer, string Manifest)> _backfilled = [];
     private MonotonicTime _retryAt = MonotonicTime.LongAgo;
+    private MonotonicTime? _chooseAt;
 
     public string Name => name;
 
@@ -94,10 +97,41 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
         var isSuccessor = Head is null || theirs.DescendsFrom(Head);
         if (Includes(peer) || !(isSuccessor || (context.IsCoordinator && board.IsComplete))) return true;
         if (!transfer.Fetch(peer, theirs.Manifest, context.Store.BlobsOf(theirs.Manifest))) return false;
-        Commit(isSuccessor ? theirs
-            : context.Store.Add(Revision.Merge(Head!, theirs, context.Writer, context.Time.Wall)));
+        if (!transfer.Fetch(peer, $"unused {hash}", [theirs.UnusedBlobs], isOptional: true)) return false;
+        if ((isSuccessor ? theirs : EndDivergence(Head!, theirs)) is not { } next) return false;
+        Commit(next);
         return true;
     }
+
+    // Null until it is known which side serves the clients.
+    private Revision? EndDivergence(Revision own, Revision theirs)
+    {
+        var (other, now) = (context.Store.ReadContent(theirs.Manifest), context.Time.Wall);
+        if (own.Values is null || theirs.Values is null || !board.CanMerge || !HaveOneDefinition(Content!, other))
+            return context.Store.Add(Revision.Supersede(own, theirs, context.Writer, now));
+        // After a split-brain, two nodes hold the virtual IP for a moment.
+        if (context.Cluster.Serving.Length > 1 && !context.IsDue(_chooseAt ??= context.Now + MaxChoiceDelay))
+        {
+            context.StepBy(context.Now + ChoicePollInterval);
+            return null;
+        }
+
+        _chooseAt = null;
+        var ownServes = context.Cluster.Serving.Any(node => node == context.Node || Includes(node));
+        var theirsServes = context.Cluster.Serving.Any(node => board.StatusOf(node, name)?.Head == theirs.Hash);
+        // A replaced node that has begun a set of its own may serve clients, but with the wrong files.
+        var isOwnWinner = ownServes != theirsServes && own.CreatedAt == theirs.CreatedAt
+            ? ownServes : own.Outranks(theirs);
+        var ((winner, won), (loser, lost)) = isOwnWinner
+            ? ((own, Content!), (theirs, other)) : ((theirs, other), (own, Content!));
+        var values = FileValues.Merge(winner, won, loser, lost).Pack(won);
+        return context.Store.Add(Revision.Join(winner, loser, values, context.Writer, now));
+    }
+
+    // The definition of an HAProxy's set follows its resource.
+    private bool HaveOneDefinition(FileSetContent one, FileSetContent other) =>
+        context.Cluster.ImplicitSets.Contains(name)
+        || context.Store.Add(one with { Files = [] }) == context.Store.Add(other with { Files = [] });
 
     // Earlier versions are fetched last, so that a node that was away or replaced can roll back too.
     private void Backfill()

@@ -19,6 +19,8 @@ internal sealed class ConfigurationStore : IDisposable
     private ClusterIntents? unwrittenIntents;
     private bool unwrittenFullView;
     private volatile ConfigurationHistory current;
+    private volatile ConfigurationHistory written;
+    private volatile ConfigurationSides? sides;
     private volatile bool ended;
     private bool failed;
 
@@ -26,16 +28,22 @@ internal sealed class ConfigurationStore : IDisposable
     {
         this.directory = directory;
         this.report = report;
-        current = start;
+        (current, written) = (start, start);
         thread = BackgroundThread.Start("ha-config", Write);
     }
 
     public ConfigurationHistory Current => current;
 
+    /// <summary>The history that is on disk.</summary>
+    public ConfigurationHistory Written => written;
+
+    /// <summary>Set while this node runs another node's configuration instead of its own.</summary>
+    public ConfigurationSides? Sides => sides;
+
     /// <summary>Loop thread only.</summary>
-    public void Store(ConfigurationHistory history)
+    public void Store(ConfigurationHistory history, ConfigurationSides? diverged = null)
     {
-        current = history;
+        (current, sides) = (history, diverged);
         Volatile.Write(ref unwritten, history);
         wake.Release();
     }
@@ -82,6 +90,7 @@ internal sealed class ConfigurationStore : IDisposable
         try
         {
             if (history is not null) ConfigurationFiles.Write(directory, history);
+            written = history ?? written;
             if (intents is not null) ConfigurationFiles.Write(directory, intents);
             if (fullView) FullView.Write();
             if (failed) report(new StorageReport(directory, Works: true, StorageMessages.StorageWritable(directory)));

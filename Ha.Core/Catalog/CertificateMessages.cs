@@ -48,6 +48,17 @@ public static class CertificateMessages
         Message.Of($"lego on {node} has no DNS provider '{provider}'. Check the name with 'lego dnshelp'. Debian's "
             + $"build omits some of the listed providers; for those, install lego 4 as /usr/local/bin/lego");
 
+    public static Message CertificateExpiredInUse(string service, string certificate, int others) =>
+        Message.Of($"clients reject service {service}, because its certificate {certificate} has expired"
+            + $"{OtherServices(others):text}");
+
+    public static Message CertificateMismatchInUse(string service, string certificate, string host, int others) =>
+        Message.Of($"clients reject service {service}, because its certificate {certificate} does not cover {host}"
+            + $"{OtherServices(others):text}");
+
+    public static Message CertificateMismatchRemedy(string service) =>
+        Message.Of($"select a certificate for that name with `ha-agent service set {service} --certificate NAME`");
+
     public static Message CertificateLacksChain() =>
         Message.Of($"The certificate has no chain, so clients reject it unless they trust its issuer directly. Upload "
             + $"it with its intermediate certificates");
@@ -60,4 +71,6 @@ public static class CertificateMessages
         Message.Of($"the rollout of its files failed and is being retried: {cause:text}");
 
     private static string More(int others) => others == 0 ? "" : $" (and {others} more)";
+
+    private static string OtherServices(int others) => others == 0 ? "" : $" (further services affected: {others})";
 }

@@ -46,6 +46,12 @@ public sealed record OperatorCommand
     /// </summary>
     public string? ExpectedVersion { get; init; }
 
+    /// <summary>
+    /// The hashes of the configurations from which the submitted one derives. If set, the command ends a conflict only
+    /// if it lists every side.
+    /// </summary>
+    public ImmutableArray<string>? DerivesFrom { get; init; }
+
     /// <summary>The version to roll back to. Only for <see cref="CommandKind.RollBack"/>.</summary>
     public string? ToVersion { get; init; }
 

@@ -7,7 +7,8 @@ namespace Ha.Core.Contracts;
 /// <c>secondInstance</c>, <c>runsWhileStopped</c>, <c>noFrontend</c>, <c>outdatedProgram</c>,
 /// <c>certificateExpiry</c>, <c>fileDrift</c>, <c>filesOutdated</c>, <c>fileConflict</c>, <c>servicesNotApplied</c>,
 /// <c>certificateOrder</c>, <c>managedCertificateExpiry</c>, <c>acmeClientMissing</c>, <c>realServersDown</c>,
-/// <c>virtualServerDown</c>, <c>ipvsFailed</c> or <c>vrrpFailed</c>. Later versions may add kinds.
+/// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c> or
+/// <c>certificateRejected</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -28,6 +29,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>A certificate expires soon, or has expired.</summary>
     public const string CertificateExpiry = "certificateExpiry";
 
+    /// <summary>A service's certificate has expired, or does not cover one of its host names.</summary>
+    public const string CertificateRejected = "certificateRejected";
+
     /// <summary>Managed files were edited on disk.</summary>
     public const string FileDrift = "fileDrift";
 
@@ -36,6 +40,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>Both sides of a partition changed a file set.</summary>
     public const string FileConflict = "fileConflict";
+
+    /// <summary>Changes of the configuration on both sides of a partition cannot be merged.</summary>
+    public const string ConfigurationConflict = "configurationConflict";
 
     /// <summary>The files that the configuration generates could not be rolled out.</summary>
     public const string ServicesNotApplied = "servicesNotApplied";

@@ -199,8 +199,11 @@ public sealed class StoreConfiguration(ConfigurationHistory History) : ClusterEf
 {
     public ConfigurationHistory History { get; } = History;
 
-    /// <summary>The compiled form of the last record.</summary>
+    /// <summary>The compiled form of the last record, or of the other side's configuration.</summary>
     public required ActiveConfiguration Active { get; init; }
+
+    /// <summary>Set while this node runs another node's configuration instead of its own.</summary>
+    public ConfigurationSides? Sides { get; init; }
 }
 
 /// <summary>Persist the operators' intents for the next generation. Never awaited.</summary>

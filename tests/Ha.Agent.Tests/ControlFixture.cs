@@ -157,6 +157,8 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
 
     ConfigurationHistory INodeQueries.Configurations => ConfigurationHistory.Empty;
 
+    ConfigurationSides? INodeQueries.Sides => null;
+
     ImmutableArray<JournalEntry> INodeQueries.ReadEvents(long after, int max) =>
         [.. events.Skip((int)after).Take(max)];
 

@@ -24,6 +24,24 @@ public sealed class ServiceWarnings(
         return warnings.Distinct();
     }
 
+    /// <summary>A certificate of the service that has expired, or is served for a name that it lacks.</summary>
+    /// <returns>With that name, unless it has expired; null if there is no such certificate.</returns>
+    public (string Certificate, string? UncoveredHost)? FindRejected(ServiceDefinition service)
+    {
+        if (service.Certificates.FirstOrDefault(name =>
+            certificates.GetValueOrDefault(name) is { IsPlaceholder: false } known && known.NotAfter <= now)
+            is { } expired) return (expired, null);
+        return ServiceListener.Of(service).Where(static listener => listener.IsTls)
+            .SelectMany(_ => service.Hosts, (listener, host) => (choices[listener.Address], host.ToLowerInvariant()))
+            .Select(Uncovered).FirstOrDefault(static found => found is not null);
+
+        static (string, string?)? Uncovered((CertificateChoice Choice, string Host) route)
+        {
+            var served = route.Choice.For(route.Host)[0];
+            return route.Choice.Covers(served, route.Host) ? null : (served, route.Host);
+        }
+    }
+
     private static IEnumerable<string> OfHosts(ServiceDefinition service, CertificateChoice choice)
     {
         foreach (var host in service.Hosts.Select(static host => host.ToLowerInvariant()))

@@ -63,6 +63,7 @@ public sealed record ConfigurationHistory
     /// <summary>Limits the total size of the texts. The newest two are always retained.</summary>
     public const int MaxBytes = 16 * 1024 * 1024;
 
+    /// <summary>The length of an offer's list while no node is behind.</summary>
     public const int MaxAncestors = 16;
 
     public static ConfigurationHistory Empty { get; } = new() { Records = [] };
@@ -110,11 +111,20 @@ public sealed record ConfigurationHistory
     public ConfigurationDocument? RollBack(ConfigurationVersion version) =>
         Find(version) is { } record ? Next(record.Document) : null;
 
-    public ConfigurationOffer? Offer() => Current is not { } current ? null
+    /// <summary>The versions from which the current one derives, newest first.</summary>
+    public IEnumerable<ConfigurationAncestor> Lineage() => Records.Reverse().Skip(1)
+        .Select(static record => new ConfigurationAncestor(record.Version, record.Hash))
+        .Concat(Records.Reverse().SelectMany(static record => record.Ancestors))
+        .Where(ancestor => ancestor.Hash != Current!.Hash).Distinct()
+        .OrderByDescending(static ancestor => ancestor.Version).Take(MaxRecords);
+
+    /// <param name="shared">
+    /// The last version that all nodes are known to have had. The offer reaches back to it, so that a node which
+    /// returns can distinguish an ancestor from its own change.
+    /// </param>
+    public ConfigurationOffer? Offer(ConfigurationVersion? shared = null) => Current is not { } current ? null
         : new(current.Version, current.Hash,
-            [.. Records.Reverse().Skip(1).Select(record => new ConfigurationAncestor(record.Version, record.Hash))
-                .Concat(current.Ancestors).Distinct().OrderByDescending(ancestor => ancestor.Version)
-                .Take(MaxAncestors)]);
+            [.. Lineage().TakeWhile((ancestor, index) => index < MaxAncestors || ancestor.Version >= shared)]);
 
     public ConfigurationRelation Compare(ConfigurationOffer offer)
     {

@@ -8,12 +8,13 @@ namespace Ha.Core.Engine.Configuration;
 internal sealed class ConfigurationActivation(EngineStep step, RunningConfiguration running, ResourceExecutor executor,
     ClusterFencing fencing)
 {
-    public void Activate(ActiveConfiguration active, ConfigurationHistory history, TransitionCause cause)
+    public void Activate(
+        ActiveConfiguration active, ConfigurationHistory history, TransitionCause cause, ConfigurationSides? sides)
     {
         running.Active = active;
         fencing.Configure();
         executor.Configure();
-        step.Effects.Add(new StoreConfiguration(history) { Active = active });
+        step.Effects.Add(new StoreConfiguration(history) { Active = active, Sides = sides });
         step.NoteCause(cause);
         step.RequestPlan();
         step.RequestReport();

@@ -37,7 +37,7 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
             // Differing files are reported by the node that borrows a configuration, which knows the differences.
             if (!nodes.IsCoordinator) return;
             if (!IsOfFiles)
-                events.Emit(EventKind.ConfigurationConflict, EventSeverity.Critical, "configuration", found.Message);
+                events.Emit(EventKind.ConfigurationConflict, EventSeverity.Warning, "configuration", found.Message);
             else if (sender.AnyOlder)
                 events.Emit(EventKind.FilesDiffer, EventSeverity.Warning, "configuration", found.Message);
         }

@@ -15,6 +15,8 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
 
     private ConfigurationFetch? fetch;
     private ReadOnlyMemory<byte> documentText;
+    private ConfigurationOffer? ownOffer;
+    private ConfigurationVersion shared = ConfigurationVersion.None;
 
     public ConfigurationHistory History { get; private set; } = options.History;
 
@@ -27,7 +29,8 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     /// <summary>A document that was submitted to this node, for the coordinator to fetch.</summary>
     public SubmittedDocument? Given { get; set; }
 
-    public ConfigurationOffer OwnOffer => History.Offer() ?? OfferOf(Borrowed?.Own ?? running.Active);
+    public ConfigurationOffer OwnOffer =>
+        (ownOffer ??= History.Offer(shared)) ?? OfferOf(Borrowed?.Own ?? running.Active);
 
     public ConfigurationOrigin? Origin => History.Current is { } current
         ? new(current.Actor, current.At, current.Reason) : null;
@@ -63,6 +66,14 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         return known;
     }
 
+    /// <summary>Shortens this node's offer once every node has its version.</summary>
+    public void NoteShared(List<(string Node, ConfigurationOffer Offer)> known)
+    {
+        if (known.Count == nodes.Names.Length && shared != OwnOffer.Version
+            && known.TrueForAll(one => ConfigurationChoice.IsSame(one.Offer, OwnOffer)))
+            (shared, ownOffer) = (OwnOffer.Version, null);
+    }
+
     /// <param name="ancestors">Versions before it, as far as they are not kept here.</param>
     public void Adopt(ConfigurationDocument document, ProposedConfiguration proposed, ConfigurationOrigin origin,
         ImmutableArray<ConfigurationAncestor> ancestors)
@@ -73,6 +84,7 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
         documentText = proposed.Reading.Document!.Version == document.Version ? proposed.Text
             : ConfigurationText.WithVersion(proposed.Text.Span, document.Version);
         History = History.Adopt(document, origin.Actor, origin.At, origin.Reason, ancestors, documentText.Span);
+        ownOffer = null;
         Given = null;
         Borrowed = null;
         var active = proposed.Reading.Active! with { Version = document.Version, Hash = History.Current!.Hash };
@@ -197,13 +209,14 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
             ? BorrowedConfiguration.Describe(nodes.LocalName, own.Document, from.Name, document, conflicts.IsOfFiles)
             : ReplicationMessages.ReplicationBorrowed(nodes.LocalName, from.Name, document.Version.ToString());
         Borrowed = new BorrowedConfiguration(from.Name, offer, text, Borrowed?.Own ?? running.Active, difference.Text);
-        Run(active, ReplicationMessages.ReplicationBorrowedCause(from.Name));
+        Run(active, ReplicationMessages.ReplicationBorrowedCause(from.Name),
+            History.Current is null ? null : new(nodes.LocalName, History, from.Name, document, offer));
         events.Warn(EventKind.FilesDiffer, "configuration", difference);
     }
 
-    private void Run(ActiveConfiguration active, TransitionCause cause)
+    private void Run(ActiveConfiguration active, TransitionCause cause, ConfigurationSides? sides = null)
     {
         Refusal = null;
-        activation.Activate(active, History, cause);
+        activation.Activate(active, History, cause, sides);
     }
 }

@@ -8,8 +8,8 @@ namespace Ha.Core.Engine.Configuration;
 
 /// <summary>
 /// The configuration component. Each report names its node's version; the newest among the members wins, and the others
-/// fetch it. If versions have diverged, all members run the coordinator's choice and keep their own until an operator
-/// resolves the conflict.
+/// fetch it. If versions have diverged, all members run the coordinator's choice and keep their own until a merge
+/// or an operator's choice is submitted.
 /// </summary>
 /// <remarks>
 /// Owns the <see cref="RunningConfiguration"/> and its history. It calls the transport, reconfigures the executor and
@@ -86,6 +86,7 @@ internal sealed class ConfigurationStore
 
         var known = replication.MemberOffers();
         var newest = known.MaxBy(one => one.Offer.Version);
+        replication.NoteShared(known);
         conflicts.Evaluate(known, newest);
         directives.Compare();
         replication.Follow(HasConflict

@@ -148,12 +148,23 @@ internal sealed class Submissions(
     {
         if (!ConfigurationVersion.TryParse(command.ExpectedVersion!, out var expected))
             return new(RejectionCode.Malformed, $"invalid version '{command.ExpectedVersion}'; use the form 3.0");
+        if (command.DerivesFrom is { } sources && !AreAllSides(sources))
+        {
+            return new(RejectionCode.VersionConflict, "the cluster configuration has changed, or the nodes have "
+                + "conflicting versions of it; see 'ha-agent status'");
+        }
+
         var known = nodes.View is null || conflicts.Current is null
             ? [running.Active.Version] : replication.MemberOffers().Select(one => one.Offer.Version).ToImmutableArray();
         return known.Contains(expected) ? null
             : new(RejectionCode.VersionConflict, "the cluster configuration has changed: the current version is "
                 + $"{running.Active.Version}, not {expected}; review the differences and reapply your change");
     }
+
+    // Any submitted version supersedes those that were imported from differing files.
+    private bool AreAllSides(ImmutableArray<string> hashes) => conflicts is { Current: { } conflict, IsOfFiles: false }
+        ? conflict.Further.IsEmpty && hashes.Contains(conflict.Own.Hash) && hashes.Contains(conflict.Other.Hash)
+        : hashes.Length == 1;
 
     private void Configure(string id, OperatorCommand command, SubmittedDocument document)
     {
@@ -205,9 +216,11 @@ internal sealed class Submissions(
 
         var known = replication.MemberOffers();
         var next = replication.History.Next(proposed.Reading.Document!, known.Max(one => one.Offer.Version));
+        // A node that is absent may have an earlier version of either side of a conflict.
+        var earlier = conflicts.Current is null ? [] : known.SelectMany(static one => one.Offer.Ancestors).Distinct();
         replication.Adopt(next, proposed,
             new ConfigurationOrigin(command.Actor, step.Now.Wall, command.Reason),
-            [.. known.Select(one => new ConfigurationAncestor(one.Offer.Version, one.Offer.Hash))]);
+            [.. known.Select(one => new ConfigurationAncestor(one.Offer.Version, one.Offer.Hash)), .. earlier]);
     }
 
     private static ConfigurationVersion VersionOf(string? text) =>

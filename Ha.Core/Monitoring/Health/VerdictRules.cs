@@ -67,7 +67,10 @@ public static class VerdictRules
 
     private static void Configuration(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {
-        if (cluster.HasConfigurationConflict) Add(HealthConfigurationConflict(), RemedyChooseConfiguration());
+        // A finding names the objects, and has a better remedy.
+        if (cluster.HasConfigurationConflict
+            && !cluster.ServiceFindings.Any(static finding => finding.Kind == ServiceFinding.ConfigurationConflict))
+            Add(HealthConfigurationConflict(), RemedyChooseConfiguration());
         if (cluster.HasDifferingFiles) Add(HealthFilesDiffer(), RemedyAlignClusterFiles());
 
         void Add(Message message, Message remedy) =>

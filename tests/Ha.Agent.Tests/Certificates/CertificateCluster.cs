@@ -118,7 +118,8 @@ internal sealed class CertificateNode : IAcmeClient
     public OrderResult? Result { get; set; }
     public ManagedCertificate[] All => [.. Send(CertificateAction.List).Certificates!.Value];
     public ManagedCertificate Only => Assert.Single(All);
-    public string[] Findings => [.. findings.Of(Store.Read()!).Select(static finding => finding.Kind)];
+    public IEnumerable<ServiceFinding> Problems => findings.Of(Store.Read()!);
+    public string[] Findings => [.. Problems.Select(static finding => finding.Kind)];
 
     public ControlReply Send(CertificateAction action, CertificateSettings? settings = null, string? name = "shop") =>
         Send(new CertificateRequestMessage { Action = action, Name = name, Settings = settings });

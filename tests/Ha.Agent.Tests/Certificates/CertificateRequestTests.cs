@@ -1,5 +1,7 @@
 using Ha.Agent.Certificates;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
+using Ha.Tests;
 using static Ha.Agent.Tests.Certificates.CertificateCluster;
 
 namespace Ha.Agent.Tests.Certificates;
@@ -30,6 +32,28 @@ public sealed class CertificateRequestTests : IDisposable
 
         Assert.Equal((CertificateSource.SelfSigned, CertificateState.Valid), (Node.Only.Source, Node.Only.State));
         Assert.Equal("*.example.test xn--bcher-kva.test 192.0.2.1", string.Join(' ', Node.Only.Names));
+    }
+
+    [Fact]
+    public void CertificateThatAServicesClientsReject_IsCritical_UnlikeAnUnusedOne()
+    {
+        VerdictLevel Level() => VerdictRules.Of(ExampleCluster.Pair() with { ServiceFindings = [.. Node.Problems] },
+            ExampleCluster.Pair().TakenAt).Level;
+        var site = new ServiceDefinition
+        {
+            Id = "site", Listen = ["192.0.2.1:443"], Hosts = ["shop.example.test"], Certificates = ["shop"],
+        };
+        Node.Send(CertificateAction.Add, SelfSigned);
+        cluster.Services.Add(site with { Hosts = ["shop.other.test"] });
+        Assert.Equal(VerdictLevel.Down, Level());
+
+        cluster.Services[0] = site;
+        Assert.Empty(Node.Findings);
+        cluster.Now = Node.Only.NotAfter;
+        Assert.Equal(VerdictLevel.Down, Level());
+
+        cluster.Services.Clear();
+        Assert.Equal(VerdictLevel.Warning, Level());
     }
 
     [Theory]

@@ -6,11 +6,13 @@ using Ha.Agent.Certificates;
 using Ha.Agent.Files;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Rollouts;
+using Ha.Agent.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
+using Ha.Tests;
 
 namespace Ha.Agent.Tests.LoadBalancer;
 
@@ -30,10 +32,14 @@ internal sealed class ServiceCluster : IDisposable
 
     private readonly ServiceGenerator generator;
     private readonly ServiceRequests requests;
-    private ConfigurationHistory history = ConfigurationHistory.Empty;
+    private readonly ConfigurationStore store;
 
     public ServiceCluster()
     {
+        store = new(Directory.CreateDirectory(StateDirectory).FullName, ConfigurationHistory.Empty, static _ => { })
+        {
+            FullView = new("", ""),
+        };
         Layout = new(Folder.File(GeneratedLayout.DirectoryName));
         File.WriteAllText(MainFile, "global\n nbthread 1\n maxconn 200\n log stdout local0 emerg\n");
         Adopt(ConfigurationText.Read(Encoding.UTF8.GetBytes(Warm)));
@@ -51,7 +57,7 @@ internal sealed class ServiceCluster : IDisposable
         generator = new(Host,
             static (_, _) => [new("s1", "s1", "127.0.0.1:10694"), new("s2", "s2", "127.0.0.2:10694")]);
         Planner = new(Host, generator, new(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(0.5)));
-        Editor = new(() => history, (command, proposed, _) => Task.FromResult(Submit(command, proposed)), _ => null)
+        Editor = new(store, (command, proposed, _) => Task.FromResult(Submit(command, proposed)), () => Snapshot)
         {
             Timeout = TimeSpan.FromMinutes(2),
         };
@@ -61,6 +67,10 @@ internal sealed class ServiceCluster : IDisposable
     public TemporaryFolder Folder { get; } = new();
 
     public string MainFile => Folder.File("haproxy.cfg");
+
+    public string StateDirectory => Folder.File("state");
+
+    public ClusterSnapshot? Snapshot { get; private set; }
 
     public GeneratedLayout Layout { get; }
 
@@ -93,8 +103,18 @@ internal sealed class ServiceCluster : IDisposable
             .Select(static to => new ServiceServer { Address = $"127.0.0.1:{to}" })],
     };
 
-    public void Adopt(ConfigurationDocument document) =>
-        history = history.Adopt(history.Next(document), "test", DateTimeOffset.UnixEpoch, "");
+    public void Adopt(ConfigurationDocument document, string reason = "") =>
+        store.Store(store.Current.Adopt(store.Current.Next(document), "test", DateTimeOffset.UnixEpoch, reason));
+
+    /// <summary>Makes this node run the configuration of s2, which derives from an own version.</summary>
+    public ConfigurationSides Diverge(ConfigurationRecord basis, ConfigurationDocument other)
+    {
+        var sides = new ConfigurationSides("s1", store.Current, "s2", other,
+            new(other.Version, ConfigurationText.Hash(other), [new(basis.Version, basis.Hash)]));
+        store.Store(store.Current, sides);
+        Snapshot = ExampleCluster.Pair() with { HasConfigurationConflict = true };
+        return sides;
+    }
 
     public ControlReply Send(ServiceRequest request) => Task.Run(() =>
         requests.RespondAsync(new() { Id = 1, Method = ControlMethod.Services, Services = request }, "test")).Result;
@@ -150,6 +170,7 @@ internal sealed class ServiceCluster : IDisposable
     {
         requests.Dispose();
         Editor.Dispose();
+        store.Dispose();
         Folder.Dispose();
     }
 
@@ -157,7 +178,8 @@ internal sealed class ServiceCluster : IDisposable
     {
         Assert.Equal(Document.Version.ToString(), command.ExpectedVersion);
         Adopt(Rivals.TryDequeue(out var rival)
-            ? Document with { Services = Document.Services.Add(rival) } : proposed.Reading.Document!);
+            ? Document with { Services = Document.Services.Add(rival) } : proposed.Reading.Document!,
+            command.Reason);
         return new(command.Id, null);
     }
 }

@@ -169,20 +169,20 @@ public sealed class FileRequestTests : IDisposable
     }
 
     [Fact]
-    public void DivergedVersion_LosesToTheSideWithMoreChanges_AndRollbackRecoversIt()
+    public void ConflictingFile_IsRecoveredByThePrintedRollback_WhichKeepsTheMergedFiles()
     {
         Join("s1");
         Join("s2");
-        Change("s2", Put("right"));
-        Change("s2", Put("right", Other));
-        Change("s1", Put("left"));
+        Change("s1", Put("right"));
+        Change("s1", Put("right", Other));
+        Change("s2", Put("left"));
 
         Join("s1", "s2");
-        Wait.Until(() => Disk("s1")[Main] == "right", "the winner is installed", 30);
-        Assert.Contains(_nodes["s1"].Findings, static found => found.Kind == ServiceFinding.FileConflict);
+        Wait.Until(() => Disk("s2")[Main] == "right"
+            && _nodes["s1"].Findings.Any(static one => one.Kind == ServiceFinding.FileConflict), "the conflict", 30);
         Change("s1", new() { Action = FileAction.Rollback, Version = Read(FileAction.List).Sets[0].Conflict!.Version });
 
-        Assert.Equal("left", Disk("s2")[Main]);
+        Assert.Equal(("left", "right"), (Disk("s1")[Main], Disk("s2")[Other]));
         Assert.Null(Read(FileAction.List).Sets[0].Conflict);
     }
 

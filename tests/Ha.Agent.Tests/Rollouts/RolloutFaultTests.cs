@@ -5,7 +5,7 @@ namespace Ha.Agent.Tests.Rollouts;
 
 /// <summary>
 /// Under any fault, each node has one whole version at all times, the nodes converge, and a change that was reported
-/// as successful is in use or, if both sides of a partition could commit, kept and shown as a conflict.
+/// as successful is in use. Only the files that both sides of a partition have changed are a conflict.
 /// </summary>
 public sealed class RolloutFaultTests
 {
@@ -125,26 +125,16 @@ public sealed class RolloutFaultTests
             Cluster.Run(2);
             for (var second = 0; second < 300 && !Cluster.Machines.TrueForAll(HasConverged); second++) Cluster.Run(1);
             Assert.All(Cluster.Machines, machine => Assert.True(HasConverged(machine), Describe(machine)));
-            var (head, store) = (Cluster[1].Set.Head!, new RevisionStore(Cluster[1]));
             Assert.All(Cluster.Machines, machine => Assert.Empty(machine.Service.FindDrift(Cluster[1].Set.Content!)));
             Assert.NotEqual(Cluster[1].Service.Unloadable, Cluster[1].Service.Files[FakeService.Main]);
-            var missing = _succeeded.Except(PathsOf(head.History[0])).ToList();
-            if (missing.Count == 0) return;
-            Assert.False(Cluster.NeedsMajority, $"{missing[0]} was lost although a majority had it");
-            Assert.NotNull(head.Conflict);
-            Cluster.Run(60);
-            Assert.Empty(missing.Except(
-                head.History.Where(static entry => entry.Kind == VersionKind.Superseded).SelectMany(PathsOf)));
-
-            IEnumerable<string> PathsOf(HistoryEntry entry) => store.ReadContent(entry.Manifest).Files
-                .Where(file => store.Disk.HasBlob(file.Hash)).Select(static file => file.Path);
+            Assert.Empty(_succeeded.Except(Cluster[1].Service.Files.Keys));
         }
 
         private static string Describe(SimulatedMachine machine) =>
             $"{machine.Name}: {machine.Agent!.Recent.Queue.Length} queued, {machine.Set.Statuses[machine.Name]}";
 
         private bool HasConverged(SimulatedMachine machine) => machine.Agent!.Recent.Queue.IsEmpty
-            && machine.Set.Head!.Hash == Cluster[1].Set.Head!.Hash
+            && machine.Set.Head!.Hash == Cluster[1].Set.Head!.Hash && machine.Set.Head.IsMerging is null
             && machine.Set.Statuses[machine.Name] is { IsSettled: true, Order: null, Problem: null }
             && machine.Service.Files[FakeService.Generated] == $"{Cluster.Configuration.Version.Epoch}";
 

@@ -65,7 +65,7 @@ internal sealed class SimulatedCluster
         var effects = new RolloutEffects((peer, packet) => Send(machine, peer, packet), Schedule, Post,
             (document, content) => new(Generate(document.Version.Epoch, content) is { } text
                 ? [new GeneratedFile(FakeService.Generated, Encoding.UTF8.GetBytes(text), IsSecret: false)] : [], []),
-            Failures.Add);
+            Failures.Add, static _ => []);
         var context = new RolloutContext(machine.Name, $"w{++_ids}", new(machine), machine.Service, effects);
         machine.Agent = agent = new RolloutNode(context, Assert.Fail);
         agent.Load();
@@ -118,7 +118,8 @@ internal sealed class SimulatedCluster
             var view = new ClusterConditions($"{epoch}.{side.Key}", members[coordinator % members.Length], members,
                 [.. Machines.Select(static one => one.Name)])
             {
-                ImplicitSets = [FakeService.Set], Maintenance = Maintenance,
+                ImplicitSets = [FakeService.Set], Maintenance = Maintenance, ViewSize = members.Length,
+                Serving = [.. side.Where(static one => one.Service.Serves).Select(static one => one.Name)],
                 Obstacle = Maintenance || (NeedsMajority && 2 * members.Length <= Machines.Count) ? "obstacle" : null,
             };
             foreach (var machine in side)
@@ -198,7 +199,8 @@ internal sealed class SimulatedCluster
     {
         if (machine.Agent is not { } agent) return;
         var next = agent.Step(new ClusterTime(Now, 1_700_000_000_000 + (Now.Microseconds / 1000)),
-            machine.Conditions with { Configuration = Configuration }, packets);
+            machine.Conditions with { Configuration = Configuration, ConfigurationHash = $"{Configuration.Version}" },
+            packets);
         if (machine.Agent is null) ChangeView();
         else Stepped(machine);
         if (next == machine.NextStep) return;

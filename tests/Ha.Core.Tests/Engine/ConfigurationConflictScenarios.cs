@@ -1,5 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using static Ha.Core.Tests.Engine.ConfiguredCluster;
 
@@ -40,6 +41,32 @@ public sealed class ConfigurationConflictScenarios
         cluster.RunUntil(() => cluster.HoldersOf("blue").Any(), Long);
         Assert.Contains(cluster["s1"].Events, one => one.Kind == EventKind.ConfigurationAgreed);
         Assert.Empty(cluster["s1"].Snapshot.Warnings);
+    }
+
+    [Fact]
+    public void OneChangeAgainstForty_IsAConflict_WhichOnlyAChangeThatDerivesFromBothEnds()
+    {
+        var cluster = new ScenarioCluster();
+        Edit(cluster, "s1", "base");
+        Edit(cluster, "s2", "base");
+        for (var change = 0; change < 40; change++) Edit(cluster, "s1", $"red{change}");
+        Edit(cluster, "s2", "blue");
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster.Names.All(name => cluster[name].Snapshot.HasConfigurationConflict), Long);
+        var (own, other) = (cluster["s2"].History.Current!, cluster["s1"].History.Current!);
+        CommandRejection? Submit(params string[] sources)
+        {
+            cluster["s2"].Ask(Ask(CommandKind.Configure) with
+            {
+                Document = ConfigurationText.Write(own.Document), ExpectedVersion = $"{own.Version}",
+                DerivesFrom = [.. sources],
+            });
+            return cluster["s2"].LastAnswer!.Rejection;
+        }
+
+        Assert.Equal(RejectionCode.VersionConflict, Submit(own.Hash)?.Code);
+        Assert.Null(Submit(own.Hash, other.Hash));
+        cluster.RunUntil(() => AllAt(cluster, "43.0"), Long);
     }
 
     [Fact]

@@ -1,0 +1,160 @@
+using Ha.Agent.Rollouts;
+using Ha.Core.Contracts;
+using Ha.Tests;
+
+namespace Ha.Agent.Tests.Rollouts;
+
+/// <summary>
+/// After partitions, crashes and full disks, every acknowledged change is live, was replaced by a change that has seen
+/// it, or is named in an open conflict.
+/// </summary>
+public sealed class FileMergeTests
+{
+    private static readonly string[] Paths = [.. "abcd".Select(static name => $"/etc/lb/{name}")];
+
+    [Fact]
+    [Trait("Category", Rounds.Category)]
+    public void RandomChangesAndFaults_LoseNoAcknowledgedChange() =>
+        Assert.All(Enumerable.Range(1, Rounds.Of(20)), static seed => new Trial(seed).Run());
+
+    [Fact]
+    public void SameFile_StaysAsTheServingNodeHasIt_AndOnlyAChoiceEndsTheConflict()
+    {
+        var cluster = new SimulatedCluster();
+        cluster.Put(1, "old");
+        Diverge(cluster, () => cluster.Put(1, "served"), () =>
+        {
+            cluster.Put(2, "first");
+            cluster.Put(2, "second");
+            cluster.Put(2, "unrelated", FakeService.Other);
+        });
+
+        cluster.AssertEverywhere("served");
+        cluster.AssertEverywhere("unrelated", FakeService.Other);
+        Assert.Equal(RolloutState.Rejected, cluster.Put(2, "third").State);
+        Assert.Equal(RolloutState.Succeeded, cluster.Put(2, "later", FakeService.Other).State);
+        Assert.Equal([FakeService.Main], cluster[1].Set.Conflict!.Changed.ToList());
+
+        var choice = new FileChange(FakeService.Set, "anna", "", [.. cluster[2].Set.Conflicts]) { EndsConflict = true };
+        cluster.Finish(cluster[2], choice);
+
+        cluster.AssertEverywhere("second");
+        Assert.Null(cluster[1].Set.Head!.Conflict);
+    }
+
+    [Fact]
+    public void MergedResultThatIsInvalid_IsAConflict_AndTheFilesInUseStay()
+    {
+        var cluster = new SimulatedCluster();
+        cluster[1].Service.Invalid = "only on s2";
+        Diverge(cluster, () => cluster.Put(1, "served"), () => cluster.Put(2, "only on s2", FakeService.Other));
+
+        cluster.AssertEverywhere("served");
+        Assert.DoesNotContain(FakeService.Other, cluster[1].Service.Files.Keys);
+        Assert.Contains(FakeService.Other, Assert.Single(cluster[1].Set.Findings("s1", isCoordinator: true)).Sentence);
+
+        cluster.Finish(cluster[1], new(FakeService.Set, "anna", "", []) { EndsConflict = true });
+        cluster.Run(5);
+        Assert.Null(cluster[1].Set.Head!.Conflict);
+    }
+
+    [Fact]
+    public void WithAnOlderMember_OneSideIsSuperseded()
+    {
+        var cluster = new SimulatedCluster
+        {
+            OnWire = static packet => packet.Notices is not { } batch ? packet : packet with
+            {
+                Notices = batch with
+                {
+                    Items = [.. batch.Items.Select(static notice => notice.Node is not { } node ? notice
+                        : notice with { Node = node with { ConfigurationHash = null } })],
+                },
+            },
+        };
+        Diverge(cluster, () => cluster.Put(1, "left"), () => cluster.Put(2, "right", FakeService.Other));
+
+        Assert.Single(cluster[1].Set.Content!.Files);
+        Assert.NotNull(cluster[1].Set.Conflict);
+    }
+
+    private static void Diverge(SimulatedCluster cluster, params Action[] changes)
+    {
+        cluster.Isolate(cluster[2]);
+        cluster.Run(1);
+        foreach (var change in changes) change();
+        cluster.Heal();
+        cluster.Run(10);
+    }
+
+    // Each change writes its own text to one file, or removes one.
+    private sealed class Trial(int seed)
+    {
+        private readonly SimulatedCluster cluster = new(2 + (seed % 2), seed);
+        private readonly Dictionary<string, (string Path, string? Hash)> changes = [];
+        private readonly HashSet<string> acknowledged = [], replaced = [];
+
+        /// <summary>The content that each committed change found at its path.</summary>
+        private readonly Dictionary<string, string?> found = [];
+
+        public void Run()
+        {
+            var random = cluster.Random;
+            (cluster.Stepped, cluster.LossPercent) = (Observe, random.Next(0, 3) * 5);
+            for (var round = 0; round < 25; round++)
+            {
+                var machine = cluster.Machines[random.Next(0, cluster.Machines.Count)];
+                var action = random.Next(0, 20);
+                if (machine.Agent is null) cluster.Start(machine);
+                else if (action < 11 && !machine.IsFull) Change(machine, Paths[random.Next(0, 4)], action < 2);
+                else if (action < 15) cluster.Isolate(machine);
+                else if (action < 16) cluster.Crash(machine);
+                else if (action < 17) machine.IsFull = true;
+                else cluster.Heal();
+                cluster.Run(random.Next(0, random.Chance(1, 3) ? 2000 : 400) / 1000.0);
+            }
+
+            cluster.Heal();
+            cluster.Run(2);
+            for (var second = 0; second < 300 && !cluster.Machines.TrueForAll(HasConverged); second++) cluster.Run(1);
+            Assert.True(cluster.Machines.TrueForAll(HasConverged), $"seed {seed} is stuck");
+            Verify(cluster[1].Set);
+        }
+
+        private bool HasConverged(SimulatedMachine machine) => machine.Agent!.Recent.Queue.IsEmpty
+            && machine.Set.Head?.Hash == cluster[1].Set.Head?.Hash && machine.Set.Head?.IsMerging is null
+            && machine.Set.Statuses[machine.Name] is { IsSettled: true, Order: null, Problem: null };
+
+        private void Change(SimulatedMachine machine, string path, bool removes)
+        {
+            var file = removes ? null : machine.Service.Store(path, $"text {changes.Count}");
+            changes[cluster.Submit(machine, new(FakeService.Set, "anna", "", [new(path, file)]))] = (path, file?.Hash);
+        }
+
+        private void Observe(SimulatedMachine machine)
+        {
+            acknowledged.UnionWith(
+                changes.Keys.Where(id => machine.Agent!.Recent.Find(id)?.State == RolloutState.Succeeded));
+            if (machine.Set.Head?.History is not [var newest, var previous, ..]
+                || !changes.TryGetValue(newest.RolloutId, out var change)
+                || new RevisionStore(machine).FindContent(previous.Manifest) is not { } before) return;
+            var hash = found[newest.RolloutId] = before.Files.FirstOrDefault(file => file.Path == change.Path)?.Hash;
+            if (hash is not null) replaced.Add(hash);
+        }
+
+        private void Verify(SetOverview set)
+        {
+            var values = FileValues.Of(set.Head, set.Content);
+            foreach (var id in acknowledged)
+            {
+                var (path, hash) = changes[id];
+                var live = set.Content?.Files.FirstOrDefault(file => file.Path == path)?.Hash;
+                var isNamed = set.Conflict?.Changed.Contains(path) == true;
+                var isKept = hash is null ? live is null || live != found.GetValueOrDefault(id) || isNamed
+                    : live == hash || replaced.Contains(hash)
+                        || (isNamed && values[path].Any(value => value.File?.Hash == hash) && cluster[1].HasBlob(hash));
+                Assert.True(isKept, $"seed {seed}: change {id} of {path} is lost");
+            }
+        }
+    }
+}

@@ -1,0 +1,117 @@
+using System.Text.RegularExpressions;
+using Ha.Core.Contracts;
+using Ha.Lab;
+using Ha.Lab.Hosts;
+using Ha.Lab.LoadBalancing;
+using Xunit.Abstractions;
+
+namespace Ha.EndToEnd.Tests;
+
+/// <summary>Changes on both sides of a partition, as clients see them after it has healed.</summary>
+public sealed class MergeTests(ITestOutputHelper output) : IDisposable
+{
+    private const string Vip = Laboratory.VirtualAddress;
+
+    private readonly LoadBalancerCluster cluster = new(ClusterScenario.Calm);
+
+    private Laboratory Lab => cluster.Lab;
+
+    [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void ServicesAndCertificatesOfBothSides_AreAllServed_AndOnlyTheSameServiceNeedsAnOperator()
+    {
+        static CertificateSettings Signed(string name) =>
+            new() { Source = CertificateSource.SelfSigned, Names = [$"{name}.test"] };
+        cluster.S1.AddCertificate("shop", Signed("shop"));
+        cluster.S1.AddCertificate("spare", Signed("spare"));
+        cluster.S1.Put(WebServers.Service("shop", 443) with { Certificates = ["shop"] });
+        cluster.S1.Put(WebServers.Service("web", 80, servers: 1));
+        var renewed = "";
+
+        Partitioned(() =>
+        {
+            renewed = cluster.S2.Renew("shop");
+            Lab.S1.Run("ha-agent", "certificate", "remove", "spare", "--wait");
+            cluster.S1.AddCertificate("a", Signed("a"));
+            cluster.S1.Put(WebServers.Service("x", 8001) with { Certificates = ["a"] });
+            cluster.S2.AddCertificate("b", Signed("b"));
+            cluster.S2.Put(WebServers.Service("y", 8002) with { Certificates = ["b"] });
+            cluster.S2.Put(WebServers.Service("z", 8003) with { Certificates = ["spare"] });
+        });
+
+        foreach (var port in (int[])[8001, 8002, 8003]) WaitFor($"https://{Vip}:{port}/", static _ => true);
+        WaitFor($"https://{Vip}/", response => response.Fingerprint == renewed);
+        WaitUntilNoConflict();
+
+        Partitioned(() =>
+        {
+            var web = WebServers.Service("web", 80);
+            cluster.S1.Put(web with { Servers = [new() { Address = WebServers.Address(3) }] });
+            cluster.S2.Put(web with { Servers = [new() { Address = WebServers.Address(4) }] });
+            cluster.S1.Put(WebServers.Service("left", 81));
+            cluster.S2.Put(WebServers.Service("right", 82));
+        });
+
+        var remedy = Match.Empty;
+        var printed = new Regex("`ha-agent config resolve (?<kept>s.)` on (?<on>s.)", RegexOptions.NonBacktracking);
+        LabClock.WaitUntil(() => (remedy = printed.Match(Status())).Success, LoadBalancerClient.Timeout, Status);
+        var node = Lab.Nodes.Single(one => one.Name == remedy.Groups["on"].Value);
+        var (served, overridden) = node == Lab.S2 ? ("web3", "web4") : ("web4", "web3");
+        WaitFor($"http://{Vip}/", response => response.Body == served);
+        Assert.Contains("services/web", Status());
+        Assert.Equal(
+            cluster.S1.Services.Select(static one => one.Tag), cluster.S2.Services.Select(static one => one.Tag));
+        Assert.NotEqual(0, node.Try("ha-agent", "service", "set", "shop", "--balance", "random").ExitCode);
+
+        node.Run("ha-agent", "config", "resolve", remedy.Groups["kept"].Value, "--wait");
+
+        WaitFor($"http://{Vip}/", response => response.Body == overridden);
+        foreach (var port in (int[])[81, 82]) WaitFor($"http://{Vip}:{port}/", static _ => true);
+        WaitUntilNoConflict();
+    }
+
+    [Fact]
+    public async Task TwentyServersThatAreAddedAtOnce_AreAllAdded()
+    {
+        cluster.S1.Put(WebServers.Service("web", 80, servers: 1));
+
+        var results = await Task.WhenAll(Enumerable.Range(0, 20).Select(number => Task.Factory.StartNew(
+            () => Lab.Nodes[number % 2].Try(LoadBalancerClient.Timeout,
+                "ha-agent", "service", "add-server", "web", $"192.168.1.11:{9000 + number}"),
+            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+
+        Assert.All(results, static result => Assert.True(result.ExitCode == 0, result.Output));
+        LabClock.WaitUntil(
+            () => cluster.S1.Services[0].Service.Servers.Length == 21, LoadBalancerClient.Timeout, Status);
+    }
+
+    public void Dispose()
+    {
+        output.WriteLine($"{cluster.Describe()}\n{Lab.S1.Try("ha-agent", "config", "history").Output}"
+            + Lab.S1.Try("ha-agent", "files", "history").Output);
+        cluster.Dispose();
+    }
+
+    private string Status() => Lab.S1.Try("ha-agent", "status").Output;
+
+    private void WaitFor(string url, Func<SiteResponse, bool> fits) =>
+        SiteResponse.WaitFor(Lab, url, response => response.Status == 200 && fits(response), "--insecure");
+
+    private void WaitUntilNoConflict()
+    {
+        cluster.WaitUntilStable();
+        LabClock.WaitUntil(() => cluster.Cluster.Nodes[0].Snapshot is
+            { HasConfigurationConflict: false, ServiceFindings.IsEmpty: true }, LoadBalancerClient.Timeout, Status);
+    }
+
+    private void Partitioned(Action changes)
+    {
+        void WaitForViews(int members) => LabClock.WaitUntil(() => cluster.Cluster.Nodes
+            .All(node => node.Snapshot?.View?.Members.Length == members), LoadBalancerClient.Timeout, Status);
+        Lab.Switch.Cut(Lab.S2);
+        WaitForViews(1);
+        changes();
+        Lab.Switch.Heal();
+        WaitForViews(2);
+    }
+}
