@@ -32,7 +32,7 @@ internal sealed record ClusterConditions(
     /// <summary>The number of members, including those with which no files can be exchanged.</summary>
     public int ViewSize { get; init; }
 
-    /// <summary>The members that hold a virtual IP.</summary>
+    /// <summary>The members that hold a virtual IP, or during a conflict, whose configuration is in use.</summary>
     public ImmutableArray<string> Serving { get; init; } = [];
 
     /// <summary>The sets of the HAProxy resources.</summary>
@@ -42,6 +42,8 @@ internal sealed record ClusterConditions(
     {
         var active = !cluster.HasConfigurationConflict && own?.Version.ToString() == cluster.ConfigurationVersion
             ? own : null;
+        var holders = cluster.Groups.Where(static group => group.Resources.Any(static one => one.Vip is not null))
+            .SelectMany(static group => group.ActiveOn).Distinct();
         var view = cluster.View;
         var unsupported = view?.WithoutManagedFiles ?? [];
         var members = (view?.Members ?? []).Except(unsupported).Where(node => canEncrypt || node == cluster.Node);
@@ -50,8 +52,7 @@ internal sealed record ClusterConditions(
             Unsupported = unsupported, Obstacle = FindObstacle(cluster, canEncrypt), Maintenance = cluster.Maintenance,
             Configuration = active?.Document, ConfigurationHash = active?.Hash ?? "",
             ViewSize = view?.Members.Length ?? 0,
-            Serving = [.. cluster.Groups.Where(static group => group.Resources.Any(static one => one.Vip is not null))
-                .SelectMany(static group => group.ActiveOn).Distinct()],
+            Serving = [.. cluster.HasConfigurationConflict ? members.Except(cluster.OverriddenNodes) : holders],
             ImplicitSets = [.. cluster.Groups.SelectMany(static group => group.Resources)
                 .Where(static resource => resource.Type == "builtin:haproxy").Select(static resource => resource.Id)],
         };

@@ -15,6 +15,10 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
     private string _view = "";
     private long _last;
 
+    /// <summary>Whether all members have one configuration, or all have noticed a conflict.</summary>
+    public bool AgreesOnConfiguration =>
+        context.Peers.All(peer => StatusOf(peer)?.ConfigurationHash == context.Cluster.ConfigurationHash);
+
     /// <summary>Whether every member runs a release that merges diverged changes.</summary>
     public bool CanMerge => context.Peers.All(peer => StatusOf(peer)?.ConfigurationHash is not null);
 

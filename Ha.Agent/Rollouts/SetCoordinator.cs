@@ -9,13 +9,12 @@ internal sealed class SetCoordinator(
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
 
+    private readonly MergeSchedule _merges = new(context, RetryInterval);
     private RolloutRun? _run;
 
     // The last configuration that was rolled out, and the last that succeeded.
     private ConfigurationVersion? _attempted, _live;
     private MonotonicTime _retryAt = MonotonicTime.Never;
-
-    private MergeAttempt? _merge;
 
     public RolloutOrder? Order => _run?.Order;
 
@@ -24,7 +23,7 @@ internal sealed class SetCoordinator(
     /// <summary>Whether the generated files are not those of the last configuration, whose rollout failed.</summary>
     public bool HasFailedConfiguration => _attempted != _live;
 
-    public bool HasTriedMerge => _merge is { HasEnded: true };
+    public bool HasTriedMerge => _merges.HasTried;
 
     // A coordinator that has just returned must not generate files from its outdated configuration.
     private ConfigurationDocument? Configuration => context.Cluster.Configuration is { } own
@@ -48,46 +47,27 @@ internal sealed class SetCoordinator(
         if (rollout.State == RolloutState.Running) return;
         _run = null;
         context.StepBy(context.Now);
-        if (rollout.Id == _merge?.Id) EndMerge(rollout, _merge);
+        if (rollout.Id == _merges.Last?.Id) EndMerge(rollout);
         else if (RecentRollouts.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
         else if (rollout.State != RolloutState.Succeeded) ReportFailure(rollout);
     }
 
     private RolloutRun? NextMerge()
     {
-        if (replica.Head is not { IsMerging: true } head) _merge = null;
-        else if (context.Cluster.Obstacle is null)
-        {
-            // A member's configuration may be about to turn out as diverged.
-            var document = context.Peers.All(peer =>
-                board.StatusOf(peer)?.ConfigurationHash == context.Cluster.ConfigurationHash) ? Configuration : null;
-            var last = _merge is { HasEnded: true } && (_merge.Head, _merge.Version) == (head.Hash, document?.Version)
-                ? _merge : null;
-            var isFallback = last is { HasFailed: true, WithUserFiles: true };
-            if (last is not null && !isFallback && !context.IsDue(last.RetryAt)) return null;
-            var attempt = _merge = new(context.NewId(), head.Hash, document?.Version, WithUserFiles: !isFallback)
-            {
-                RetryAt = last?.RetryAt ?? MonotonicTime.Never, HasEnded = last is not null,
-            };
-            var builder = new ProposalBuilder(context, head, replica.Content, context.Time.Wall);
-            return Begin(RecentRollouts.Queued(attempt.Id, replica.Name),
-                () => () => builder.BuildMerge(attempt.Id, document, attempt.WithUserFiles));
-        }
-
-        return null;
+        // A member's configuration may be about to turn out as diverged.
+        var document = board.AgreesOnConfiguration ? Configuration : null;
+        if (context.Cluster.Obstacle is not null || _merges.Next(replica.Head, document?.Version) is not { } attempt)
+            return null;
+        var builder = new ProposalBuilder(context, replica.Head, replica.Content, context.Time.Wall);
+        return Begin(RecentRollouts.Queued(attempt.Id, replica.Name),
+            () => () => builder.BuildMerge(attempt.Id, document, attempt.WithUserFiles));
     }
 
-    // Certificates alone follow a failed merge, so that no service loses one. Only validation is retried.
-    private void EndMerge(Rollout rollout, MergeAttempt attempt)
+    private void EndMerge(Rollout rollout)
     {
-        var hasFailed = rollout.State != RolloutState.Succeeded;
-        if (hasFailed && !attempt.HasEnded) ReportFailure(rollout);
-        _merge = attempt with
-        {
-            Head = replica.Head!.Hash, HasEnded = true, HasFailed = hasFailed,
-            RetryAt = !attempt.WithUserFiles ? attempt.RetryAt
-                : rollout.State == RolloutState.Rejected ? context.Now + RetryInterval : MonotonicTime.Never,
-        };
+        if (rollout.State != RolloutState.Succeeded && !_merges.Last!.IsRepeat) ReportFailure(rollout);
+        _merges.End(rollout.State, replica.Head!);
+        // The merged files may be what a failed configuration has lacked.
         _retryAt = context.Now;
     }
 
@@ -179,15 +159,5 @@ internal sealed class SetCoordinator(
             rollout.State == RolloutState.Rejected
                 ? RolloutMessages.RolloutRejected(replica.Name, error.Node, location)
                 : RolloutMessages.RolloutRolledBack(replica.Name, error.Node, location));
-    }
-
-    /// <summary>The last rollout of a merge, with the revision and configuration that it has left.</summary>
-    private sealed record MergeAttempt(string Id, string Head, ConfigurationVersion? Version, bool WithUserFiles)
-    {
-        public bool HasEnded { get; init; }
-
-        public bool HasFailed { get; init; }
-
-        public MonotonicTime RetryAt { get; init; }
     }
 }

@@ -109,8 +109,9 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
         var (other, now) = (context.Store.ReadContent(theirs.Manifest), context.Time.Wall);
         if (own.Values is null || theirs.Values is null || !board.CanMerge || !HaveOneDefinition(Content!, other))
             return context.Store.Add(Revision.Supersede(own, theirs, context.Writer, now));
-        // After a split-brain, two nodes hold the virtual IP for a moment.
-        if (context.Cluster.Serving.Length > 1 && !context.IsDue(_chooseAt ??= context.Now + MaxChoiceDelay))
+        // After a split-brain, two nodes hold the virtual IP and run their own configuration for a moment.
+        if ((context.Cluster.Serving.Length > 1 || !board.AgreesOnConfiguration)
+            && !context.IsDue(_chooseAt ??= context.Now + MaxChoiceDelay))
         {
             context.StepBy(context.Now + ChoicePollInterval);
             return null;

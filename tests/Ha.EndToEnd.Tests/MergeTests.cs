@@ -50,6 +50,8 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
             cluster.S2.Put(web with { Servers = [new() { Address = WebServers.Address(4) }] });
             cluster.S1.Put(WebServers.Service("left", 81));
             cluster.S2.Put(WebServers.Service("right", 82));
+            // The newer configuration is not that of the node which keeps the virtual IP.
+            cluster.S2.Put(WebServers.Service("right", 82, servers: 1));
         });
 
         var remedy = Match.Empty;

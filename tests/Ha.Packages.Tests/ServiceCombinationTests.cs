@@ -38,8 +38,8 @@ public sealed class ServiceCombinationTests : PackageScenario
         Assert.Equal("first", Ask(drained));
         Agent($"haproxy drain ha.app/{First}");
         AssertEachHostKeepsItsCertificate();
-        Assert.Matches(@"""traffic"":\s*\{\s*""sessions"":\s*1,",
-            Api(Token, "GET", $"api/v1/haproxy/servers/ha.app/{First}"));
+        var server = JsonNode.Parse(Api(Token, "GET", $"api/v1/haproxy/servers/ha.app/{First}"))!;
+        Assert.True((int?)server["traffic"]?["sessions"] == 1, server.ToJsonString());
 
         // Several reloads later, the pooled connection is in an old worker.
         using (var later = Connect(5432)) Assert.Equal(("second", "second"), (Ask(later), Ask(pooled)));
@@ -99,7 +99,7 @@ public sealed class ServiceCombinationTests : PackageScenario
     private string Api(string token, string method, string path, string? body = null) => Lab.Client.Run(
     [
         "curl", "-sk", "-m", "60", "-X", method, "-H", $"Authorization: Bearer {token}",
-        .. body is null ? [] : (string[])["--json", body], $"https://{S1.Host.Address}:8443/{path}",
+        .. body is null ? [] : (string[])["--json", body], $"https://{Vip}:8443/{path}",
     ]);
 
     private Daemon Serve(string address, string name) => Lab.Gateway.StartServer(name, "socat",

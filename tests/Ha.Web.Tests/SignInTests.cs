@@ -89,7 +89,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
         await guest.TakePicturesAsync("sign-in denied");
         await (await SingleSignOnAsync("stranger")).AssertUrlAsync("failure=Incomplete");
         var audit = await admin.Context.NewPageAsync();
-        await audit.GotoAsync("/audit");
+        await audit.GotoAsync("/people");
         await Expect(audit.Locator("main")).ToContainTextAsync("access_denied no account");
         await audit.TakePicturesAsync("audit sign-in");
         var olga = await SingleSignOnAsync("olga");

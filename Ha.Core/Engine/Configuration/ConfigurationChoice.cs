@@ -6,19 +6,21 @@ namespace Ha.Core.Engine.Configuration;
 /// <summary>The configuration that a member uses, as an input of the choice.</summary>
 /// <param name="Serves">Whether a service runs there.</param>
 /// <param name="CanFollow">Whether it can run another member's content for a while.</param>
-internal sealed record RunningContent(string Node, ConfigurationOffer Runs, bool Serves, bool CanFollow);
+/// <param name="ClientTraffic">How much it has served during the last partition.</param>
+internal sealed record RunningContent(
+    string Node, ConfigurationOffer Runs, bool Serves, bool CanFollow, long ClientTraffic);
 
 /// <summary>
-/// Chooses the configuration that all members use during a conflict, so that failures are still handled. Nothing is
-/// merged and no file changes. The newer version wins, then the coordinator's, except that a node that joins with a
-/// wrong or empty file must not stop the services of another.
+/// Chooses the configuration that all members use during a conflict, so that failures are still handled. No file
+/// changes. The one that clients were using wins, then the newer version, then the coordinator's. A node that joins
+/// with a wrong or empty file must not stop the services of another.
 /// </summary>
 internal static class ConfigurationChoice
 {
     /// <param name="members">All members, the coordinator first.</param>
     public static RunningContent Choose(IReadOnlyCollection<RunningContent> members) => members
         .OrderBy(content => content.CanFollow).ThenByDescending(content => content.Serves)
-        .ThenByDescending(content => content.Runs.Version)
+        .ThenByDescending(content => content.ClientTraffic).ThenByDescending(content => content.Runs.Version)
         .First();
 
     public static bool IsSame(ConfigurationOffer one, ConfigurationOffer other) =>

@@ -39,19 +39,20 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
 
     private List<RunningContent> RunningContents(ConfigurationOffer own)
     {
-        var found = new List<RunningContent>
-        {
-            new(nodes.LocalName, own,
-                Serves([.. local.All.Select(resource => resource.Report(step.At))]), CanFollow: true),
-        };
+        List<RunningContent> found = [Describe(
+            nodes.LocalName, own, [.. local.All.Select(resource => resource.Report(step.At))], canFollow: true)];
         foreach (var peer in nodes.Peers)
         {
             if (nodes.IsMember(peer) && peer.Report is { Configuration: { } runs } report)
-                found.Add(new(peer.Name, runs, Serves(report.Resources), !sender.IsOlder(peer)));
+                found.Add(Describe(peer.Name, runs, report.Resources, !sender.IsOlder(peer)));
         }
 
         return found;
     }
+
+    private RunningContent Describe(
+        string node, ConfigurationOffer runs, ImmutableArray<ResourceReport> resources, bool canFollow) =>
+        new(node, runs, Serves(resources), canFollow, resources.Sum(static report => (long)report.ClientTraffic));
 
     private bool Serves(ImmutableArray<ResourceReport> resources) => resources.Any(report =>
         report.State is ResourceState.Started or ResourceState.Failed

@@ -2,6 +2,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
+using Ha.Core.Engine.Configuration;
 using static Ha.Core.Tests.Engine.ConfiguredCluster;
 
 namespace Ha.Core.Tests.Engine;
@@ -41,6 +42,16 @@ public sealed class ConfigurationConflictScenarios
         cluster.RunUntil(() => cluster.HoldersOf("blue").Any(), Long);
         Assert.Contains(cluster["s1"].Events, one => one.Kind == EventKind.ConfigurationAgreed);
         Assert.Empty(cluster["s1"].Snapshot.Warnings);
+    }
+
+    [Fact]
+    public void OfTwoOwners_TheConfigurationThatClientsWereUsingWins_EvenIfItIsOlder()
+    {
+        static RunningContent Side(string node, int epoch, long traffic) =>
+            new(node, new(new(epoch, 0), node, []), Serves: true, CanFollow: true, traffic);
+
+        Assert.Equal("s2", ConfigurationChoice.Choose([Side("s1", 5, 0), Side("s2", 3, 900)]).Node);
+        Assert.Equal("s1", ConfigurationChoice.Choose([Side("s2", 3, 0), Side("s1", 5, 0)]).Node);
     }
 
     [Fact]
