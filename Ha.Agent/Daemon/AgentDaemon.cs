@@ -16,6 +16,7 @@ using Ha.Agent.Media;
 using Ha.Agent.Resources;
 using Ha.Agent.Respawn;
 using Ha.Agent.Rollouts;
+using Ha.Agent.Service;
 using Ha.Agent.Vips;
 using Ha.Core.Engine;
 using Ha.Core.Monitoring.Jitter;
@@ -141,8 +142,11 @@ internal sealed class AgentDaemon : IDisposable
         drills = new NodeDrills(context, services, commands, options.HasWatchdog);
         var roles = new RoleLog(node, line => reports.Log(LogLevel.Notice, line));
         publication.Published = roles.Observe;
-        incidents = new IncidentWatch(new(node, settings.Deadping),
-            new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory), publication, inputs.TryPost, reports.Warn);
+        var incidentFile = new IncidentFile(paths.StateDirectory, paths.RuntimeDirectory);
+        incidents = new(new(node, settings.Deadping), incidentFile, publication, inputs.TryPost, reports.Warn);
+        services.Watch.AddSource(new HostFindings(node, () => services.Haproxies.All
+            .Select(static haproxy => haproxy.Settings.MainPath).Select(Path.GetDirectoryName).OfType<string>()
+            .Prepend(paths.StateDirectory), incidentFile).Find);
         managed = new ManagedServices(context, services.Host, store, commands, facts,
             canEncrypt: configuration.Keys.Active.Method != AuthenticationMethod.Crc);
         documents.Services = managed.Generator.CheckIfReadable;

@@ -19,6 +19,7 @@ internal sealed class IncidentFile : IDisposable
     private readonly Thread thread;
     private StoredIncidents? unwritten;
     private volatile bool isObserving;
+    private long writingSince;
 
     public IncidentFile(string stateDirectory, string runtimeDirectory)
     {
@@ -31,6 +32,10 @@ internal sealed class IncidentFile : IDisposable
 
     /// <summary>Whether the machine has restarted since the state was stored.</summary>
     public bool HasRebooted { get; }
+
+    /// <summary>How long the write that is in progress has taken; zero if there is none.</summary>
+    public TimeSpan PendingWrite =>
+        Volatile.Read(ref writingSince) is > 0 and var since ? Stopwatch.GetElapsedTime(since) : TimeSpan.Zero;
 
     /// <summary>The stored state and the time of the last sign of life; null if there is no usable file.</summary>
     public (StoredIncidents Stored, DateTimeOffset LastAlive)? Read()
@@ -65,7 +70,9 @@ internal sealed class IncidentFile : IDisposable
     {
         for (var isLast = false; !isLast;)
         {
+            Volatile.Write(ref writingSince, 0);
             isLast = closed.WaitOne(Interval);
+            Volatile.Write(ref writingSince, Stopwatch.GetTimestamp());
             var stored = Interlocked.Exchange(ref unwritten, null);
             try
             {

@@ -2,13 +2,14 @@ namespace Ha.Core.Contracts;
 
 /// <summary>A service problem that only its own node can detect, and that an administrator must fix.</summary>
 /// <param name="Node">The reporting node.</param>
-/// <param name="Resource">Id of the resource.</param>
+/// <param name="Resource">Id of the resource; for a fault of the host, the node's name.</param>
 /// <param name="Kind">
 /// <c>secondInstance</c>, <c>runsWhileStopped</c>, <c>noFrontend</c>, <c>outdatedProgram</c>,
 /// <c>certificateExpiry</c>, <c>fileDrift</c>, <c>filesOutdated</c>, <c>fileConflict</c>, <c>servicesNotApplied</c>,
 /// <c>certificateOrder</c>, <c>managedCertificateExpiry</c>, <c>acmeClientMissing</c>, <c>realServersDown</c>,
-/// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c> or
-/// <c>certificateRejected</c>. Later versions may add kinds.
+/// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c>,
+/// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c> or <c>conntrackFull</c>. Later versions may add
+/// kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -58,6 +59,15 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>The VRRP bridge cannot use its interface, or its settings differ from keepalived's.</summary>
     public const string VrrpFailed = "vrrpFailed";
+
+    /// <summary>The disk of the state directory or of HAProxy's files has no space left.</summary>
+    public const string DiskFull = "diskFull";
+
+    /// <summary>A write to the state directory does not end.</summary>
+    public const string DiskStalled = "diskStalled";
+
+    /// <summary>The kernel's table of tracked connections is at its limit, or close to it.</summary>
+    public const string ConntrackFull = "conntrackFull";
 
     /// <summary>The key in <see cref="ClusterEvent.Data"/> that pairs a warning with the event that ends it.</summary>
     public const string EventKey = "finding";

@@ -1,0 +1,22 @@
+namespace Ha.Core.Catalog;
+
+/// <summary>Faults of a node's disk or kernel tables.</summary>
+public static class HostMessages
+{
+    public static Message HostDiskFull(string node, string directory) =>
+        Message.Of($"the disk of {directory} on {node} is full, so changes and certificate renewals fail");
+
+    public static Message HostFreeSpace(string node) => Message.Of($"free space on that disk of {node}");
+
+    public static Message HostDiskStalled(string node) =>
+        Message.Of($"writes to the state directory on {node} hang, so changes and certificate renewals wait");
+
+    public static Message HostCheckDisk(string node) =>
+        Message.Of($"check the storage and the kernel log of {node}, and whether a snapshot has frozen its disk");
+
+    public static Message HostConntrackFull(string node, long limit) =>
+        Message.Of($"the conntrack table of {node} is nearly full; above {limit} entries it drops new connections");
+
+    public static Message HostRaiseConntrackLimit(string node) =>
+        Message.Of($"raise the sysctl net.netfilter.nf_conntrack_max on {node}");
+}
