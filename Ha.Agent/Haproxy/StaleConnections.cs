@@ -50,6 +50,16 @@ internal sealed class StaleConnections(HaproxyHost host)
     private static bool HasFailed(HaproxyServer server) =>
         server.State is HaproxyServerState.Down or HaproxyServerState.Maintenance;
 
+    // HAProxy 2.6 loses its tables in a reload that closely follows a start. A server's id is its position.
+    private static void RestoreChoice(
+        HaproxyControl control, string name, ImmutableArray<HaproxyServer> servers, IEnumerable<SessionCount> old)
+    {
+        var used =
+            servers.FirstOrDefault(server => !HasFailed(server) && old.Any(row => row.Address == server.Address));
+        if (used is null) return;
+        control.Query($"set table {name} key {ProxyNames.ServerInUseKey} data.server_id {servers.IndexOf(used) + 1}");
+    }
+
     private static Dictionary<string, bool> ReadBackends(GeneratedLayout layout)
     {
         var (found, backend) = (new Dictionary<string, bool>(StringComparer.Ordinal), "");
@@ -84,6 +94,7 @@ internal sealed class StaleConnections(HaproxyHost host)
             .Split(' ', '\n').FirstOrDefault(static word => word.StartsWith(ServerField, StringComparison.Ordinal));
         var statistics = control.Query($"show stat {name} 6 -1");
         if (StatusText.Backends(statistics.Text) is not [{ Servers: var servers }]) return statistics.Problem is null;
+        if (usesOneServer && chosen is null) RestoreChoice(control, name, servers, old);
         var inUse = servers.FirstOrDefault(server => ServerField + server.Name == chosen && !HasFailed(server));
         foreach (var server in servers)
         {

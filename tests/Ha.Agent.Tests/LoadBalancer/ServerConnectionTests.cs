@@ -92,6 +92,23 @@ public sealed class ServerConnectionTests : IDisposable
     }
 
     [Fact]
+    public void ReloadThatLosesTheTable_KeepsTheServerThatHasConnections()
+    {
+        Load(Database);
+        WaitUntilFirstIs(HaproxyServerState.Down);
+        var pooled = Connect("second");
+        first.Start();
+
+        // Without peers, every reload empties the table.
+        Load(Database with { Timeouts = new() { Client = "1h" } });
+        Wait.Until(() => bench.Host.Run(() => bench.Instances.Query(HaproxyBench.Id, "show table ha.database"))
+            is { } table && table.Text.Contains("server_id="), "the restored entry", 30);
+
+        Connect("second");
+        Assert.Equal("second", Ask(pooled));
+    }
+
+    [Fact]
     public void RemovedServerOfADatabase_LosesItsConnections_ButARenamedOneKeepsThem()
     {
         Load(Database with { Servers = [Database.Servers[1]] });
