@@ -50,6 +50,30 @@ public sealed class ServiceCombinationTests : PackageScenario
         AssertOperatorCannotDisableARawRule();
     }
 
+    [Fact]
+    public void AdministratorsCookieAlone_DownloadsNoBackup()
+    {
+        BootCluster();
+        WaitForDashboards();
+        Api(Token, "POST", "api/v1/accounts",
+            """{"name":"alice","role":"administrator","password":"long enough pw"}""");
+
+        var result = S2.Run("bash", "-c", $$"""
+            cd /root; web=https://{{Vip}}:8080
+            form() { grep -oP 'name="__RequestVerificationToken" value="\K[^"]+' | head -1; }
+            token=$(curl -sk -c jar $web/sign-in | form)
+            curl -sk -b jar -c jar -o /dev/null -w '%{http_code}\n' $web/sign-in \
+                -d "_handler=sign-in&__RequestVerificationToken=$token&UserName=alice" -d 'Password=long enough pw'
+            token=$(curl -sk -b jar $web/account | form)
+            curl -sk -b jar $web/configuration/backup \
+                -d "__RequestVerificationToken=$token&passphrase=twelve-characters&repeated=twelve-characters" \
+                | head -c 8
+            """);
+
+        Assert.StartsWith("302", result);
+        Assert.DoesNotContain("HABACKUP", result);
+    }
+
     private static string? Ask(StreamReader connection)
     {
         try
