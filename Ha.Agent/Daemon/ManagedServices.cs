@@ -16,7 +16,6 @@ internal sealed class ManagedServices : IDisposable
     private readonly LocalServices local;
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
-    private readonly ConfigurationStore store;
     private readonly ConfigurationMerger merger;
     private readonly PeerWatch peerWatch;
     private readonly ServicePlanner planner;
@@ -24,7 +23,7 @@ internal sealed class ManagedServices : IDisposable
     public ManagedServices(AgentContext agent, LocalServices local, ConfigurationStore store,
         PendingCommands commands, ClusterFacts facts, bool canEncrypt)
     {
-        (this.local, this.store) = (local, store);
+        this.local = local;
         var state = agent.Paths.StateDirectory;
         var blobs = new BlobStore(Path.Combine(state, StoreDisk.Blobs));
         Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
@@ -104,8 +103,7 @@ internal sealed class ManagedServices : IDisposable
     }
 
     private IEnumerable<ServiceFinding> Merge() =>
-        merger.Poll(editor.Conflict is not null && Files.Overview.CanMerge ? store.Sides : null) is { } conflict
-            ? [conflict] : [];
+        merger.Poll(Files.Overview.CanMerge ? editor.Sides : null) is { } conflict ? [conflict] : [];
 
     private LocalHaproxy? FindHaproxy(string resource) =>
         Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings

@@ -34,6 +34,9 @@ internal sealed class ConfigurationEditor(ConfigurationStore store,
     /// <summary>The configuration that the members run, which during a conflict may be another node's.</summary>
     public ConfigurationDocument InUse => store.Sides?.InUse ?? Current;
 
+    /// <summary>Both sides of a conflict, if this node has them.</summary>
+    public ConfigurationSides? Sides => Conflict is null ? null : store.Sides;
+
     /// <summary>Why no partial change is possible; null if one is.</summary>
     public ChangeRejection? Conflict => cluster() is { HasConfigurationConflict: true }
         ? new() { Kind = ChangeRejectionKind.Conflict, Detail = ConflictDetail } : null;

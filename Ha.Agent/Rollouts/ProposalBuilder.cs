@@ -97,8 +97,8 @@ internal sealed class ProposalBuilder(
             before = found;
         }
 
-        // A conflict without unused values is that of an older release, which only a user ends.
         var next = values.With(decision.Paths, after, context.Writer, revision.Version + 1);
+        // Having no unused values is not enough: a conflict that an older release has recorded never has any.
         var isResolved = (change.EndsConflict || decision.EndsMerge) && revision.IsMerging != true
             && !next.Unused(after).Exists(value => FileEdits.IsOfUser(after, value));
         revision = revision with { Values = next.Pack(after), Conflict = isResolved ? null : revision.Conflict };
