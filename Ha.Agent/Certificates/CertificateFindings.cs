@@ -6,13 +6,9 @@ namespace Ha.Agent.Certificates;
 /// <summary>Derives the problems of managed certificates: at most one finding of each kind.</summary>
 internal sealed class CertificateFindings(CertificateSources sources, Renewals renewals)
 {
-    /// <summary>An ACME order or its rollout fails.</summary>
-    public const string Order = "certificateOrder";
-
-    public const string Expiry = "managedCertificateExpiry";
-
-    /// <summary>This node could not renew a certificate as the leader.</summary>
-    public const string ClientMissing = "acmeClientMissing";
+    /// <summary>A third failure comes ten minutes after the first, so it is no passing fault of the authority.
+    /// </summary>
+    private const int UrgentFailures = 3;
 
     /// <summary>This node cannot read or write the files.</summary>
     public const string Storage = "certificateStorage";
@@ -23,7 +19,8 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
         var (set, now) = (inventory.Content.Name, sources.Clock.GetUtcNow());
         if (inventory.All.Any(static stored => stored.Acme is not null) && sources.FindLego() is null)
         {
-            yield return Finding(set, ClientMissing, CertificateMessages.CertificateClientMissing(sources.Node),
+            yield return Finding(set, ServiceFinding.AcmeClientMissing,
+                CertificateMessages.CertificateClientMissing(sources.Node),
                 CertificateMessages.CertificateClientRemedy());
         }
 
@@ -32,17 +29,24 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
         {
             var served = failing.Facts.IsPlaceholder ? CertificateMessages.CertificatePlaceholderServed()
                 : CertificateMessages.CertificateCurrentServed(Validity(failing));
-            var problem = CertificateMessages.CertificateOrderFailing(
-                failing.Name, served, renewals.ProblemOf(failing)!, alsoFailing.Length);
-            yield return Finding(set, Order, problem, CertificateMessages.CertificateOrderRemedy(failing.Name));
+            Message With(string output) =>
+                CertificateMessages.CertificateOrderFailing(failing.Name, served, output, alsoFailing.Length);
+            yield return Finding(set, ServiceFinding.CertificateOrder, With(renewals.ProblemOf(failing)!),
+                CertificateMessages.CertificateOrderRemedy(failing.Name)) with
+            {
+                Title = With("").Text,
+                IsUrgent = alsoFailing.Append(failing).Any(stored => stored.Acme!.Failures >= UrgentFailures
+                    || (!stored.Facts.IsPlaceholder && RenewalSchedule.IsExpiring(stored.Facts, now))),
+            };
         }
 
         if (ByExpiry(stored => !stored.Facts.IsPlaceholder && RenewalSchedule.IsExpiring(stored.Facts, now))
             is [var first, .. var others])
         {
-            yield return Finding(set, Expiry,
+            yield return Finding(set, ServiceFinding.ManagedCertificateExpiry,
                 CertificateMessages.CertificateExpiring(first.Name, Validity(first), others.Length),
-                CertificateMessages.CertificateExpiryRemedy(first.Name, first.Source == CertificateSource.Upload));
+                CertificateMessages.CertificateExpiryRemedy(first.Name, first.Source == CertificateSource.Upload))
+                with { IsUrgent = true };
         }
 
         if (FindRejected(inventory, now) is { } rejected) yield return rejected;
@@ -65,16 +69,25 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
             !service.Certificates.IsEmpty && service.Certificates.All(inventory.Served.ContainsKey)).ToList();
         var warnings = new ServiceWarnings(services, inventory.Served, now);
         var affected = services.Where(static service => service.Maintenance != true)
-            .Select(service => (service.Id, Cause: warnings.FindRejected(service)))
+            .Select(service => (service.Id, Cause: FindUnissued(service) ?? warnings.FindRejected(service)))
             .Where(static service => service.Cause is not null).ToList();
         if (affected is not [(var id, var (name, host)), ..]) return null;
-        return Finding(inventory.Content.Name, ServiceFinding.CertificateRejected,
-            host is null ? CertificateMessages.CertificateExpiredInUse(id, name, affected.Count - 1)
-                : CertificateMessages.CertificateMismatchInUse(id, name, host, affected.Count - 1),
-            host is null
-                ? CertificateMessages.CertificateExpiryRemedy(
-                    name, inventory.Find(name)!.Source == CertificateSource.Upload)
-                : CertificateMessages.CertificateMismatchRemedy(id));
+        var (stored, others) = (inventory.Find(name)!, affected.Count - 1);
+        var (problem, remedy) = host is not null
+            ? (CertificateMessages.CertificateMismatchInUse(id, name, host, others),
+                CertificateMessages.CertificateMismatchRemedy(id))
+            : stored.Facts.IsPlaceholder
+                ? (CertificateMessages.CertificatePlaceholderInUse(id, name, others),
+                    CertificateMessages.CertificateOrderRemedy(name))
+                : (CertificateMessages.CertificateExpiredInUse(id, name, others),
+                    CertificateMessages.CertificateExpiryRemedy(name, stored.Source == CertificateSource.Upload));
+        return Finding(inventory.Content.Name, ServiceFinding.CertificateRejected, problem, remedy)
+            with { Services = [.. affected.Select(static service => service.Id)] };
+
+        // Until the first order has failed, its placeholder is a normal step of setting up a service.
+        (string, string?)? FindUnissued(ServiceDefinition service) => service.Certificates.All(name =>
+            inventory.Find(name) is { Facts.IsPlaceholder: true } unissued && renewals.ProblemOf(unissued) is not null)
+            ? (service.Certificates[0], null) : null;
     }
 
     private ServiceFinding Finding(string set, string kind, Message problem, Message remedy) =>

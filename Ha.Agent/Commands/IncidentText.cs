@@ -26,6 +26,7 @@ internal static class IncidentText
             ("Duration", Duration(incident.StartedAt, incident.EndedAt, now)),
             ("Nodes", string.Join(", ", incident.Nodes)),
             ("Virtual IPs", string.Join(", ", incident.Addresses)),
+            ("Services", string.Join(", ", incident.Services)),
             ("Effect", incident.Effect),
             ("Remedy", incident.Remedy),
             ("Merged IDs", string.Join(", ", incident.MergedIds)),
@@ -52,13 +53,14 @@ internal static class IncidentText
 
     private static IEnumerable<string> Lines(ServiceOutage outage, DateTimeOffset now)
     {
-        var subject = outage.Addresses.IsEmpty ? outage.Group : string.Join(", ", outage.Addresses);
+        var subject = outage.Service is { } service ? $"service {service}"
+            : outage.Addresses.IsEmpty ? outage.Group : string.Join(", ", outage.Addresses);
         var move = outage is { Before: { } before, After: { } after } && before != after
             ? $", moved from {before} to {after}" : "";
-        yield return $"{Planned(outage.IsPlanned)}{subject}: no service for {Duration(outage.From, outage.To, now)}"
-            + move;
+        yield return $"{Planned(outage.IsPlanned)}{subject}: no service for {(outage.IsUpperBound ? "up to " : "")}"
+            + Duration(outage.From, outage.To, now) + move;
         yield return $"  {Period(outage.From, outage.To)}";
-        if (outage.Cause.Length > 0) yield return $"  Cause: {Printable.Line(outage.Cause)}";
+        if (outage.Cause.Length > 0) yield return $"  Cause: {Printable.Line(outage.Detail ?? outage.Cause)}";
     }
 
     private static IEnumerable<string> Lines(IncidentProblem part, DateTimeOffset now) =>

@@ -6,9 +6,9 @@ namespace Ha.Agent.Commands;
 internal static class IncidentsCommand
 {
     /// <summary>Prints the open incidents, then the resolved ones, each newest first.</summary>
-    public static int List(AgentPaths paths, bool withSwitchovers, bool json)
+    public static int List(AgentPaths paths, bool withSwitchovers, string? service, bool json)
     {
-        var retained = Fetch(paths);
+        var retained = Fetch(paths).RemoveAll(incident => service is not null && !incident.Services.Contains(service));
         ImmutableArray<Incident> shown =
         [
             .. retained.Where(incident => withSwitchovers || incident.Kind != IncidentKind.Switchover)

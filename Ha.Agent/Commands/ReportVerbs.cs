@@ -40,11 +40,12 @@ internal static class ReportVerbs
     {
         var id = Optional("ID", "Show this incident in detail. Default: list the incidents");
         var all = Flag("--all", "Also list switchovers");
+        var service = Valued("--service", "NAME", "List only the incidents that concern this service");
         return Verb("incidents", "Show open and recent incidents, with their outages and problems",
             (paths, line) => line.GetValue(id) is { } wanted
                 ? IncidentsCommand.Show(paths, wanted, line.GetValue(AsJson))
-                : IncidentsCommand.List(paths, line.GetValue(all), line.GetValue(AsJson)),
-            all, AsJson, id);
+                : IncidentsCommand.List(paths, line.GetValue(all), line.GetValue(service), line.GetValue(AsJson)),
+            all, service, AsJson, id);
     }
 
     private static Command Results()

@@ -90,14 +90,20 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 
     private static string Table(ImmutableArray<ServiceStatus> services) => services.IsEmpty
         ? "No service is defined. 'ha-agent service add --help' shows how to add one.\n"
-        : new StringBuilder().AppendTable(["SERVICE", "MODE", "LISTEN", "ROUTES", "SERVERS", "CERTIFICATES"],
-            services.Select(static status => status.Service).Select(static service => new[]
-            {
-                service.Id + (service.Maintenance == true ? " (maintenance)" : ""),
-                ValueText.Of(service.Mode ?? ServiceMode.Http), ValueText.Some(service.Listen),
-                ValueText.Some([.. service.Hosts, .. service.Paths]),
-                ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
-                ValueText.Some(service.Certificates),
-            })).AppendSection("Warnings", [.. services.SelectMany(static status => status.Warnings,
+        : new StringBuilder()
+            .AppendTable(["SERVICE", "MODE", "LISTEN", "ROUTES", "SERVERS", "CERTIFICATES", "STATE"],
+                services.Select(static status => Row(status.Service, status.Health)))
+            .AppendSection("Problems", [.. services.Select(static status => status.Health?.Cause).OfType<string>()
+                .Distinct()])
+            .AppendSection("Warnings", [.. services.SelectMany(static status => status.Warnings,
                 static (status, warning) => $"{status.Service.Id}: {warning}")]).ToString();
+
+    private static string[] Row(ServiceDefinition service, ServiceHealth? health) =>
+    [
+        service.Id + (service.Maintenance == true ? " (maintenance)" : ""),
+        ValueText.Of(service.Mode ?? ServiceMode.Http), ValueText.Some(service.Listen),
+        ValueText.Some([.. service.Hosts, .. service.Paths]),
+        ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
+        ValueText.Some(service.Certificates), ValueText.Of(health?.State ?? ServiceState.Unknown),
+    ];
 }

@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;
@@ -5,7 +6,7 @@ namespace Ha.Agent.Commands;
 /// <summary>The default output of <c>ha-agent status</c>: cluster health, nodes, groups and active problems.</summary>
 internal static class StatusSummary
 {
-    private const int MaxEvents = 5;
+    private const int MaxEvents = 5, MaxOnlineServices = 20;
 
     /// <param name="open">The warnings and errors that still apply, oldest first.</param>
     public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> open, DateTimeOffset now)
@@ -21,6 +22,7 @@ internal static class StatusSummary
                 cluster.Groups.Select(group => GroupRow(group, now)));
         }
 
+        AppendServices(text, cluster, verdict.Services);
         if (!cluster.VirtualServers.IsEmpty)
         {
             text.AppendTable(["VIRTUAL SERVER", "REAL SERVER", "STATE", "WEIGHT", "CONNECTIONS", "DETAILS"],
@@ -34,6 +36,24 @@ internal static class StatusSummary
         if (!cluster.Warnings.IsEmpty || events.Contains(true))
             text.AppendLine().AppendLine("There are configuration warnings; see 'ha-agent status --verbose'.");
         return text.ToString();
+    }
+
+    // Services that need attention come first, and are all listed.
+    private static void AppendServices(
+        StringBuilder text, ClusterSnapshot cluster, ImmutableArray<ServiceHealth> states)
+    {
+        if (states.IsEmpty) return;
+        var services = states.Zip(cluster.Services).ToLookup(static pair => pair.First.State == ServiceState.Online);
+        text.AppendTable(["SERVICE", "STATE", "NODE", "LISTEN", "DETAILS"], services[false]
+            .Concat(services[true].Take(MaxOnlineServices)).Select(static pair => new[]
+            {
+                pair.First.Id, ValueText.Of(pair.First.State), pair.First.Node ?? "-",
+                ValueText.Some([.. pair.Second.Listen
+                    .Select(static port => $"{new HostPort(port.Address, port.Port)}")]),
+                pair.First.Cause ?? "",
+            }));
+        if (services[true].Count() - MaxOnlineServices is > 0 and var more)
+            text.AppendLine($"{more} more services are online; see 'ha-agent service list'.");
     }
 
     private static string Level(VerdictLevel level) => level switch

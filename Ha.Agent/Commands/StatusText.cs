@@ -22,6 +22,9 @@ internal static class StatusText
                 $"STALE: the heartbeat loop of {cluster.Node} has not responded for {ValueText.Duration(age)}");
         text.Append(Groups(cluster, now)).AppendLine();
         text.Append(Nodes(cluster, now));
+        text.AppendSection("Services", verdict.Services.Select(static service =>
+            $"{service.Id}  {ValueText.Of(service.State)}{(service.Node is { } node ? $" on {node}" : "")}"
+            + (service.Cause is { } cause ? $": {cause}" : "")));
         text.AppendSection("Problems", verdict.Problems.Select(problem => Describe(problem, now)));
         Work(text, cluster, now);
         text.AppendLine().AppendLine($"Guarantee: {cluster.Promise}");

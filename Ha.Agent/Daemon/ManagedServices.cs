@@ -7,6 +7,7 @@ using Ha.Agent.LocalInstall;
 using Ha.Agent.Rollouts;
 using Ha.Agent.Service;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Daemon;
 
@@ -46,6 +47,7 @@ internal sealed class ManagedServices : IDisposable
             Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
             CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
+            States = () => local.Cluster() is { } cluster ? ServiceStates.Of(cluster) : [],
             NodeAddresses = () =>
                 addresses.FindAll([.. (local.Cluster()?.Nodes ?? []).SelectMany(static node => node.Hardware)]),
         };

@@ -20,8 +20,10 @@ internal static class CheckRequest
             : response with { IsReached = response.IsReached || socket.Connected };
     }
 
-    public static string Text(string host, string path) =>
-        $"GET {path} HTTP/1.1\r\nHost: {host}\r\nUser-Agent: ha-agent\r\nAccept: */*\r\nConnection: close\r\n\r\n";
+    /// <param name="headers">Further header lines, each with its line end.</param>
+    public static string Text(string host, string path, string headers = "") =>
+        $"GET {path} HTTP/1.1\r\nHost: {host}\r\nUser-Agent: ha-agent\r\nAccept: */*\r\n{headers}"
+        + "Connection: close\r\n\r\n";
 
     /// <summary>The status code at the start of a response; null if it is not HTTP/1.</summary>
     public static int? StatusOf(string response) =>

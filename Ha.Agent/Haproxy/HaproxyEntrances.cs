@@ -1,3 +1,5 @@
+using Ha.Core.Configuration.LoadBalancer;
+
 namespace Ha.Agent.Haproxy;
 
 /// <summary>A port on which HAProxy serves clients. A port that expects the PROXY protocol counts as plain TCP.
@@ -7,7 +9,11 @@ namespace Ha.Agent.Haproxy;
 /// <param name="HasDefaultRoute">Whether the frontend has a destination for requests that match no rule.</param>
 /// <param name="DropsFrequentClients">Whether a rate limit rejects clients in a way that resembles an outage.</param>
 internal sealed record FrontendPort(
-    int Number, bool IsTls, bool IsHttp, bool HasDefaultRoute, bool DropsFrequentClients);
+    int Number, bool IsTls, bool IsHttp, bool HasDefaultRoute, bool DropsFrequentClients)
+{
+    /// <summary>Whether the frontend is generated for load-balanced services.</summary>
+    public bool IsGenerated { get; init; }
+}
 
 /// <summary>
 /// The ports on which an HAProxy serves clients, according to its configuration. Frontends that only report on HAProxy
@@ -72,7 +78,10 @@ internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> envi
                 found.AddRange(section.ClientBinds());
                 var isDefaults = words[0] == "defaults";
                 section = new Section(words[0], words is [_, .., "from", var parent]
-                    ? namedDefaults.GetValueOrDefault(parent) : isDefaults ? null : lastDefaults);
+                    ? namedDefaults.GetValueOrDefault(parent) : isDefaults ? null : lastDefaults)
+                {
+                    IsGenerated = words is [_, var title, ..] && ProxyNames.IsGenerated(title),
+                };
                 if (isDefaults) lastDefaults = section;
                 if (isDefaults && words is [_, not "from" and var name, ..]) namedDefaults[name] = section;
             }
@@ -90,6 +99,8 @@ internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> envi
         private bool tracksClients = defaults?.tracksClients ?? false, dropsClients = defaults?.dropsClients ?? false;
 
         public string Kind => kind;
+
+        public bool IsGenerated { get; init; }
 
         private string Mode { get; set; } = defaults?.Mode ?? "tcp";
 
@@ -122,7 +133,10 @@ internal sealed class HaproxyEntrances(string config, IReadOnlyList<string> envi
             var isHttp = isDirect && !isTls && Mode == "http" && !words.Contains("h2");
             return words[1].Split(',').Select(BindAddress.Read).OfType<BindAddress>().SelectMany(Numbers,
                 (address, number) => new Bind(address.Address, !words.Contains("v6only"),
-                    new FrontendPort(number, isTls, isHttp, HasDefaultRoute, tracksClients && dropsClients)));
+                    new FrontendPort(number, isTls, isHttp, HasDefaultRoute, tracksClients && dropsClients)
+                    {
+                        IsGenerated = IsGenerated,
+                    }));
         }
 
         private static IEnumerable<int> Numbers(BindAddress range) => (range.LastPort - range.Port) switch

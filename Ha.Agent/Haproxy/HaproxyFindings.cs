@@ -33,7 +33,10 @@ internal static class HaproxyFindings
             var validity = CertificateEnds.Validity(first, status.At);
             yield return new(node, id, ServiceFinding.CertificateExpiry,
                 HaproxyFileMessages.HaproxyCertificateProblem(node, first.Path, validity, others.Length).Text,
-                HaproxyFileMessages.HaproxyCertificateRemedy(id, node).Text);
+                HaproxyFileMessages.HaproxyCertificateRemedy(id, node).Text)
+            {
+                IsUrgent = true, HasExpired = first.EndsAt <= status.At,
+            };
         }
     }
 }

@@ -17,19 +17,25 @@ internal sealed class Proxies
 
     private readonly List<HaproxyBackend> backends = [];
     private readonly Dictionary<string, List<HaproxyServer>> servers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, HaproxyTraffic> probes = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string), HaproxyServerAdmin> states = [];
 
     /// <summary>The servers that the file disables, regardless of later runtime commands.</summary>
     public HashSet<(string Backend, string Server)> Disabled { get; } = [];
 
-    public ImmutableArray<HaproxyFrontend> Frontends => frontends.ToImmutable();
+    public ImmutableArray<HaproxyFrontend> Frontends =>
+    [
+        .. frontends.Select(frontend => probes.TryGetValue(frontend.Name + ProxyNames.ProbeSuffix, out var traffic)
+            ? frontend with { ProbeTraffic = traffic } : frontend),
+    ];
 
     public ImmutableArray<HaproxyBackend> Backends =>
     [
-        .. backends.Where(static backend => !IsPortCheck(backend.Name)).Select(backend => backend with
-        {
-            Servers = [.. servers.GetValueOrDefault(backend.Name, []).Select(server => Complete(backend, server))],
-        }),
+        .. backends.Where(static backend => !IsGenerated(backend.Name, ProxyNames.PortCheckSuffix))
+            .Select(backend => backend with
+            {
+                Servers = [.. servers.GetValueOrDefault(backend.Name, []).Select(server => Complete(backend, server))],
+            }),
     ];
 
     public void Take(StatRow row)
@@ -40,6 +46,9 @@ internal sealed class Proxies
         {
             case "0":
                 frontends.Add(new HaproxyFrontend(proxy, row.Text("mode"), row.Text("status"), row.Traffic()));
+                break;
+            case "1" when IsGenerated(proxy, ProxyNames.ProbeSuffix):
+                probes[proxy] = row.Traffic();
                 break;
             case "1":
                 backends.Add(Backend(proxy, row));
@@ -88,8 +97,8 @@ internal sealed class Proxies
             ? server with { Check = closed } : server with { IsReplica = backend.IsUp };
     }
 
-    private static bool IsPortCheck(string backend) =>
-        ProxyNames.IsGenerated(backend) && backend.EndsWith(ProxyNames.PortCheckSuffix, StringComparison.Ordinal);
+    private static bool IsGenerated(string backend, string suffix) =>
+        ProxyNames.IsGenerated(backend) && backend.EndsWith(suffix, StringComparison.Ordinal);
 
     private static HaproxyBackend Backend(string name, StatRow row) => new()
     {

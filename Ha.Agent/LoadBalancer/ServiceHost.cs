@@ -13,6 +13,9 @@ internal sealed record ServiceHost
 {
     public required string Node { get; init; }
 
+    /// <summary>The health of the services in use.</summary>
+    public Func<ImmutableArray<ServiceHealth>> States { get; init; } = static () => [];
+
     public required BlobStore Blobs { get; init; }
 
     /// <summary>An HAProxy by its resource id; null while its files are unknown.</summary>

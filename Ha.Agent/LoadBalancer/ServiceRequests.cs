@@ -42,8 +42,10 @@ internal sealed class ServiceRequests(
         // A failing disk must not hide the services.
         var warnings = topology.Haproxies.ToDictionary(static resource => resource,
             resource => FileErrors.OrDefault(() => files.WarningsOf(topology, resource)));
+        var states = host.States().ToLookup(static state => state.Id);
         return [.. document.Services.Select(service => new ServiceStatus
         {
+            Health = states[service.Id].FirstOrDefault(),
             Service = isRestricted ? ServiceMasks.Hide(service) : service,
             Tag = ServicePlanner.TagOf(service, document.Version),
             Resource = topology.HaproxyOf(service)!,

@@ -1,5 +1,3 @@
-using Ha.Core.Configuration.LoadBalancer;
-
 namespace Ha.Agent.Programs;
 
 /// <summary>The command of a health check or a hook, and the user that runs it.</summary>

@@ -10,8 +10,9 @@ internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterIn
 
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
-    /// <summary>The servers that have not passed a check since they failed, and whether each is down.</summary>
-    private Dictionary<DownServer, bool> failed = [];
+    /// <summary>The servers that have not passed a check since they failed, with the report of each that is down.
+    /// </summary>
+    private Dictionary<DownServer, DownServer?> failed = [];
 
     private DateTimeOffset windowStart;
     private int changes;
@@ -30,19 +31,19 @@ internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterIn
             (windowStart, changes) = (now, 0);
         }
 
-        var next = new Dictionary<DownServer, bool>();
+        var next = new Dictionary<DownServer, DownServer?>();
         foreach (var haproxy in haproxies.Where(static haproxy => haproxy.IsRunning)) Read(haproxy, next);
         failed = next;
-        return [.. next.Where(static entry => entry.Value).Select(static entry => entry.Key)];
+        return [.. next.Values.OfType<DownServer>()];
     }
 
-    private void Read(HaproxyStatus haproxy, Dictionary<DownServer, bool> next)
+    private void Read(HaproxyStatus haproxy, Dictionary<DownServer, DownServer?> next)
     {
         // An HAProxy that does not respond says nothing about its servers.
         if (haproxy.Problem is not null)
         {
-            foreach (var (server, isDown) in failed.Where(entry => entry.Key.Resource == haproxy.Resource))
-                next[server] = isDown;
+            foreach (var (server, report) in failed.Where(entry => entry.Key.Resource == haproxy.Resource))
+                next[server] = report;
             return;
         }
 
@@ -57,7 +58,8 @@ internal sealed class DownServerSearch(Func<string, bool> serves, Func<ClusterIn
                 var hasFailed = failed.ContainsKey(key);
                 // After a reload a server is "UP 1/3" until its first check.
                 var isFailed = isDown || (hasFailed && server is { Status: not "UP", IsReplica: false });
-                if (isFailed) next[key] = isDown;
+                var isUnresolved = server.Check?.Result == HaproxyServerCheck.Unresolved;
+                if (isFailed) next[key] = isDown ? key with { IsUnresolved = isUnresolved } : null;
                 if (isServing && isFailed != hasFailed && ++changes <= MaxEvents) Report(key, server, isFailed);
             }
         }

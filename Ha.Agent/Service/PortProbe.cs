@@ -204,6 +204,9 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
             Protocol = protocol,
             IsStandby = Target.IsStandby,
             IsNeverReached = problem is not null && !isReached,
+            IsSilent = problem is not null && lastFailure == AttemptOutcome.NoResponse,
+            IsGatewayError = problem is not null && lastFailure == AttemptOutcome.GatewayError,
+            IsGenerated = Target.Port.IsGenerated,
             Since = since,
             ProbedAt = Result?.ProbedAt ?? start.At,
         };

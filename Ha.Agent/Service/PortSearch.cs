@@ -19,7 +19,7 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
         haproxies.BindsOf(group.Id, address).DistinctBy(static bind => bind.Port.Number).Select(static bind =>
             new ServicePort(bind.Port.Number, ProtocolOf(bind.Port), new PortOrigin(bind.Resource))
             {
-                HasNoDefaultRoute = !bind.Port.HasDefaultRoute,
+                HasNoDefaultRoute = !bind.Port.HasDefaultRoute, IsGenerated = bind.Port.IsGenerated,
             });
 
     /// <summary>Whether a resource is an HAProxy whose configuration can be read.</summary>
@@ -79,10 +79,10 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
     private static bool IsUnmanagedService(ListenerOwner? owner, bool hasHaproxy) =>
         !AdministrativePrograms.Contains(owner?.Name) && !(hasHaproxy && owner?.Name is null or "haproxy");
 
-    // Requests would trip a rate limit, which does not see TCP probes.
+    // Requests would trip a rate limit, which does not see TCP probes. No rule keeps a ClientHello out of the log.
     private static string ProtocolOf(FrontendPort port) => port switch
     {
-        { DropsFrequentClients: false, IsTls: true } => ProbeProtocol.Tls,
+        { DropsFrequentClients: false, IsTls: true, IsGenerated: false } => ProbeProtocol.Tls,
         { DropsFrequentClients: false, IsHttp: true } => ProbeProtocol.Http,
         _ => ProbeProtocol.Tcp,
     };

@@ -1,4 +1,5 @@
 using Ha.Agent.Haproxy;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Service;
 
@@ -117,7 +118,7 @@ internal sealed class ProbeAttempt : IDisposable
         IsConnected = true;
         // The send buffer of a new socket takes the whole request.
         Socket.Send(protocol == ProbeProtocol.Tls ? ClientHello
-            : Encoding.ASCII.GetBytes(CheckRequest.Text(endPoint.ToString(), "/")));
+            : Encoding.ASCII.GetBytes(CheckRequest.Text(endPoint.ToString(), "/", $"{ProxyNames.ProbeHeader}: 1\r\n")));
         return null;
     }
 

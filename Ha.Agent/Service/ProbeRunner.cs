@@ -60,7 +60,7 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
             entry.IsPublished = target.Peer is null || holder == node;
             entry.IsActive = active.Contains(target.Group);
             entry.HasEmptyBackend = cluster.EmptyBackends.Any(backend =>
-                backend.Node == holder && backend.Resource == target.Port.Origin.Resource);
+                backend.Node == holder && backend.Resource == target.Port.Origin.Resource && !backend.IsPartial);
             entry.Peers = others.MinBy(static probe => (probe.Problem is not null, probe.Since));
             entry.IsWanted = target.Route switch
             {

@@ -35,6 +35,9 @@ internal sealed record ServicePort(int Number, string Protocol, PortOrigin Origi
 
     /// <summary>Whether HAProxy routes by rules only, and so may return 503 for an unknown host.</summary>
     public bool HasNoDefaultRoute { get; init; }
+
+    /// <summary>Whether load-balanced services use the port.</summary>
+    public bool IsGenerated { get; init; }
 }
 
 /// <summary>A port of a virtual IP that a node also serves on its own address, as that node announces it.</summary>

@@ -16,7 +16,6 @@ internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haprox
 /// </summary>
 internal sealed class ServiceWatch : IDisposable
 {
-    private const int MaxDownServers = 256;
     private const int MaxInbox = 256;
 
     /// <summary>The ports are planned in every round. HAProxy's status costs more, and is read less often.</summary>
@@ -55,10 +54,10 @@ internal sealed class ServiceWatch : IDisposable
         serverSearch = new(sources.Serves, post);
         findings = new(
             PeerTopics.ServiceFindings, HaJson.Default.ImmutableArrayServiceFinding, static found => found.Node, post);
-        backends = new(
-            PeerTopics.EmptyBackends, HaJson.Default.ImmutableArrayEmptyBackend, static backend => backend.Node, post);
+        backends = new(PeerTopics.EmptyBackends, HaJson.Default.ImmutableArrayEmptyBackend,
+            static backend => backend.Node, post, EmptyBackend.MaxPerNode);
         servers = new(PeerTopics.DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node,
-            post, MaxDownServers);
+            post, DownServer.MaxPerNode);
         guard = new DefectGuard("Observing the services failed, so their health may be outdated", warn);
         prober = new ServiceProber(publication, post, shortages, warn);
         thread = BackgroundThread.Start("service watch", Work);
@@ -129,7 +128,7 @@ internal sealed class ServiceWatch : IDisposable
             && resource.Nodes.Any(on => on.Node == cluster.Node && on.State == ResourceState.Started));
         var statuses = sources.Haproxies();
         var started = isStarted ? statuses : [];
-        backends.Publish(cluster, backendSearch.In(started));
+        backends.Publish(cluster, backendSearch.In(started, prober.Now()));
         servers.Publish(cluster, serverSearch.Update(cluster.Node, started, prober.Now()));
         findings.Publish(cluster, history.Update(
         [

@@ -24,12 +24,12 @@ internal sealed record ArchiveContent(
         WithoutOutage,
     }
 
-    /// <summary>Adds what the agent reports: its incidents, and the virtual IPs that are configured now.</summary>
-    public ArchiveContent With(RecentIncidents recent, IEnumerable<string> addresses, DateTimeOffset now)
+    /// <summary>Adds what the agent reports: its incidents, and the virtual IPs and services that exist.</summary>
+    public ArchiveContent With(RecentIncidents recent, IEnumerable<string> observed, DateTimeOffset now)
     {
         var next = With(recent.Incidents.Select(incident => IncidentRecord.Of(incident, now)), now);
-        return recent.ObservedFrom is not { } observedFrom ? next : next.With(addresses
-            .Select(address => new ObservationStart(address, now.ToMicroseconds()))
+        return recent.ObservedFrom is not { } observedFrom ? next : next.With(observed
+            .Select(id => new ObservationStart(id, now.ToMicroseconds()))
             .Append(new(ObservationStart.Cluster, observedFrom.ToMicroseconds())));
     }
 
@@ -79,19 +79,21 @@ internal sealed record ArchiveContent(
         ];
     }
 
-    /// <summary>The time from which all outages of a virtual IP are on record; null if nothing was observed.</summary>
-    /// <param name="address">The virtual IP.</param>
+    /// <summary>When the observation of a virtual IP or service began; null if nothing was observed.</summary>
+    /// <param name="id">Its <see cref="ObservationStart.Id"/>.</param>
     /// <param name="firstOutage">The start of its first outage, which shows that it was configured by then.</param>
-    public DateTimeOffset? RecordedFrom(string address, DateTimeOffset? firstOutage)
+    public DateTimeOffset? RecordedFrom(string id, DateTimeOffset? firstOutage)
     {
         if (!Starts.TryGetValue(ObservationStart.Cluster, out var cluster)) return null;
         var configured = Math.Min(
-            Starts.GetValueOrDefault(address, cluster).Since, firstOutage?.ToMicroseconds() ?? long.MaxValue);
-        var withOutage = Incidents.Values.Where(static record => ClassOf(record) == RetentionClass.WithOutage).ToList();
-        var evictedUntil = withOutage.Count < MaxPerClass ? 0
-            : withOutage.Min(static record => record.KnownUntil).ToMicroseconds();
-        return UnixTime.FromMicroseconds(Math.Max(cluster.Since, Math.Max(configured, evictedUntil)));
+            Starts.GetValueOrDefault(id, cluster).Since, firstOutage?.ToMicroseconds() ?? long.MaxValue);
+        return UnixTime.FromMicroseconds(Math.Max(cluster.Since, configured));
     }
+
+    /// <summary>The time before which outages may have been dropped, because there were too many.</summary>
+    public DateTimeOffset EvictedUntil() =>
+        Incidents.Values.Where(static record => ClassOf(record) == RetentionClass.WithOutage).ToList()
+            is { Count: >= MaxPerClass } full ? full.Min(static record => record.KnownUntil) : default;
 
     // If two incidents name each other, the one with the lower id survives.
     private static HashSet<string> AbsorbedIds(List<Incident> incidents)

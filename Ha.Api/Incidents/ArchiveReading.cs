@@ -19,18 +19,35 @@ internal sealed record ArchiveReading(
 
     public Availability Availability()
     {
-        var vips = VirtualIps.Of(Cluster);
-        var archive = Archive.With(Recent, vips.Select(static vip => vip.Address), At);
-        var outages = Outages.ByAddress(Incidents());
-        return new(At, [.. vips.Select(vip => Of(vip.Address, vip.Group, [.. outages[vip.Address]]))]);
-
-        AddressAvailability Of(string address, string group, List<ServiceOutage> own)
+        var (archive, incidents) = (Archive.With(Recent, ObservationStart.IdsOf(Cluster), At), Incidents());
+        var (ofAddress, ofService) = (Outages.ByAddress(incidents), Outages.ByService(incidents, Cluster));
+        var evictedUntil = archive.EvictedUntil();
+        return new(At, [.. VirtualIps.Of(Cluster).Select(vip => OfAddress(vip.Address, vip.Group))])
         {
-            var recordedFrom = archive.RecordedFrom(address, own.Min(static outage => (DateTimeOffset?)outage.From));
-            return new(address, group, Period(1), Period(30), Period(365));
+            Services = [.. Cluster.Services.Select(OfService)],
+        };
 
-            AvailabilityPeriod Period(int days) =>
-                Outages.Availability(own, new[] { At.AddDays(-days), recordedFrom ?? At }.Max(), At);
+        AddressAvailability OfAddress(string address, string group)
+        {
+            List<ServiceOutage> outages = [.. ofAddress[address]];
+            var period = Periods(address, outages, outages);
+            return new(address, group, period(1), period(30), period(365));
+        }
+
+        // The earlier outages of its address are not those of a new service.
+        ServiceAvailability OfService(ServiceSnapshot service)
+        {
+            var outages = ofService(service);
+            var period = Periods(ObservationStart.IdOf(service), outages,
+                outages.Where(static outage => outage.Service is not null));
+            return new(service.Id, period(1), period(30), period(365));
+        }
+
+        Func<int, AvailabilityPeriod> Periods(string id, List<ServiceOutage> outages, IEnumerable<ServiceOutage> own)
+        {
+            var recordedFrom = archive.RecordedFrom(id, own.Min(static outage => (DateTimeOffset?)outage.From)) ?? At;
+            return days =>
+                Outages.Availability(outages, new[] { At.AddDays(-days), recordedFrom, evictedUntil }.Max(), At);
         }
     }
 }

@@ -93,7 +93,7 @@ internal sealed class IncidentArchive(
         var state = agent.State;
         if (feed.Current is not { } recent || state.Snapshot is not { } cluster) return;
         var reportedAt = clock.GetUtcNow() - state.Age(clock).GetValueOrDefault();
-        Apply(archive => archive.With(recent, VirtualIps.Of(cluster).Select(static vip => vip.Address), reportedAt));
+        Apply(archive => archive.With(recent, ObservationStart.IdsOf(cluster), reportedAt));
     }
 
     private bool Apply(Func<ArchiveContent, ArchiveContent> change)

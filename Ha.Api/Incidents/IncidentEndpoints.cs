@@ -26,10 +26,11 @@ internal static class IncidentEndpoints
                 "which lists the requested id in 'mergedIds'." + WithoutAgent)
             .WithProblems(ProblemType.NotFound);
         routes.MapGet("/availability", AvailabilityAsync).WithName("getAvailability")
-            .WithSummary("Get the availability of the virtual IPs")
+            .WithSummary("Get the availability of the virtual IPs and services")
             .WithDescription(
-                "Returns the availability of each virtual IP over the last 24 hours, 30 days and 365 days. A period " +
-                "starts no earlier than the records of the address. An outage lasts from the last success before it " +
+                "Returns the availability of each virtual IP and service over the last 24 hours, 30 days and 365 " +
+                "days. A service is also unavailable while one of its virtual IPs is. A period " +
+                "starts no earlier than the records of its subject. An outage lasts from the last success before it " +
                 "to the first success after it; an ongoing one counts until 'at', and overlapping ones count once. " +
                 "Planned work and drills are listed separately and do not lower 'percent'." + WithoutAgent);
     }
@@ -40,7 +41,8 @@ internal static class IncidentEndpoints
         var (query, errors) = IncidentQuery.Parse(text);
         if (query is null) return ProblemResult.Malformed(errors);
         if (await archive.ReadAsync(context.RequestAborted) is not { } reading) return StateReading.NoState;
-        var found = reading.Incidents().Where(query.Matches).Take(query.Limit + 1).ToList();
+        var found = reading.Incidents().Where(incident => query.Matches(incident, reading.Cluster))
+            .Take(query.Limit + 1).ToList();
         return TypedResults.Ok(new Page<Incident>([.. found.Take(query.Limit)], found.Count > query.Limit
             ? NextPage.Link(context.Request, IncidentCursor.Of(found[query.Limit - 1]).ToString()) : null));
     }

@@ -8,6 +8,7 @@ internal sealed record IncidentQueryText
     [
         new("state", "Filter by state. An incident is open until it has 'endedAt'.", QueryValues.Of<IncidentState>()),
         new("kind", "Filter by kind. Default: every kind but switchover.", QueryValues.Of<IncidentKind>()),
+        new("service", "Return incidents that concern this load-balanced service, or an outage of its virtual IPs."),
         new("from", "Return incidents that are open, or ended at or after this time (RFC 3339)."),
         new("to", "Return incidents that started before this time (RFC 3339)."),
         KnownParameter.Cursor,
@@ -16,6 +17,7 @@ internal sealed record IncidentQueryText
 
     public string[]? State { get; init; }
     public string[]? Kind { get; init; }
+    public string? Service { get; init; }
     public string? From { get; init; }
     public string? To { get; init; }
     public string? Cursor { get; init; }
@@ -35,6 +37,8 @@ internal sealed record IncidentQuery(
     public const int DefaultLimit = 50;
     public const int MaxLimit = 500;
 
+    public string? Service { get; init; }
+
     public static (IncidentQuery? Query, ImmutableArray<ProblemError> Errors) Parse(IncidentQueryText text)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
@@ -42,16 +46,26 @@ internal sealed record IncidentQuery(
             QueryValues.Parse<IncidentState>(text.State, "?state", errors),
             QueryValues.Parse<IncidentKind>(text.Kind, "?kind", errors),
             QueryValues.Time(text.From, "?from", errors), QueryValues.Time(text.To, "?to", errors),
-            IncidentCursor.Parse(text.Cursor, errors), QueryValues.Limit(text.Limit, DefaultLimit, MaxLimit, errors));
+            IncidentCursor.Parse(text.Cursor, errors), QueryValues.Limit(text.Limit, DefaultLimit, MaxLimit, errors))
+        {
+            Service = text.Service,
+        };
         return errors.Count == 0 ? (query, []) : (null, errors.ToImmutable());
     }
 
-    public bool Matches(Incident incident) =>
-        (States.IsEmpty || States.Contains(incident.EndedAt is null ? IncidentState.Open : IncidentState.Resolved))
+    public bool Matches(Incident incident, ClusterSnapshot cluster) =>
+        (Service is null || Concerns(incident, cluster))
+        && (States.IsEmpty || States.Contains(incident.EndedAt is null ? IncidentState.Open : IncidentState.Resolved))
         && (Kinds.IsEmpty ? incident.Kind != IncidentKind.Switchover : Kinds.Contains(incident.Kind))
         && (From is null || incident.EndedAt is null || incident.EndedAt >= From)
         && (To is null || incident.StartedAt < To)
         && (Cursor is null || Cursor.Precedes(incident));
+
+    // An incident lists only the first services of an address that was unavailable.
+    private bool Concerns(Incident incident, ClusterSnapshot cluster) => incident.Services.Contains(Service!)
+        || (incident.Services.Length == Incident.MaxServices && cluster.Services.Any(service => service.Id == Service
+            && incident.Outages.Any(outage =>
+                outage.Service == Service || outage.Addresses.Intersect(service.Addresses()).Any())));
 }
 
 /// <summary>The last incident of a page. It is valid on every node, also after that incident is gone.</summary>

@@ -8,9 +8,24 @@ internal static class Outages
         .SelectMany(static outage => outage.Addresses, static (outage, address) => (outage, address))
         .ToLookup(static pair => pair.address, static pair => pair.outage, StringComparer.Ordinal);
 
+    /// <summary>Finds the outages of a service: its own, and those of the virtual IPs that it has now.</summary>
+    public static Func<ServiceSnapshot, List<ServiceOutage>> ByService(
+        IEnumerable<Incident> incidents, ClusterSnapshot cluster)
+    {
+        var outages = incidents.SelectMany(static incident => incident.Outages)
+            .ToLookup(static outage => outage.Service);
+        // Services share addresses. An address that a resource agent manages is known only by its group.
+        var ofAddress = cluster.Services.SelectMany(static service => service.Listen)
+            .DistinctBy(static port => port.Address).ToDictionary(static port => port.Address, port => outages[null]
+                .Where(outage => outage.Addresses.Contains(port.Address) || (outage.Addresses.IsEmpty
+                    && cluster.Groups.Any(group => group.Id == outage.Group
+                        && group.Resources.Any(resource => resource.Id == port.Resource)))).ToList());
+        return service => [.. outages[service.Id], .. service.Addresses().SelectMany(address => ofAddress[address])];
+    }
+
     /// <summary>
-    /// The availability of one virtual IP in a period. Time in which a planned and an unplanned outage overlap counts
-    /// as unplanned. An empty period is fully available.
+    /// The availability of one virtual IP or service in a period. Time in which a planned and an unplanned outage
+    /// overlap counts as unplanned. An empty period is fully available.
     /// </summary>
     public static AvailabilityPeriod Availability(
         IReadOnlyList<ServiceOutage> outages, DateTimeOffset from, DateTimeOffset to)

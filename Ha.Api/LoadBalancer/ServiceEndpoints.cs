@@ -27,8 +27,8 @@ internal static class ServiceEndpoints
         var services = api.MapGroup("/services").WithTags("Services");
         services.MapGet("", ListAsync).WithName("listServices").WithSummary("List services")
             .WithDescription(
-                "Returns each definition with the names under which /haproxy reports its state. Without the " +
-                "permission 'configure', header values and raw lines are masked as ***.")
+                "Returns each definition with its health, and the names under which /haproxy reports it. Without " +
+                "the permission 'configure', header values and raw lines are masked as ***.")
             .Produces<Page<ServiceStatus>>();
         services.MapPost("", AddAsync).WithName("createService").WithSummary("Create a service")
             .WithDescription($"A listen address that is not a virtual IP becomes one. {Restrictions}")

@@ -82,6 +82,7 @@ internal sealed class SecretMask
             .. incident.Outages.Select(outage => outage with
             {
                 Group = Name(outage.Group), Cause = AlertText(outage.Cause),
+                Detail = outage.Detail is { } detail ? AlertText(detail) : null,
             }),
         ],
     };
@@ -92,6 +93,7 @@ internal sealed class SecretMask
         Id = problem.Id is { } id ? Name(id) : null,
         Subject = Name(problem.Subject),
         Sentence = AlertText(problem.Sentence),
+        Title = problem.Title is { } title ? AlertText(title) : null,
         Remedy = problem.Remedy is { } remedy ? AlertText(remedy) : null,
         Group = problem.Group is { } group ? Name(group) : null,
         Target = problem.Target is { } target ? Name(target) : null,

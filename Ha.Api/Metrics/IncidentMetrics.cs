@@ -15,6 +15,19 @@ internal sealed class IncidentMetrics(IncidentFeed feed, IncidentArchive archive
             feed.Current is { } recent ? archive.Content.View(recent) : [], clock.GetUtcNow());
     }
 
+    public void WriteAvailability(MetricsText text, ClusterSnapshot cluster)
+    {
+        if (cluster.Services.IsEmpty || feed.Current is not { } recent) return;
+        text.Family("ha_service_availability_ratio",
+            "Share of the period without an unplanned outage of the service, as in GET /api/v1/availability.");
+        foreach (var (service, day, month, year) in
+            new ArchiveReading(archive.Content, recent, cluster, clock.GetUtcNow()).Availability().Services)
+        {
+            foreach (var (name, period) in new[] { ("24h", day), ("30d", month), ("365d", year) })
+                text.Value(period.Percent / 100, ("service", service), ("period", name));
+        }
+    }
+
     public void WriteOpenIncidents(MetricsText text)
     {
         if (feed.Current is not { } recent) return;

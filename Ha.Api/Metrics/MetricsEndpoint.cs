@@ -47,7 +47,8 @@ internal static class MetricsEndpoint
         var isFresh = state.IsFresh(clock);
         text.Family("ha_build_info", "The version of ha-api. The value is always 1.").Value(1, ("version", Version));
         text.Family("ha_agent_up", "1 if the local agent is running and reporting.").Flag(isFresh);
-        Verdict(text, VerdictEndpoints.Of(state, clock), isFresh);
+        var verdict = VerdictEndpoints.Of(state, clock);
+        Verdict(text, verdict, isFresh);
         if (state.Age(clock) is { } age)
             text.Family("ha_state_age_seconds", "Age of the cluster state on this node, in seconds.")
                 .Value(age.TotalSeconds);
@@ -61,6 +62,8 @@ internal static class MetricsEndpoint
         Nodes(text, cluster);
         Groups(text, cluster);
         Checks(text, cluster);
+        Services(text, verdict?.Services ?? []);
+        incidents.WriteAvailability(text, cluster);
         if (state.Alive is not { } alive) return text.ToString();
         text.Family("ha_heartbeat_lateness_seconds",
             "Maximum delay of this node's heartbeats in the last minute, in seconds.")
@@ -76,6 +79,15 @@ internal static class MetricsEndpoint
         CountByLevel(text.Family("ha_problems", "Number of active problems at each level."), problems);
         CountByLevel(text.Family("ha_unplanned_problems", "Number of active problems not caused by planned work."),
             problems.RemoveAll(static problem => problem.IsPlanned));
+    }
+
+    private static void Services(MetricsText text, ImmutableArray<ServiceHealth> services)
+    {
+        if (services.IsEmpty) return;
+        text.Family("ha_service_state", "State of the load-balanced service, as its clients experience it.");
+        foreach (var service in services) text.State(service.State, ("service", service.Id));
+        text.Family("ha_service_servers_down", "Number of the service's servers that are down on the active node.");
+        foreach (var service in services) text.Value(service.ServersDown, ("service", service.Id));
     }
 
     private static void CountByLevel(MetricsText text, ImmutableArray<VerdictProblem> problems)

@@ -49,6 +49,15 @@ internal sealed class Amounts
     {
         for (var i = 0; i < Count; i++) values[i] += other.values[i];
     }
+
+    /// <summary>The rest after a part is removed. It is never negative, although the two are read moments apart.
+    /// </summary>
+    public Amounts Without(Amounts part)
+    {
+        var rest = new Amounts();
+        for (var i = 0; i < Count; i++) rest.values[i] = Math.Max(0, values[i] - part.values[i]);
+        return rest;
+    }
 }
 
 /// <summary>The amounts of many subjects in one period, by subject id.</summary>

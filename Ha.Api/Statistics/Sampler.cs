@@ -60,7 +60,12 @@ internal sealed class Sampler
         var isComparable = before is not null || worker.UptimeSeconds <= MaxGapSeconds;
         var total = new Amounts();
         foreach (var frontend in haproxy.Frontends)
-            total.Add(Add(StatisticsSubject.Frontend(haproxy.Resource, frontend.Name), frontend, []));
+        {
+            var subject = StatisticsSubject.Frontend(haproxy.Resource, frontend.Name);
+            var probes = haproxy.Probes.FirstOrDefault(probed => probed.Name == frontend.Name);
+            total.Add(Add(subject, frontend, [], probes is null ? null : Count($"{subject.Id} probes", probes)));
+        }
+
         foreach (var backend in haproxy.Backends)
         {
             var subject = StatisticsSubject.Backend(haproxy.Resource, backend.Total.Name);
@@ -77,10 +82,14 @@ internal sealed class Sampler
         cluster[Amount.Readings] = isStandby ? 0 : 1;
         return worker;
 
-        Amounts Add(StatisticsSubject subject, ProxyCounters proxy, ReadOnlySpan<ProxyCounters> servers)
+        Amounts Count(string row, ProxyCounters proxy) => (worker.Rows[row] =
+            new(proxy.Counts, Increase(proxy.Counts, before?.Rows.GetValueOrDefault(row), before, worker))).Amounts;
+
+        Amounts Add(
+            StatisticsSubject subject, ProxyCounters proxy, ReadOnlySpan<ProxyCounters> servers, Amounts? probes = null)
         {
-            var amounts = Increase(proxy.Counts, before?.Rows.GetValueOrDefault(subject.Id), before, worker);
-            worker.Rows[subject.Id] = new(proxy.Counts, amounts);
+            // Not subtracted from the counters: their difference can fall, which would look like a new worker.
+            var amounts = probes is null ? Count(subject.Id, proxy) : Count(subject.Id, proxy).Without(probes);
             amounts[Amount.Connections] = proxy.Open;
             if (proxy.TimeMs is { } time && !servers.IsEmpty)
             {

@@ -4,6 +4,8 @@ namespace Ha.Api.Webhooks;
 
 internal static class IncidentAlertText
 {
+    private const int MaxServices = 10;
+
     public static AlertText Of(IncidentAlert alert, string cluster, string link)
     {
         var incident = alert.Incident;
@@ -11,6 +13,10 @@ internal static class IncidentAlertText
         (string Label, string? Value)[] details =
         [
             ("Effect", incident.Effect),
+            ("Details", DetailOf(incident)),
+            (incident.Services.Length == 1 ? "Service" : "Services",
+                string.Join(", ", incident.Services.Take(MaxServices))
+                + (incident.Services.Length > MaxServices ? " and more" : "")),
             (incident.Nodes.Length == 1 ? "Node" : "Nodes", string.Join(", ", incident.Nodes)),
             (incident.Addresses.Length == 1 ? "Address" : "Addresses", string.Join(", ", incident.Addresses)),
             ("Remedy", isResolved ? null : incident.Remedy ?? DefaultRemedy(incident)),
@@ -26,6 +32,12 @@ internal static class IncidentAlertText
             Link = link,
         };
     }
+
+    // The title omits the output of a tool, and what has changed since the incident began.
+    private static string? DetailOf(Incident incident) =>
+        incident.Outages.FirstOrDefault(outage => outage.Cause == incident.Title)?.Detail
+        ?? incident.Problems.FirstOrDefault(entry => entry.EndedAt is null && entry.Problem.Title == incident.Title)
+            ?.Problem.Sentence;
 
     private static string DefaultRemedy(Incident incident) => incident is { Kind: IncidentKind.Failure, EndedAt: null }
         ? "run 'ha-agent status'" : "No action is needed.";

@@ -6,7 +6,7 @@ public static class CertificateMessages
     /// <summary>A health problem: the most urgent failing order, and the number of others.</summary>
     public static Message CertificateOrderFailing(string certificate, Message served, string output, int others) =>
         Message.Of($"the ACME order for certificate {certificate}{More(others)} failed, and {served}"
-            + $"; output: {output:text}");
+            + $"{(output.Length > 0 ? $"; output: {output}" : "")}");
 
     public static Message CertificatePlaceholderServed() => Message.Of($"clients receive a self-signed placeholder");
 
@@ -50,6 +50,10 @@ public static class CertificateMessages
 
     public static Message CertificateExpiredInUse(string service, string certificate, int others) =>
         Message.Of($"clients reject service {service}, because its certificate {certificate} has expired"
+            + $"{OtherServices(others):text}");
+
+    public static Message CertificatePlaceholderInUse(string service, string certificate, int others) =>
+        Message.Of($"clients reject service {service}, because the order for its certificate {certificate} has failed"
             + $"{OtherServices(others):text}");
 
     public static Message CertificateMismatchInUse(string service, string certificate, string host, int others) =>

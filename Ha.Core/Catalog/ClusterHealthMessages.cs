@@ -66,8 +66,34 @@ public static class ClusterHealthMessages
         string service, IReadOnlyList<string> nodes, IReadOnlyList<string> resources) =>
         Message.Of($"{service} is running on {nodes:and} without {resources:and}");
 
-    public static Message HealthBackendEmpty(string backend) =>
-        Message.Of($"backend {backend} has no server available, so clients get errors");
+    /// <summary>In maintenance mode, the agent of the active node has stopped.</summary>
+    public static Message HealthGroupUnmanaged(string service) =>
+        Message.Of($"{service} is responding, but no running agent manages it");
+
+    /// <summary>Load-balanced services. The list is shortened if there are many.</summary>
+    public static Message HealthServices(IReadOnlyList<string> services, int count) => count == 1
+        ? Message.Of($"service {services}")
+        : count > services.Count ? Message.Of($"each of the services {services} and {count - services.Count} more")
+        : Message.Of($"each of the services {services:and}");
+
+    /// <summary>The service is null for a backend of the user's own files.</summary>
+    public static Message HealthBackendEmpty(string backend, string? service = null, bool isUnresolved = false) =>
+        service is null ? Message.Of($"backend {backend} has no server available, so clients get errors")
+        : Message.Of($"service {service} has no server available"
+            + $"{(isUnresolved ? ", because no server's name resolves" : ", so clients get errors"):text}");
+
+    public static Message HealthRequestsFailing(string service) =>
+        Message.Of($"every request to service {service} fails, although a server counts as up");
+
+    public static Message HealthCertificateRejected(string service) =>
+        Message.Of($"clients reject the certificate of service {service}");
+
+    public static Message HealthTooManyFailures(string node) =>
+        Message.Of($"more servers are down than {node} can report");
+
+    public static Message HealthClocksDiffer(string peer, string node, TimeSpan offset) =>
+        Message.Of($"the clock of {peer} is {ElapsedText.Of(offset.Duration())} "
+            + $"{(offset > TimeSpan.Zero ? "ahead of" : "behind"):text} that of {node}");
 
     public static Message HealthCheckFailingOnActiveNode(string service, string node, string check, string detail) =>
         Message.Of($"{service} is active on {node}, but health check {check} is failing there{Detail(detail)}");
@@ -92,10 +118,19 @@ public static class ClusterHealthMessages
         : Message.Of($"{node} is isolated: it reaches neither another node nor its gateway {gateway}");
 
     /// <summary>Servers of a backend fail HAProxy's health check. The list is shortened if there are many.</summary>
-    public static Message HealthServersDown(string backend, IReadOnlyList<string> servers, int count) => count == 1
-        ? Message.Of($"server {servers:and} of backend {backend} is down")
-        : Message.Of($"{count} servers of backend {backend} are down: {servers}"
-            + $"{(count > servers.Count ? $" and {count - servers.Count} more" : "")}");
+    /// <param name="service">Null for a backend of the user's own files.</param>
+    /// <param name="unresolved">A server whose DNS name does not resolve; null if there is none.</param>
+    public static Message HealthServersDown(
+        string backend, string? service, IReadOnlyList<string> servers, int count, string? unresolved)
+    {
+        var owner = service is null ? $"backend {backend}" : $"service {service}";
+        return count == 1
+            ? Message.Of($"server {servers:and} of {owner} is down"
+                + $"{(unresolved is null ? "" : ", because its name does not resolve"):text}")
+            : Message.Of($"{count} servers of {owner} are down: {servers}"
+                + $"{(count > servers.Count ? $" and {count - servers.Count} more" : "")}"
+                + $"{(unresolved is null ? "" : $"; the name of {unresolved} does not resolve")}");
+    }
 
     public static Message HealthAlertsFailing(IReadOnlyList<string> receivers) =>
         Message.Of($"alerts cannot be delivered to {receivers:and}");
@@ -111,7 +146,7 @@ public static class ClusterHealthMessages
     public static Message HealthServiceFinding(string finding) => Message.Of($"{finding:text}");
 
     public static Message HealthRestartWouldFail(string resource, string node, string error) =>
-        Message.Of($"{resource} would fail to restart on {node}: {error:text}");
+        Message.Of($"{resource} would fail to restart on {node}{Detail(error)}");
 
     public static Message HealthNodeNotReady(string node, Message obstacle) =>
         Message.Of($"{node} is not ready for failover: {obstacle}");
@@ -126,7 +161,7 @@ public static class ClusterHealthMessages
     public static Message HealthFencingNeedsOperator(string state) => Message.Of($"{state:text}");
 
     public static Message HealthFenceDeviceFailed(string device, string node, string detail) =>
-        Message.Of($"fence device {device} did not respond to {node}: {detail:text}");
+        Message.Of($"fence device {device} did not respond to {node}{Detail(detail)}");
 
     private static string Detail(string text) => text.Length > 0 ? $": {text}" : "";
 }

@@ -38,8 +38,9 @@ public static class FailoverCandidateMessages
     public static Message CandidateConfigurationDiffers(string node, string resource, string peer) =>
         Message.Of($"the configuration of {resource} on {node} differs from that on {peer}");
 
-    public static Message CandidateBackendEmpty(string node, string resource, string backend) =>
-        Message.Of($"backend {backend} of {resource} has no server available on {node}");
+    public static Message CandidateBackendEmpty(string node, string resource, string backend, string? service = null) =>
+        service is null ? Message.Of($"backend {backend} of {resource} has no server available on {node}")
+            : Message.Of($"service {service} has no server available on {node}");
 
     public static Message CandidatePortFailing(string node, int port, string detail) =>
         Message.Of($"{node} would not serve port {port}: {detail:text}");

@@ -18,19 +18,25 @@ public static class IncidentMessages
         : Message.Of($"the service on {services}"
             + $"{(count > services.Count ? $" and {count - services.Count} more" : "")}");
 
-    public static Message EffectUnavailable(string service, DateTimeOffset since) =>
-        Message.Of($"{service} has been unavailable since {since.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC");
+    public static Message EffectUnavailable(string service, DateTimeOffset since, bool isUpperBound) =>
+        Message.Of($"{service} has been unavailable since {since.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC"
+            + $"{(isUpperBound ? " or later" : ""):text}");
 
     /// <summary>The outages have ended. The node is null unless another node has taken over.</summary>
-    public static Message EffectInterrupted(string service, TimeSpan outage, string? node) =>
-        Message.Of($"{service} was unavailable for {ElapsedText.Of(outage)}"
+    public static Message EffectInterrupted(string service, TimeSpan outage, string? node, bool isUpperBound) =>
+        Message.Of($"{service} was unavailable for {(isUpperBound ? "up to " : ""):text}{ElapsedText.Of(outage)}"
             + $"{(node is null ? "" : $" and moved to {node}")}");
 
     /// <summary>A critical problem without a measured outage, such as an address with two owners.</summary>
     public static Message EffectPossible(bool isActive) =>
         Message.Of($"clients {(isActive ? "may get" : "may have got")} errors");
 
-    /// <summary>The incident has only warnings.</summary>
+    /// <summary>The incident has only warnings, but no probe from another node rules out an effect on clients.
+    /// </summary>
+    public static Message EffectUnverified(bool isActive) =>
+        Message.Of($"no outage {(isActive ? "has been" : "was")} detected");
+
+    /// <summary>The incident has only warnings, and probes have succeeded throughout.</summary>
     public static Message EffectNone(bool isActive) =>
         Message.Of($"clients {(isActive ? "are" : "were")} not affected");
 

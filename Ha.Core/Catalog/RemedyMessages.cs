@@ -79,6 +79,18 @@ public static class RemedyMessages
     public static Message RemedyCheckServers(string node) =>
         Message.Of($"run 'ha-agent haproxy' on {node} to see why the servers are down");
 
+    public static Message RemedyCheckNames(string node) =>
+        Message.Of($"correct the server's name, or its record in the DNS that {node} uses");
+
+    public static Message RemedyCheckApplication() =>
+        Message.Of($"check the application on the servers, and give the service a health check that detects this");
+
+    public static Message RemedySynchronizeClocks() =>
+        Message.Of($"run an NTP client on all nodes, because outages and certificates depend on the time");
+
+    public static Message RemedyStartAgents() =>
+        Message.Of($"run 'systemctl start ha-agent' on the stopped nodes before maintenance mode ends");
+
     public static Message RemedyEnableServer(string backend, string server, string actor, string reason) =>
         Message.Of($"run 'ha-agent haproxy ready {backend}/{server}'; {actor} took this server out of service"
             + $"{(reason.Length > 0 ? $" ({reason})" : "")}");

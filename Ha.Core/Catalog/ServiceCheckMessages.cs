@@ -14,6 +14,7 @@ public static class ServiceCheckMessages
     public static Message ServiceCheckPortBlocked(string problem) =>
         Message.Of($"{problem:text} while this node was active; check its firewall, then run `ha-agent cleanup`");
 
-    public static Message ServiceCheckBackendEmpty(string backend) =>
-        Message.Of($"all servers of backend {backend} are down");
+    public static Message ServiceCheckBackendEmpty(string backend, string? service) => service is null
+        ? Message.Of($"all servers of backend {backend} are down")
+        : Message.Of($"all servers of service {service} are down");
 }

@@ -42,7 +42,9 @@ public sealed record ActiveConfiguration
     public ImmutableArray<CheckDefinition> Checks { get; init; } = [];
 
     /// <summary>Whether it defines load-balanced services, which older releases cannot read.</summary>
-    public bool HasServices { get; init; }
+    public ImmutableArray<ServiceSnapshot> Services { get; init; } = [];
+
+    public bool HasServices => !Services.IsEmpty;
 
     public ImmutableArray<VirtualServer> VirtualServers { get; init; } = [];
 

@@ -1,3 +1,5 @@
+using Ha.Core.Configuration.LoadBalancer;
+
 namespace Ha.Core.Configuration;
 
 /// <summary>
@@ -37,7 +39,7 @@ public static class DocumentCompiler
             })],
             Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
             Checks = CheckCompiler.Compile(document),
-            HasServices = !document.Services.IsEmpty,
+            Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
             VirtualServers = document.VirtualServers,
             RoleHooks = document.RoleHooks,
             Vrrp = document.Vrrp is { Enabled: true } bridge ? bridge.Instances : [],

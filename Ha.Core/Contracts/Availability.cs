@@ -1,9 +1,22 @@
 namespace Ha.Core.Contracts;
 
-/// <summary>The availability of the virtual IPs: the response of <c>GET /api/v1/availability</c>.</summary>
+/// <summary>The availability of the virtual IPs and services: the response of <c>GET /api/v1/availability</c>.
+/// </summary>
 /// <param name="At">The end of all periods, UTC.</param>
 /// <param name="Items">One entry for each configured virtual IP.</param>
-public sealed record Availability(DateTimeOffset At, ImmutableArray<AddressAvailability> Items);
+public sealed record Availability(DateTimeOffset At, ImmutableArray<AddressAvailability> Items)
+{
+    /// <summary>One entry for each load-balanced service; empty from an older node.</summary>
+    public ImmutableArray<ServiceAvailability> Services { get; init => field = value.IsDefault ? [] : value; } = [];
+}
+
+/// <summary>The availability of one load-balanced service. The outages of its virtual IPs count too.</summary>
+/// <param name="Service">The name of the service.</param>
+/// <param name="Day">The last 24 hours.</param>
+/// <param name="Month">The last 30 days.</param>
+/// <param name="Year">The last 365 days.</param>
+public sealed record ServiceAvailability(
+    string Service, AvailabilityPeriod Day, AvailabilityPeriod Month, AvailabilityPeriod Year);
 
 /// <summary>The availability of one virtual IP.</summary>
 /// <param name="Address">The virtual IP.</param>

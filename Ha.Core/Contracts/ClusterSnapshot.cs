@@ -75,6 +75,9 @@ public sealed record ClusterSnapshot
     /// <summary>The ping nodes of ha.cf; empty when there are none, or from an older agent.</summary>
     public ImmutableArray<PingNodeSnapshot> PingNodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The load-balanced services, in configuration order; empty from an older agent.</summary>
+    public ImmutableArray<ServiceSnapshot> Services { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>HAProxy backends without an available server; empty if there are none or none were checked.</summary>
     public ImmutableArray<EmptyBackend> EmptyBackends { get; init => field = value.IsDefault ? [] : value; } = [];
 
@@ -152,6 +155,12 @@ public sealed record NodeSnapshot
 
     /// <summary>When the node was last seen, by the local node's clock; null if never.</summary>
     public DateTimeOffset? LastHeardAt { get; init; }
+
+    /// <summary>
+    /// The seconds by which the node's clock was ahead of the local one at its last heartbeat; negative if it was
+    /// behind. Null if they differed by less than 3 s, or from an older agent.
+    /// </summary>
+    public long? ClockOffsetSeconds { get; init; }
 
     /// <summary>
     /// True if the node is unreachable but not confirmed off, so it may still run services behind a partition.

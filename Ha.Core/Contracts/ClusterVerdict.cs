@@ -24,11 +24,15 @@ public enum VerdictLevel
 /// <param name="Level">The overall level.</param>
 /// <param name="Sentence">A one-line summary, without a final period. It includes the first problem.</param>
 /// <param name="Problems">The active problems, most severe first; empty if the cluster is healthy.</param>
-public sealed record ClusterVerdict(VerdictLevel Level, string Sentence, ImmutableArray<VerdictProblem> Problems);
+public sealed record ClusterVerdict(VerdictLevel Level, string Sentence, ImmutableArray<VerdictProblem> Problems)
+{
+    /// <summary>The state of each load-balanced service, in configuration order; empty from an older node.</summary>
+    public ImmutableArray<ServiceHealth> Services { get; init => field = value.IsDefault ? [] : value; } = [];
+}
 
 /// <summary>An active problem.</summary>
 /// <param name="Level">The severity of the problem.</param>
-/// <param name="Subject">The affected group, node, check or device, or <c>cluster</c>.</param>
+/// <param name="Subject">The affected group, resource, node, check or device, or <c>cluster</c>.</param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The command or step that fixes the problem; null if it clears automatically.</param>
 public sealed record VerdictProblem(VerdictLevel Level, string Subject, string Sentence, string? Remedy)
@@ -42,6 +46,12 @@ public sealed record VerdictProblem(VerdictLevel Level, string Subject, string S
     /// <summary>Identifies the problem for as long as it lasts, and when it returns; null from an older node.</summary>
     public string? Id { get; init; }
 
+    /// <summary>
+    /// The message without the output of a tool. In an incident, the message with which the problem began. Null if
+    /// that is <see cref="Sentence"/>.
+    /// </summary>
+    public string? Title { get; init; }
+
     /// <summary>When the problem appeared, UTC; null if that is not known yet.</summary>
     public DateTimeOffset? Since { get; init; }
 
@@ -54,6 +64,12 @@ public sealed record VerdictProblem(VerdictLevel Level, string Subject, string S
     /// <summary>Whether planned work, such as maintenance mode or a standby, causes the problem.</summary>
     public bool IsPlanned { get; init; }
 
+    /// <summary>Whether this warning ends in an outage unless an operator acts. Its incident is an error.</summary>
+    public bool IsUrgent { get; init; }
+
+    /// <summary>The load-balanced service that has the problem, or the first of several; null if none.</summary>
+    public string? Service { get; init; }
+
     /// <summary>The node that has the problem; null if it is not about one node.</summary>
     public string? Node { get; init; }
 
@@ -65,6 +81,9 @@ public sealed record VerdictProblem(VerdictLevel Level, string Subject, string S
 
     /// <summary>The group or node that the action applies to; null for the whole cluster or no action.</summary>
     public string? Target { get; init; }
+
+    /// <summary>The message for a headline.</summary>
+    public string Brief() => Title ?? Sentence;
 }
 
 /// <summary>An API request that fixes a problem. Values may be added.</summary>

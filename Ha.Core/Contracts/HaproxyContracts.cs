@@ -171,7 +171,11 @@ public sealed record HaproxyTraffic
 /// <param name="Mode"><c>http</c>, <c>tcp</c>, …; empty if not reported.</param>
 /// <param name="Status"><c>OPEN</c>, <c>STOP</c>, …</param>
 /// <param name="Traffic">The traffic counters.</param>
-public sealed record HaproxyFrontend(string Name, string Mode, string Status, HaproxyTraffic Traffic);
+public sealed record HaproxyFrontend(string Name, string Mode, string Status, HaproxyTraffic Traffic)
+{
+    /// <summary>The part of <see cref="Traffic"/> that the cluster's own probes cause; null if unknown.</summary>
+    public HaproxyTraffic? ProbeTraffic { get; init; }
+}
 
 /// <summary>An HAProxy backend.</summary>
 public sealed record HaproxyBackend
@@ -210,8 +214,29 @@ public sealed record HaproxyBackend
     public required ImmutableArray<HaproxyServer> Servers { get; init; }
 }
 
-/// <summary>A backend that receives client requests but has no available server, so HAProxy returns errors.</summary>
+/// <summary>
+/// A backend that has no available server, so HAProxy returns errors. A backend of the user's own files counts only
+/// while it gets requests, or while no other has a server.
+/// </summary>
 /// <param name="Node">The node that runs this HAProxy.</param>
 /// <param name="Resource">Id of the resource.</param>
 /// <param name="Backend">The backend name.</param>
-public sealed record EmptyBackend(string Node, string Resource, string Backend);
+public sealed record EmptyBackend(string Node, string Resource, string Backend)
+{
+    /// <summary>A node reports at most this many.</summary>
+    public const int MaxPerNode = 64;
+
+    /// <summary>
+    /// Whether the virtual IP stays available: the backend is that of a service, or another backend has a server.
+    /// </summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>Whether a server passes its health check, but every client request fails.</summary>
+    public bool FailsRequests { get; init; }
+
+    /// <summary>The time from the last sign of a healthy server until the backend was found empty.</summary>
+    public int DetectionSeconds { get; init; }
+
+    /// <summary>Whether both mean the same backend, on any node.</summary>
+    public bool IsSame(EmptyBackend other) => (Resource, Backend) == (other.Resource, other.Backend);
+}

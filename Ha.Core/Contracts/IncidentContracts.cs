@@ -3,6 +3,9 @@ namespace Ha.Core.Contracts;
 /// <summary>The problems and outages that have one cause. All times are UTC.</summary>
 public sealed record Incident
 {
+    /// <summary>The most entries of <see cref="Services"/>.</summary>
+    public const int MaxServices = 64;
+
     /// <summary>The permanent id, for example <c>20261227-120003-s2</c>. It is safe in a URL.</summary>
     public required string Id { get; init; }
 
@@ -11,7 +14,8 @@ public sealed record Incident
 
     /// <summary>
     /// The worst effect so far. Critical: clients had no service for 3 s or more, or two nodes held one address.
-    /// Error: a shorter outage, such as a failover. Warning: clients were not affected. Info: planned work.
+    /// Error: a shorter outage, such as a failover, or a problem that ends in an outage unless an operator acts.
+    /// Warning: another problem. Info: planned work.
     /// </summary>
     public required EventSeverity Severity { get; init; }
 
@@ -35,6 +39,12 @@ public sealed record Incident
 
     /// <summary>The virtual IPs that the problems and outages concern.</summary>
     public ImmutableArray<string> Addresses { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The load-balanced services that the problems and outages concern; at most 64.</summary>
+    public ImmutableArray<string> Services { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Whether probes have verified that the incident does not affect clients.</summary>
+    public bool IsHarmless { get; init; }
 
     /// <summary>The problems, in the order of their starts.</summary>
     public ImmutableArray<IncidentProblem> Problems { get; init => field = value.IsDefault ? [] : value; } = [];
@@ -83,13 +93,16 @@ public enum IncidentKind
 /// <param name="EndedAt">When it last disappeared; null while it is active.</param>
 public sealed record IncidentProblem(VerdictProblem Problem, DateTimeOffset StartedAt, DateTimeOffset? EndedAt);
 
-/// <summary>A period in which clients got errors or no response from a group.</summary>
+/// <summary>A period in which clients got errors or no response from a group, or from one service.</summary>
 /// <param name="Group">The group id.</param>
 /// <param name="From">The last success before the outage.</param>
 /// <param name="To">The first success after the outage; null while it lasts.</param>
 public sealed record ServiceOutage(string Group, DateTimeOffset From, DateTimeOffset? To)
 {
-    /// <summary>The virtual IPs of the group.</summary>
+    /// <summary>The load-balanced service that failed while its virtual IP was available; otherwise null.</summary>
+    public string? Service { get; init; }
+
+    /// <summary>The virtual IPs that were unavailable; empty for the outage of one service.</summary>
     public ImmutableArray<string> Addresses { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Whether planned work caused the outage.</summary>
@@ -97,6 +110,13 @@ public sealed record ServiceOutage(string Group, DateTimeOffset From, DateTimeOf
 
     /// <summary>The cause, without a final period; empty if it is unknown.</summary>
     public string Cause { get; init => field = value ?? ""; } = "";
+
+    /// <summary>The cause with the output of a tool; null if there is none.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>Whether the outage may have begun later, because a node that was still running has not reported.
+    /// </summary>
+    public bool IsUpperBound { get; init; }
 
     /// <summary>The node that served before the outage; null if it is unknown.</summary>
     public string? Before { get; init; }

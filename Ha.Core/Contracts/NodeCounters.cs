@@ -23,10 +23,20 @@ public sealed record HeartbeatCounters(string Node, long Received, long Missed, 
 public sealed record HaproxyCounters(string Resource, DateTimeOffset At, int Pid, long UptimeSeconds,
     ImmutableArray<ProxyCounters> Frontends, ImmutableArray<BackendCounters> Backends)
 {
+    /// <summary>The part of each frontend's counters that the cluster's own probes cause, if that is known.</summary>
+    public ImmutableArray<ProxyCounters> Probes { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>Extracts the counters; null if HAProxy did not respond.</summary>
     public static HaproxyCounters? Of(HaproxyStatus status) => status.Process is not { } worker ? null : new(
         status.Resource, status.At, worker.Pid, worker.UptimeSeconds,
-        [.. status.Frontends.Select(Frontend)], [.. status.Backends.Select(Backend)]);
+        [.. status.Frontends.Select(Frontend)], [.. status.Backends.Select(Backend)])
+    {
+        Probes =
+        [
+            .. status.Frontends.Where(static frontend => frontend.ProbeTraffic is not null)
+                .Select(static frontend => Frontend(frontend with { Traffic = frontend.ProbeTraffic! })),
+        ],
+    };
 
     private static ProxyCounters Frontend(HaproxyFrontend frontend) =>
         Proxy(frontend.Name, frontend.Traffic, frontend.Mode == "http", failures: 0, isUp: false);

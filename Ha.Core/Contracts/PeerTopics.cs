@@ -172,7 +172,7 @@ public static class PeerTopics
 
     public static PeerTopic ObservationStarts { get; } = Declare(new(
         "observation-starts", Api, "SyncMessage<ObservationStart>", State, "0.2.0",
-        "When the availability records of each virtual IP begin"));
+        "When the availability records of each virtual IP and service begin"));
 
     public static PeerTopic Statistics { get; } = Declare(new(
         "statistics", Api, "FrameMessage", State, "0.2.0",

@@ -30,7 +30,16 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>A certificate expires soon, or has expired.</summary>
     public const string CertificateExpiry = "certificateExpiry";
 
-    /// <summary>A service's certificate has expired, or does not cover one of its host names.</summary>
+    /// <summary>A managed certificate expires soon, or has expired.</summary>
+    public const string ManagedCertificateExpiry = "managedCertificateExpiry";
+
+    /// <summary>An ACME order or its rollout fails.</summary>
+    public const string CertificateOrder = "certificateOrder";
+
+    /// <summary>The node could not renew a certificate as the leader.</summary>
+    public const string AcmeClientMissing = "acmeClientMissing";
+
+    /// <summary>A certificate in use has expired, lacks a host name, or is the placeholder of a failed order.</summary>
     public const string CertificateRejected = "certificateRejected";
 
     /// <summary>Managed files were edited on disk.</summary>
@@ -71,4 +80,24 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>The key in <see cref="ClusterEvent.Data"/> that pairs a warning with the event that ends it.</summary>
     public const string EventKey = "finding";
+
+    /// <summary>The message without the output of a tool; null if it has none.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>Whether an outage follows unless an operator acts.</summary>
+    public bool IsUrgent { get; init; }
+
+    /// <summary>For <see cref="CertificateExpiry"/>, whether HAProxy has loaded an expired certificate.</summary>
+    public bool HasExpired { get; init; }
+
+    /// <summary>The load-balanced services whose clients fail.</summary>
+    public ImmutableArray<string> Services { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Compares the content of <see cref="Services"/> too.</summary>
+    public bool Equals(ServiceFinding? other) => other is not null && Services.SequenceEqual(other.Services)
+        && (Node, Resource, Kind, Sentence) == (other.Node, other.Resource, other.Kind, other.Sentence)
+        && (Remedy, Title, IsUrgent, HasExpired) == (other.Remedy, other.Title, other.IsUrgent, other.HasExpired);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => Node.Length ^ Sentence.Length;
 }

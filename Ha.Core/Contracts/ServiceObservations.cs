@@ -24,6 +24,18 @@ public sealed record ServiceProbe(string From, string Group, string? On, string 
     /// </summary>
     public bool IsNeverReached { get; init; }
 
+    /// <summary>Whether the port accepts connections, but sends no valid response. Omitted if false.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSilent { get; init; }
+
+    /// <summary>Whether the port responds with a status from 502 to 504. Omitted if false.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGatewayError { get; init; }
+
+    /// <summary>Whether load-balanced services use the port, so that HAProxy responds. Omitted if false.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGenerated { get; init; }
+
     /// <summary>For a standby's probe of itself, whether it also reaches the port on the active node's own address.
     /// </summary>
     public bool ReachesActiveNode { get; init; }
@@ -43,7 +55,18 @@ public sealed record ServiceProbe(string From, string Group, string? On, string 
 /// <param name="Resource">Id of the resource.</param>
 /// <param name="Backend">The backend name.</param>
 /// <param name="Server">The server name.</param>
-public sealed record DownServer(string Node, string Resource, string Backend, string Server);
+public sealed record DownServer(string Node, string Resource, string Backend, string Server)
+{
+    /// <summary>A node reports at most this many.</summary>
+    public const int MaxPerNode = 256;
+
+    /// <summary>Whether the server is down because its DNS name does not resolve.</summary>
+    public bool IsUnresolved { get; init; }
+
+    /// <summary>Whether the server belongs to a backend of the same node.</summary>
+    public bool IsOf(EmptyBackend backend) =>
+        (Node, Resource, Backend) == (backend.Node, backend.Resource, backend.Backend);
+}
 
 /// <summary>A virtual IP that a node holds while another host also responds for it.</summary>
 /// <param name="Node">The node that holds the address and has detected the conflict.</param>

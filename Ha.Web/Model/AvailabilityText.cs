@@ -5,12 +5,8 @@ namespace Ha.Web.Model;
 public static class AvailabilityText
 {
     /// <summary>The reported periods, shortest first.</summary>
-    public static readonly ImmutableArray<(string Name, int Days, Func<AddressAvailability, AvailabilityPeriod> Of)>
-        Periods =
-        [
-            ("24 hours", 1, static address => address.Day), ("30 days", 30, static address => address.Month),
-            ("365 days", 365, static address => address.Year),
-        ];
+    public static readonly ImmutableArray<(string Name, int Days)> Periods =
+        [("24 hours", 1), ("30 days", 30), ("365 days", 365)];
 
     /// <summary>Rounds down to three decimals. Only a period without an unplanned outage shows 100 %.</summary>
     public static string Percent(AvailabilityPeriod period) => period is { Percent: >= 100, Outages: 0 } ? "100 %"

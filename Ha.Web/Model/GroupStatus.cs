@@ -32,10 +32,10 @@ public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health,
         .SelectMany(static duplicate => new[] { duplicate.Node, duplicate.OtherNode ?? $"host {duplicate.Hardware}" })
         .Distinct();
 
-    // A problem names one group at most, but an empty backend affects every virtual IP on its node.
+    // A problem names one group at most, but an HAProxy without any server affects every virtual IP on its node.
     private bool FailsClients =>
         Health.Problems.Any(problem => problem.Level == VerdictLevel.Down && problem.Group == Group.Id)
-        || Cluster.EmptyBackends.Any(empty => Group.ActiveOn.Contains(empty.Node)
+        || Cluster.EmptyBackends.Any(empty => !empty.IsPartial && Group.ActiveOn.Contains(empty.Node)
             && Group.Resources.Any(resource => resource.Vip is not null || resource.Id == empty.Resource))
         || Cluster.Checks.Any(check => check.Group == Group.Id
             && check.Nodes.Any(on => Group.ActiveOn.Contains(on.Node) && FailoverCandidates.IsUnhealthy(on.State)));

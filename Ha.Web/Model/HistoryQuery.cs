@@ -37,6 +37,9 @@ public sealed record HistoryQuery
     /// <summary>The kind of incidents; null: all but switchovers.</summary>
     public IncidentKind? IncidentKind { get; init; }
 
+    /// <summary>The service that the incidents concern; null: any or none.</summary>
+    public string? Service { get; init; }
+
     /// <summary>At or after this time.</summary>
     public DateTimeOffset? From { get; init; }
 
@@ -48,7 +51,7 @@ public sealed record HistoryQuery
 
     /// <summary>Whether a filter applies to the list.</summary>
     public bool IsNarrow => (From, To) != default || (View == HistoryView.Incidents
-        ? (State, IncidentKind) != default
+        ? (State, IncidentKind, Service) != default
         : (Search, Node, Subject, Kind) != default || MinSeverity != EventSeverity.Info);
 
     public string Link => QueryHelpers.AddQueryString("history", NonNull(new Dictionary<string, string?>
@@ -61,6 +64,7 @@ public sealed record HistoryQuery
         ["kind"] = Word(Kind),
         ["state"] = Word(State),
         ["type"] = Word(IncidentKind),
+        ["service"] = Service,
         ["routine"] = ShowRoutine ? "true" : null,
         ["from"] = Text(From),
         ["to"] = Text(To),
@@ -76,7 +80,7 @@ public sealed record HistoryQuery
         HistoryView.Incidents => QueryHelpers.AddQueryString($"{Api}incidents", NonNull(new Dictionary<string, string?>
         {
             ["state"] = Word(State), ["kind"] = Word(IncidentKind), ["from"] = Text(From), ["to"] = Text(To),
-            ["limit"] = $"{IncidentsAtOnce}", ["cursor"] = Cursor,
+            ["service"] = Service, ["limit"] = $"{IncidentsAtOnce}", ["cursor"] = Cursor,
         })),
     };
 
@@ -96,6 +100,7 @@ public sealed record HistoryQuery
             Kind = Choice<EventKind>(One("kind")),
             State = Choice<IncidentState>(One("state")),
             IncidentKind = Choice<IncidentKind>(One("type")),
+            Service = One("service"),
             ShowRoutine = One("routine") == "true",
             From = Time(One("from")),
             To = Time(One("to")),

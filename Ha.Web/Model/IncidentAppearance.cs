@@ -24,8 +24,8 @@ public static class IncidentAppearance
         severity switch
         {
             EventSeverity.Critical => "An outage of 3 s or more, or two owners of one address.",
-            EventSeverity.Error => "An outage of less than 3 s.",
-            EventSeverity.Warning => "Clients were not affected.",
+            EventSeverity.Error => "An outage of less than 3 s, or one that will come unless an operator acts.",
+            EventSeverity.Warning => "No outage was detected.",
             EventSeverity.Info => "Planned work.",
         });
 

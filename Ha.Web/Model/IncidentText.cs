@@ -11,9 +11,10 @@ public static class IncidentText
     public static string Length(Incident incident, DateTimeOffset now) =>
         ElapsedText.Of((incident.EndedAt ?? now) - incident.StartedAt);
 
-    /// <summary>The total outage of the group that was affected longest; null if there was no outage.</summary>
+    /// <summary>The total outage of the group or service that was affected longest; null if there was no outage.
+    /// </summary>
     public static TimeSpan? OutageOf(Incident incident, DateTimeOffset now) => incident.Outages
-        .GroupBy(static outage => outage.Group)
+        .GroupBy(static outage => (outage.Group, outage.Service))
         .Max(group => (TimeSpan?)TimeSpan.FromTicks(
             group.Sum(outage => ((outage.To ?? incident.EndedAt ?? now) - outage.From).Ticks)));
 

@@ -1,3 +1,5 @@
+using Ha.Core.Monitoring.Health;
+
 namespace Ha.Web.Model;
 
 /// <summary>A service with the state of its servers on the node that receives its traffic.</summary>
@@ -8,6 +10,10 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
     public static readonly Appearance Unknown =
         new(Tone.Unknown, Shape.Diamond, "Unknown", "HAProxy on the active node has not reported a state.");
 
+    /// <summary>The cluster's own assessment, which also knows of ports and certificates; null if there is none.
+    /// </summary>
+    public ServiceHealth? Health { get; init; }
+
     public ServiceDefinition Service => Status.Service;
 
     public int ServersUp => Backend?.Servers.Count(IsUp) ?? 0;
@@ -16,6 +22,7 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
     {
         { IsHeld: false } => new(Tone.Bad, Shape.Square, "Offline", "No node holds its virtual IP."),
         { Service.Maintenance: true } => new(Tone.Neutral, Shape.Cross, "Maintenance", "Its servers get no traffic."),
+        { Health.State: ServiceState.Down } => new(Tone.Bad, Shape.Square, "Down", "Its clients get errors."),
         { Backend: null } => Unknown,
         { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
         _ when !Backend.Servers.All(IsHealthy) =>
@@ -47,12 +54,16 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         var backends = statuses
             .SelectMany(status => status.Backends, (status, backend) => (status, backend))
             .ToLookup(pair => (pair.status.Node, pair.status.Resource, pair.backend.Name), pair => pair.backend);
+        var states = ServiceStates.Of(cluster).ToLookup(static state => state.Id);
         return
         [
             .. from status in services
                let nodes = status.Service.Listen.SelectMany(listen => holders[ListenDraft.Of(listen).VirtualIp])
                select new LiveService(status, nodes.Any(),
-                   nodes.SelectMany(node => backends[(node, status.Resource, status.Backend)]).FirstOrDefault()),
+                   nodes.SelectMany(node => backends[(node, status.Resource, status.Backend)]).FirstOrDefault())
+               {
+                   Health = states[status.Service.Id].FirstOrDefault(),
+               },
         ];
     }
 

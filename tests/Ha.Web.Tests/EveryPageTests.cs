@@ -78,8 +78,7 @@ public sealed class EveryPageTests(Browser browser, DashboardSite site) : Dashbo
         [
             ("healthy", SampleTopology.Cluster(now), null), ("failover", SampleTopology.Failover(now), null),
             ("partition", SampleTopology.Partition(now), null),
-            ("backend outage", SampleTopology.Cluster(now) with { EmptyBackends = [new("s1", "haproxy", "ha.shop")] },
-                "shop"),
+            ("backend outage", SampleTopology.ShopIsDown(now), "shop"),
         ];
         foreach (var (state, cluster, down) in states)
         {
@@ -128,7 +127,7 @@ public sealed class EveryPageTests(Browser browser, DashboardSite site) : Dashbo
                 SampleIncidents.Failover(now.AddMinutes(-4).AddMilliseconds(-440)),
                 SampleIncidents.Drill(now.AddHours(-5)),
             ];
-            api.Availability = SampleIncidents.Availability(now);
+            api.Availability = SampleIncidents.AvailabilityOfServices(now);
             api.Moves = [new GroupMove(now, 340, ""), new GroupMove(now, 60, "")];
             api.Configuration = ("2.0", "{\n  \"options\": {\n    \"batchLimit\": 1\n  }\n}");
             api.People = [new() { Id = "p-1", Name = "anna", Rights = [Right.Read, Right.Operate], TokenSince = now }];

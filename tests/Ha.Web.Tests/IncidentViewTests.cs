@@ -175,6 +175,19 @@ public sealed class IncidentViewTests : IAsyncLifetime, IDisposable
         Assert.Contains($"{Then.AddDays(-40).UtcDateTime:O}", html, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task AvailabilityTable_ListsTheWorstServiceFirst_WithALinkToItsIncidents()
+    {
+        api.Availability = AvailabilityOfServices(Then);
+
+        var html = await RenderAsync<AvailabilityView>();
+
+        var rows = html.Split("data-service=\"")[1..];
+        Assert.Equal(["shop", "blog"], rows.Select(static row => row.Split('"')[0]));
+        Assert.All(["href=\"history?service=shop\"", "99.95", "21 min 15 s"],
+            text => Assert.Contains(text, rows[0], StringComparison.Ordinal));
+    }
+
     private static IEnumerable<string> Links(string html) =>
         html.Split("href=\"incidents/").Skip(1).Select(static rest => rest.Split('"')[0]);
 

@@ -18,4 +18,20 @@ public sealed class LiveServiceTests
 
         Assert.Equal(expected, Assert.Single(live).Appearance.Tone);
     }
+
+    [Fact]
+    public void PortOfOneServiceRefusesConnections_OnlyThatServiceIsDown_AlthoughItsServersAreUp()
+    {
+        ServiceStatus[] services = [Status(Service("shop", 80, 2)), Status(Service("blog", 81, 2))];
+        ServiceProbe works = new("s2", "192.168.1.100", "s1", "192.168.1.100", 81, null) { IsGenerated = true };
+        var cluster = SampleTopology.Cluster(SampleCluster.Then) with
+        {
+            Services = [SampleTopology.Summary("shop", 80), SampleTopology.Summary("blog", 81)],
+            ServiceProbes = [works, works with { Port = 80, Problem = "connection refused" }],
+        };
+
+        var live = LiveService.Of(services, cluster, [On("s1", services)]);
+
+        Assert.Equal([(Tone.Bad, 2), (Tone.Good, 2)], live.Select(static one => (one.Appearance.Tone, one.ServersUp)));
+    }
 }

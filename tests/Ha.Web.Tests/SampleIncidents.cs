@@ -51,6 +51,21 @@ internal static class SampleIncidents
             new(now.AddDays(-30), 99.9971, 3, 75, 2, 0.081), new(now.AddDays(-40), 99.9978, 3, 75, 5, 0.2)),
     ]);
 
+    /// <summary>The same, with two services. Only shop has had an outage of its own.</summary>
+    public static Availability AvailabilityOfServices(DateTimeOffset now)
+    {
+        var availability = Availability(now);
+        var (_, _, day, month, year) = availability.Items[0];
+        return availability with
+        {
+            Services =
+            [
+                new("blog", day, month, year),
+                new("shop", day, new(month.From, 99.9508, 4, 1275, 2, 0.081), new(year.From, 99.9631, 4, 1275, 5, 0.2)),
+            ],
+        };
+    }
+
     /// <summary>Probes of two ports. HTTPS fails on the standby.</summary>
     public static ImmutableArray<ServiceProbe> Probes(DateTimeOffset since) =>
     [

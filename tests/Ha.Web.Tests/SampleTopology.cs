@@ -63,6 +63,16 @@ internal static class SampleTopology
     public static ClusterSnapshot Partition(DateTimeOffset now) =>
         Failover(now) with { Duplicates = [new("s2", "192.168.1.100", "192.168.1.100", "02:00:00:00:00:01", "s1")] };
 
+    /// <summary>No server of the service shop is available. The virtual IP and the service blog are.</summary>
+    public static ClusterSnapshot ShopIsDown(DateTimeOffset now) => Cluster(now) with
+    {
+        Services = [Summary("shop", 80), Summary("blog", 81)],
+        EmptyBackends = [new("s1", "haproxy", "ha.shop") { IsPartial = true }],
+    };
+
+    public static ServiceSnapshot Summary(string id, int port) =>
+        new(id, "haproxy", [new("192.168.1.100", port, "192.168.1.100")], 2);
+
     public static ImmutableArray<ServiceStatus> Services(int count) =>
     [
         .. Enumerable.Range(1, count).Select(static number => SampleLoadBalancer.Status(

@@ -143,7 +143,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         }
 
         if (service.Maintenance != true) return;
-        // The cluster's service probes would report a 503 as an outage.
+        // The service probes of release 0.2.0 reach the backend, and would report a 503 as an outage.
         if (IsHttp) output.Line("http-request return status 200 if { req.fhdr(user-agent) -m str ha-agent }");
         // Without a condition, HAProxy warns of every later rule.
         output.Line($"{Reject(503)} if TRUE");

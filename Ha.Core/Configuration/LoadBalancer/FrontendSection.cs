@@ -33,6 +33,11 @@ internal sealed class FrontendSection(
 
     private bool AcceptsProxy => listeners.Any(static listener => listener.Service.AcceptProxy == true);
 
+    /// <summary>Whether the cluster's probes send requests. On other ports they only connect.</summary>
+    private bool IsProbed => IsHttp && !isTls && !AcceptsProxy;
+
+    private string ProbeBackend => name + ProxyNames.ProbeSuffix;
+
     public void Write()
     {
         var timeout = Longest(listeners.Select(static listener => BackendSection.ClientTimeout(listener.Service))
@@ -49,6 +54,11 @@ internal sealed class FrontendSection(
             .SelectMany(static listener => listener.Service.FrontendLines)) output.Line(line);
         WriteRouting(routes.FindAll(static route => !route.IsDefault));
         if (DefaultBackend is { } backend) output.Line($"default_backend {backend}");
+        if (!IsProbed) return;
+        // Each frontend has its own, whose counters the statistics subtract.
+        output.Begin("backend", ProbeBackend);
+        output.Line("http-request set-log-level silent");
+        output.Line("http-request return status 200");
     }
 
     private string TlsOptions()
@@ -115,15 +125,16 @@ internal sealed class FrontendSection(
 
     private void WriteRouting(List<ServiceRoute> selective)
     {
-        if (selective.Count == 0) return;
-        if (mode == ServiceMode.Passthrough)
+        if (mode == ServiceMode.Passthrough && selective.Count > 0)
         {
             output.Line("tcp-request inspect-delay 5s");
             output.Line("tcp-request content reject unless { req.ssl_hello_type 1 }");
         }
 
-        if (selective.Count <= MaxInline) selective.ForEach(WriteRule);
-        else WriteMaps(selective);
+        if (selective.Count > MaxInline) WriteMaps(selective);
+        if (IsProbed) output.Line($"use_backend {ProbeBackend} if {{ req.hdr({ProxyNames.ProbeHeader}) -m found }}");
+        if (selective.Count > MaxInline) output.Line("use_backend %[var(txn.ha_backend)]");
+        else selective.ForEach(WriteRule);
     }
 
     // The appended slash lets /api/ match /api and /api/users, but not /apiary.
@@ -149,8 +160,6 @@ internal sealed class FrontendSection(
             output.Line($"{rule} set-var(txn.ha_backend) {Quote($"{lookup}({map})")}{condition}");
             condition = " unless { var(txn.ha_backend) -m found }";
         }
-
-        output.Line("use_backend %[var(txn.ha_backend)]");
     }
 
     private string HostSample(HostMatch match) => mode switch

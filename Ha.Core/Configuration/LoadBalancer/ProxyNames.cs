@@ -15,14 +15,27 @@ public static class ProxyNames
     /// <summary>Follows a backend's name in that of the backend which only checks its servers' ports.</summary>
     public const string PortCheckSuffix = ":ports";
 
+    /// <summary>Follows a frontend's name in that of the backend which responds to the cluster's probes.</summary>
+    public const string ProbeSuffix = ":probes";
+
+    /// <summary>The request header that marks the cluster's probes.</summary>
+    public const string ProbeHeader = "X-Ha-Probe";
+
     internal const string Defaults = "ha.service.defaults";
     internal const string Resolvers = "ha.system.dns";
     internal const string NotFound = "ha.not.found";
     internal const int MaxServerLength = 100;
 
-    public static string Backend(ServiceDefinition service) => $"ha.{service.Id}";
+    private const string Prefix = "ha.";
 
-    public static bool IsGenerated(string proxy) => proxy.StartsWith("ha.", StringComparison.Ordinal);
+    public static string Backend(ServiceDefinition service) => Prefix + service.Id;
+
+    public static bool IsGenerated(string proxy) => proxy.StartsWith(Prefix, StringComparison.Ordinal);
+
+    /// <summary>The id of the service that has a backend; null for any other backend.</summary>
+    public static string? ServiceOf(string backend) =>
+        IsGenerated(backend) && backend.AsSpan(Prefix.Length).IndexOfAny('.', ':') < 0
+            ? backend[Prefix.Length..] : null;
 
     public static string Frontend(HostPort listen) => $"ha.{listen.Host}:{listen.Port}";
 

@@ -25,6 +25,17 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     public ImmutableArray<ServiceDefinition> ServicesOf(string haproxy) =>
         [.. document.Services.Where(service => HaproxyOf(service) == haproxy)];
 
+    /// <summary>The services as the cluster's state lists them.</summary>
+    public ImmutableArray<ServiceSnapshot> Summarize() =>
+    [
+        .. document.Services.Select(service => new ServiceSnapshot(service.Id, HaproxyOf(service) ?? "",
+            [
+                .. ServiceListener.Of(service).Select(static listener => listener.Address).Select(port =>
+                    new ServiceEndpoint(port.Host, port.Port, virtualIps.GetValueOrDefault(port.Host)?.Id ?? "")),
+            ],
+            service.Servers.Length) { IsInMaintenance = service.Maintenance == true }),
+    ];
+
     /// <summary>The TCP port on which the instances of an HAProxy share their stick tables.</summary>
     public int PeerPortOf(string haproxy) => FirstPeerPort + Haproxies.IndexOf(haproxy);
 

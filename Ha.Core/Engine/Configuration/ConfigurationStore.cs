@@ -131,5 +131,6 @@ internal sealed class ConfigurationStore
         HasDifferingFiles = warnings.HasDifferingFiles,
         OverriddenNodes = [.. warnings.OverriddenNodes()],
         ConfigurationVersion = running.Active.Version.ToString(),
+        Services = running.Active.Services,
     };
 }

@@ -61,6 +61,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         Uuid = peer.Uuid == Guid.Empty ? null : peer.Uuid,
         DeadtimeMs = (long)peer.Deadtime.TotalMilliseconds,
         LastHeardAt = Wall(peer.Heartbeats.LastUnixMs),
+        ClockOffsetSeconds = peer.Heartbeats.ClockOffset,
         Hardware = peer.Hardware,
         MayStillServe = MayStillServe(peer),
         IsDeaf = peer.IsDeaf,

@@ -6,12 +6,20 @@ namespace Ha.Core.Engine.Membership;
 internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeTable nodes, ClusterTransport transport,
     ViewAgreement views)
 {
+    /// <summary>Timestamps are whole seconds, and a heartbeat takes time to arrive.</summary>
+    private const int MinClockOffset = 3, ClockNoise = 1;
+
     private static readonly TimeSpan MaxDeadtime = TimeSpan.FromHours(1);
 
     public void Read(Peer peer, in HeartbeatMessage message)
     {
         if (message.TryGetHex(FieldNames.Sequence, out var sequence))
+        {
+            // A heartbeat that is retransmitted, or has waited for this node, has an old timestamp.
+            if (sequence > peer.Heartbeats.LastSequence && !step.IsStalled) ReadClock(peer.Heartbeats, message);
             peer.Heartbeats.LastSequence = Math.Max(peer.Heartbeats.LastSequence, sequence);
+        }
+
         if (message.TryGetHex(FieldNames.Deadtime, out var deadtime) && deadtime is > 0 and < int.MaxValue)
         {
             var announced = TimeSpan.FromMilliseconds((long)deadtime);
@@ -48,6 +56,16 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
         if (message.TryGetHex(ClusterFields.ReportVersion, out var version))
             transport.Retransmission.NoticeReportVersion(peer, (long)version);
         if (message.TryGet(ClusterFields.Echo, out var echo)) ReadEcho(peer, echo);
+    }
+
+    private void ReadClock(HeartbeatArrivals heartbeats, in HeartbeatMessage message)
+    {
+        if (!message.TryGetHex(FieldNames.Timestamp, out var stamp) || stamp > uint.MaxValue * 16UL) return;
+        var offset = (long)stamp - (step.Now.UnixMilliseconds / 1000);
+        if (heartbeats.ClockOffset is { } known
+            ? Math.Abs(offset - known) <= ClockNoise : Math.Abs(offset) < MinClockOffset) return;
+        heartbeats.ClockOffset = Math.Abs(offset) < MinClockOffset ? null : offset;
+        step.RequestSnapshot();
     }
 
     private void ReadView(Peer peer, ViewId id)

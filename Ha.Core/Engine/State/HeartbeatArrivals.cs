@@ -18,6 +18,9 @@ internal sealed class HeartbeatArrivals
     /// <summary>Wall clock of that; 0 when never.</summary>
     public long LastUnixMs { get; set; }
 
+    /// <summary>The seconds by which the peer's wall clock is ahead; null if the difference is negligible.</summary>
+    public long? ClockOffset { get; set; }
+
     /// <summary>The sequence number that this node echoes; 0 if none.</summary>
     public ulong LastSequence { get; set; }
 

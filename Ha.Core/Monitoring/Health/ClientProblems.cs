@@ -9,8 +9,6 @@ internal static class ClientProblems
     /// <summary>The type of the check that compares the nodes.</summary>
     internal const string ServiceCheck = "service";
 
-    private const int MaxNamedServers = 5;
-
     /// <summary>The local node reaches no peer, and has lost its ping nodes or its gateway; null otherwise.</summary>
     public static VerdictProblem? Isolation(ClusterSnapshot cluster)
     {
@@ -30,95 +28,82 @@ internal static class ClientProblems
                 .SelectMany(static duplicate => new[] { duplicate.Node, duplicate.OtherNode ?? duplicate.Hardware })
                 .Distinct().Order(StringComparer.Ordinal)];
             var foreign = same.FirstOrDefault(static duplicate => duplicate.OtherNode is null);
-            var remedy = foreign is null ? RemedyRestoreHeartbeats(holders) : RemedyRemoveAddress(foreign.Hardware);
             var group = cluster.Groups.FirstOrDefault(
                 group => group.Resources.Any(resource => resource.Id == same.Key));
-            return Problems.Down(same.Key, HealthAddressDuplicate(same.First().Address, holders), remedy)
-                with { Group = group?.Id };
+            return Duplicate(same.Key, same.First().Address, holders, foreign?.Hardware) with { Group = group?.Id };
         });
 
-    /// <summary>A backend without a server; null on a node that receives no client traffic.</summary>
-    public static VerdictProblem? Backend(ClusterSnapshot cluster, EmptyBackend empty)
-    {
-        if (!HasClients(cluster, empty.Node)) return null;
-        var takenOut = cluster.Groups.SelectMany(static group => group.Resources)
-            .Where(resource => resource.Id == empty.Resource)
-            .SelectMany(static resource => resource.ServerIntents ?? [])
-            .FirstOrDefault(intent => intent.Backend == empty.Backend
-                && intent.State is HaproxyServerAdmin.Maintenance or HaproxyServerAdmin.Drain);
-        var remedy = takenOut is null ? RemedyCheckServers(empty.Node)
-            : RemedyEnableServer(takenOut.Backend, takenOut.Server, takenOut.Actor, takenOut.Reason);
-        return Problems.Down(empty.Resource, HealthBackendEmpty(empty.Backend), remedy).About(empty.Backend) with
-        {
-            Node = empty.Node, Group = cluster.Groups.FirstOrDefault(group => Affects(empty, cluster, group))?.Id,
-        };
-    }
-
-    /// <summary>Whether a group's clients use an empty backend.</summary>
-    public static bool Affects(EmptyBackend empty, ClusterSnapshot cluster, GroupSnapshot group) =>
-        group.ActiveOn.Contains(empty.Node) && !Redundancy.Followers(cluster, group).Any()
-        && Redundancy.WithClones(cluster, group)
-            .Any(part => part.Resources.Any(resource => resource.Id == empty.Resource));
-
-    /// <summary>One warning for each backend that has servers down on an active node, but is not empty.</summary>
-    public static IEnumerable<VerdictProblem> DownServers(ClusterSnapshot cluster) => cluster.DownServers
-        .Where(down => HasClients(cluster, down.Node)
-            && !cluster.EmptyBackends.Contains(new EmptyBackend(down.Node, down.Resource, down.Backend)))
-        .GroupBy(static down => (down.Resource, down.Backend)).Select(static backend =>
-        {
-            List<string> servers = [.. backend.Select(static down => down.Server).Distinct()];
-            var message = HealthServersDown(backend.Key.Backend, [.. servers.Take(MaxNamedServers)], servers.Count);
-            return Problems.Warning(backend.Key.Resource, message, RemedyCheckServers(backend.First().Node))
-                .About(backend.Key.Backend) with { Node = backend.First().Node };
-        });
+    /// <param name="foreign">The MAC address of a holder that is no node; null if there is none.</param>
+    public static VerdictProblem Duplicate(
+        string resource, string address, List<string> holders, string? foreign = null) =>
+        Problems.Down(resource, HealthAddressDuplicate(address, holders),
+            foreign is null ? RemedyRestoreHeartbeats(holders) : RemedyRemoveAddress(foreign));
 
     /// <summary>A check that fails on the active node. On other nodes it is only an obstacle to failover.</summary>
     public static VerdictProblem? Check(ClusterSnapshot cluster, CheckSnapshot check)
     {
-        if (check.Type == ServiceCheck
-            || cluster.Groups.FirstOrDefault(other => other.Id == check.Group || check.Lowers.Contains(other.Id))
-                is not { } group
+        if (cluster.Groups.FirstOrDefault(other => Controls(check, other)) is not { } group
             || check.Nodes.FirstOrDefault(state => group.ActiveOn.Contains(state.Node)
-                && FailoverCandidates.IsUnhealthy(state.State)) is not { } on) return null;
-        var message = HealthCheckFailingOnActiveNode(
-            ServiceName.Of(group), on.Node, check.Id, FailoverCandidates.OneLine(on.Detail));
-        var problem = Problems.Down(check.Id, message, RemedyCheckTarget(check.Target, on.Node));
+                && (state.State == CheckState.Failing || FailoverCandidates.IsUnhealthy(state.State))) is not { } on)
+            return null;
         // A check that passes again, but is held down or has not risen yet, no longer affects clients.
-        return problem with
+        return Check(group, check, on) with
         {
             Level = on.State == CheckState.Unhealthy && check.Group is not null
                 ? VerdictLevel.Down : VerdictLevel.Warning,
-            Node = on.Node, Group = group.Id,
         };
     }
 
-    /// <summary>The failed service probes of a group; null if none.</summary>
-    public static VerdictProblem? Probes(ClusterSnapshot cluster, GroupSnapshot group)
+    public static VerdictProblem Check(GroupSnapshot group, CheckSnapshot check, CheckOnNode on)
     {
-        var probes = ProbeResults.OfService(cluster, group);
-        var (name, nodes) = (ServiceName.Of(group), group.ActiveOn);
-        VerdictProblem? problem = null;
-        if (probes.Find(ProbeResults.IsFailure) is { } failed)
+        Message With(string detail) =>
+            HealthCheckFailingOnActiveNode(
+                ServiceName.Of(group), on.Node, check.Id, FailoverCandidates.OneLine(detail));
+        return Problems.Down(check.Id, With(on.Detail), RemedyCheckTarget(check.Target, on.Node)) with
         {
-            problem = nodes.IsEmpty
-                ? Problems.Down(group.Id, HealthServiceAbsent(name, failed.Problem!), RemedyFindPlacement())
-                : Problems.Down(group.Id, HealthServiceProbeFailed(name, nodes, failed.Problem!),
-                    RemedyCheckService(nodes));
-        }
-        else if (group.State == GroupState.Active && probes is [var first, ..]
-            && probes.TrueForAll(static probe => probe.Problem is not null))
-        {
-            problem = Problems.Warning(group.Id, HealthServiceUnreachable(first.From, name, nodes, first.Problem!),
-                RemedyCheckVirtualIp(nodes, first.From));
-        }
-
-        return problem is null ? null : problem with { Node = nodes.FirstOrDefault(), Group = group.Id };
+            Title = on.Detail.Length > 0 ? With("").Text : null, Node = on.Node, Group = group.Id,
+        };
     }
 
-    // On a node without client traffic, a fault of a backend is only an obstacle to failover.
-    private static bool HasClients(ClusterSnapshot cluster, string node)
+    /// <summary>Whether a check tests a group's service or its prerequisites, and can move the group.</summary>
+    public static bool Controls(CheckSnapshot check, GroupSnapshot group) =>
+        check.Type != ServiceCheck && (group.Id == check.Group || check.Lowers.Contains(group.Id));
+
+    /// <summary>The virtual IPs of a group that fail their probes; null if there is none.</summary>
+    public static VerdictProblem? OfAddresses(GroupSnapshot group, PortFailures failures) =>
+        failures.OfAddresses is not [var first, ..] ? null
+        : Failed(group,
+            failures.Addresses is [] ? ServiceName.Of(group) : string.Join(", ", failures.Addresses), first);
+
+    /// <summary>The failing port of one or more services, whose virtual IP is available.</summary>
+    public static VerdictProblem OfPorts(List<string> services, ServiceProbe port, ImmutableArray<string> nodes) =>
+        Problems.Down(port.Group, HealthServiceProbeFailed(ServiceName.Of(services), nodes, port.Problem!),
+            RemedyCheckService(nodes)).About($"{port.Port}").OfService(services[0]) with { Node = port.On };
+
+    /// <summary>The problems that the probes of a group show.</summary>
+    public static IEnumerable<VerdictProblem> Probes(
+        ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition)
     {
-        var addressed = cluster.Groups.Where(static group => ServiceName.AddressesOf(group).Any()).ToList();
-        return addressed.Count == 0 || addressed.Exists(group => group.ActiveOn.Contains(node));
+        var (failures, nodes) = (condition.Failures, group.ActiveOn);
+        var ports = failures.OfPorts.ConvertAll(port => (Port: port, Services: cluster.Services
+            .Where(service => service.IsTargetOf(port)).Select(static service => service.Id).ToList()));
+        foreach (var (port, services) in ports.Where(static port => port.Services.Count > 0)
+            .DistinctBy(static port => port.Port.Port)) yield return OfPorts(services, port, nodes);
+        if (OfAddresses(group, failures) is { } whole) yield return whole;
+        else if (ports.Find(static port => port.Services.Count == 0).Port is { } other)
+            yield return Failed(group, other.Address, other);
+        else if (group.State == GroupState.Active && condition.Probes is [var first, ..]
+            && condition.Probes.TrueForAll(static probe => probe.IsNeverReached))
+        {
+            var message = HealthServiceUnreachable(first.From, ServiceName.Of(group), nodes, first.Problem!);
+            yield return Problems.Warning(group.Id, message, RemedyCheckVirtualIp(nodes, first.From))
+                with { Node = nodes.FirstOrDefault(), Group = group.Id };
+        }
     }
+
+    private static VerdictProblem Failed(GroupSnapshot group, string name, ServiceProbe probe) =>
+        (group.ActiveOn is { IsEmpty: false } nodes
+            ? Problems.Down(group.Id, HealthServiceProbeFailed(name, nodes, probe.Problem!), RemedyCheckService(nodes))
+            : Problems.Down(group.Id, HealthServiceAbsent(name, probe.Problem!), RemedyFindPlacement()))
+        with { Node = group.ActiveOn.FirstOrDefault(), Group = group.Id };
 }

@@ -6,6 +6,5 @@ internal static class Deliberate
     public static bool IsStopped(ClusterSnapshot cluster, GroupSnapshot group) => cluster.Maintenance
         || Redundancy.WithClones(cluster, group).Any(static part => part.IsDisabled)
         || cluster.Nodes.All(static node =>
-            node is { State: NodeState.Online, Mode: NodeMode.Standby }
-                or { State: NodeState.Leaving or NodeState.Left });
+            node is { Mode: NodeMode.Standby } or { State: NodeState.Leaving or NodeState.Left });
 }

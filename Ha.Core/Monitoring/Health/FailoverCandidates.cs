@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using static Ha.Core.Catalog.FailoverCandidateMessages;
 using static Ha.Core.Catalog.RemedyMessages;
 
@@ -40,7 +41,7 @@ public static class FailoverCandidates
             ?? clones.Select(clone => Instance(clone, node.Name) ?? Resources(clone, node.Name))
                 .FirstOrDefault(static found => found is not null)
             ?? clones.Prepend(group)
-                .Select(part => Files(part, group.ActiveOn, node.Name) ?? Servers(cluster, part, node.Name))
+                .Select(part => Files(part, group.ActiveOn, node.Name) ?? Servers(cluster, part, group, node.Name))
                 .FirstOrDefault(static found => found is not null)
             ?? Listeners(cluster, group, node.Name)
             ?? clones.Prepend(group).Select(part => Checks(cluster, part, node.Name))
@@ -133,13 +134,22 @@ public static class FailoverCandidates
         return null;
     }
 
-    private static FailoverCandidate? Servers(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
-        cluster.EmptyBackends
-        .Where(empty => empty.Node == node && group.Resources.Any(resource => resource.Id == empty.Resource))
-        .Select(empty => new FailoverCandidate(node, CandidateBackendEmpty(node, empty.Resource, empty.Backend))
+    private static FailoverCandidate? Servers(
+        ClusterSnapshot cluster, GroupSnapshot part, GroupSnapshot group, string node) => cluster.EmptyBackends
+        .Where(empty => empty.Node == node && part.Resources.Any(resource => resource.Id == empty.Resource)
+            && WouldLoseClients(cluster, group, empty))
+        .Select(empty => new FailoverCandidate(node,
+            CandidateBackendEmpty(node, empty.Resource, empty.Backend, ProxyNames.ServiceOf(empty.Backend)))
         {
             Remedy = RemedyCheckServers(node),
         }).FirstOrDefault();
+
+    // One site that is down on all nodes must not keep the others from a switchover.
+    private static bool WouldLoseClients(ClusterSnapshot cluster, GroupSnapshot group, EmptyBackend empty) =>
+        !empty.IsPartial || (!empty.FailsRequests
+            && !cluster.EmptyBackends.Any(other => other.IsSame(empty) && group.ActiveOn.Contains(other.Node))
+            && (ProxyNames.ServiceOf(empty.Backend) is not { } id || cluster.Services.Any(service =>
+                service.Id == id && !service.IsInMaintenance && ServiceName.Carries(group, service))));
 
     private static FailoverCandidate? Checks(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         cluster.Checks

@@ -1,20 +1,42 @@
 namespace Ha.Core.Monitoring.Health;
 
-/// <summary>Turns the nodes' service findings into cluster health warnings.</summary>
+/// <summary>Turns the nodes' service findings into problems of cluster health.</summary>
 internal static class FindingProblems
 {
     /// <summary>One problem for each finding. A second instance comes first, because it takes clients now.</summary>
     public static IEnumerable<VerdictProblem> Of(ClusterSnapshot cluster) => cluster.ServiceFindings
         .OrderBy(static finding => finding.Kind != ServiceFinding.SecondInstance)
-        .Select(static finding =>
-            Problems.Warning(finding.Resource, ClusterHealthMessages.HealthServiceFinding(finding.Sentence))
-                .About(finding.Kind).On(finding.Node)
-                with
+        .Select(finding => finding.HasExpired && HasClients(cluster, finding.Node)
+            ? Of(finding) with { Level = VerdictLevel.Down } : Of(finding));
+
+    /// <summary>The full conntrack table of a group's node, as the cause of an outage; null if it is not full.
+    /// </summary>
+    public static VerdictProblem? FullConntrack(ClusterSnapshot cluster, GroupSnapshot group) =>
+        group.ActiveOn.Select(node => FindFullConntrack(cluster, node)).OfType<ServiceFinding>()
+            .Select(finding => Of(finding) with { Level = VerdictLevel.Down, Group = group.Id }).FirstOrDefault();
+
+    public static ServiceFinding? FindFullConntrack(ClusterSnapshot cluster, string node) => cluster.ServiceFindings
+        .FirstOrDefault(finding => finding.Kind == ServiceFinding.ConntrackFull && finding.Node == node);
+
+    private static bool HasClients(ClusterSnapshot cluster, string node) =>
+        Redundancy.Movable(cluster).Exists(group => group.ActiveOn.Contains(node));
+
+    private static VerdictProblem Of(ServiceFinding finding)
+    {
+        var problem = Problems.Warning(finding.Resource, ClusterHealthMessages.HealthServiceFinding(finding.Sentence))
+            .About(finding.Kind).On(finding.Node) with
+        {
+            Remedy = finding.Remedy, Title = finding.Title, IsUrgent = finding.IsUrgent,
+            Topic = finding.Kind switch
             {
-                Remedy = finding.Remedy,
-                Topic = finding.Kind == ServiceFinding.ConfigurationConflict
-                    ? "configuration" : $"{finding.Kind}/{finding.Resource}",
-                Level = finding.Kind is ServiceFinding.VirtualServerDown or ServiceFinding.CertificateRejected
-                    ? VerdictLevel.Down : VerdictLevel.Warning,
-            });
+                ServiceFinding.ConfigurationConflict => "configuration",
+                // It belongs to the incident of the outage that it causes.
+                ServiceFinding.ConntrackFull => null,
+                var kind => $"{kind}/{finding.Resource}",
+            },
+            Level = finding.Kind is ServiceFinding.VirtualServerDown or ServiceFinding.CertificateRejected
+                ? VerdictLevel.Down : VerdictLevel.Warning,
+        };
+        return finding.Services is [var first, ..] ? problem.OfService(first) : problem;
+    }
 }

@@ -52,9 +52,10 @@ internal sealed class HiddenFaults
     public void RecordBackends(ClusterSnapshot cluster)
     {
         backends = backends
-            .Where(entry => entry.Value.Count > 0 && entry.Value.TrueForAll(cluster.DownServers.Contains))
+            .Where(entry => entry.Value.Count > 0 && entry.Value.TrueForAll(cluster.DownServers.Contains)
+                && !cluster.EmptyBackends.Any(empty => empty.Node == entry.Key.Node && empty.IsSame(entry.Key)))
             .ToDictionary();
         foreach (var backend in cluster.EmptyBackends)
-            backends[backend] = [.. cluster.DownServers.Where(server => NodeService.IsOf(server, backend))];
+            backends[backend] = [.. cluster.DownServers.Where(server => server.IsOf(backend))];
     }
 }

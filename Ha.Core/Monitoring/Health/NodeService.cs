@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using static Ha.Core.Catalog.ServiceCheckMessages;
 
 namespace Ha.Core.Monitoring.Health;
@@ -19,19 +20,15 @@ internal sealed record NodeService(
     /// <remarks>Only servers that are down are reported, so both nodes must run the same HAProxy files.</remarks>
     public Message? FindBackendThatWorksOn(NodeService other) =>
         Empty.Find(backend => other.Running.Contains(backend.Resource)
-            && !other.Empty.Contains(backend with { Node = other.Node })
-            && Down.Exists(server => IsOf(server, backend) && !other.IsDown(server))) is { } empty
-            ? ServiceCheckBackendEmpty(empty.Backend) : null;
+            && !other.Empty.Exists(backend.IsSame)
+            && Down.Exists(server => server.IsOf(backend) && !other.IsDown(server))) is { } empty
+            ? ServiceCheckBackendEmpty(empty.Backend, ProxyNames.ServiceOf(empty.Backend)) : null;
 
     /// <summary>Whether every port and server that works here also works on another node.</summary>
     /// <param name="trustsUnprobed">Whether a port without a result is assumed to work there.</param>
     public bool IsCoveredBy(NodeService other, bool trustsUnprobed) =>
         Ports.TrueForAll(port => port.Problem is not null || other.Serves(port, trustsUnprobed))
         && other.Down.TrueForAll(IsDown);
-
-    /// <summary>Whether a server belongs to a backend of the same node.</summary>
-    public static bool IsOf(DownServer server, EmptyBackend backend) =>
-        (server.Node, server.Resource, server.Backend) == (backend.Node, backend.Resource, backend.Backend);
 
     public static bool IsSamePort(ServiceProbe first, ServiceProbe second) =>
         (first.Address, first.Port) == (second.Address, second.Port);
@@ -44,5 +41,6 @@ internal sealed record NodeService(
         && (trustsUnprobed || failed.Protocol == "tcp"
             || Ports.Exists(own => IsSamePort(own, failed) && own.Protocol == failed.Protocol));
 
-    private bool IsDown(DownServer server) => Down.Contains(server with { Node = Node });
+    private bool IsDown(DownServer server) => Down.Exists(own =>
+        (own.Resource, own.Backend, own.Server) == (server.Resource, server.Backend, server.Server));
 }

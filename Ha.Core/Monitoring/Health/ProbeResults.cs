@@ -31,11 +31,17 @@ public static class ProbeResults
 
     // An older node reports one result for each group, without times.
     private static IEnumerable<ServiceProbe> All(ClusterSnapshot cluster, GroupSnapshot group) =>
-        cluster.ServiceProbes.Where(probe => probe.Group == group.Id).Concat(cluster.ClientLooks
-            .Where(attempt => attempt.Group == group.Id && group.State == GroupState.Active
-                && !cluster.ServiceProbes.Any(probe => probe.From == attempt.From))
-            .Select(static attempt => new ServiceProbe(attempt.From, attempt.Group, attempt.On, "", 0, attempt.Problem)
-            {
-                IsNeverReached = attempt.IsCutOff,
-            }));
+        cluster.ServiceProbes.Where(probe => probe.Group == group.Id && !IsRemoved(cluster, probe))
+            .Concat(cluster.ClientLooks
+                .Where(look => look.Group == group.Id && group.State == GroupState.Active
+                    && !cluster.ServiceProbes.Any(probe => probe.From == look.From))
+                .Select(static look => new ServiceProbe(look.From, look.Group, look.On, "", 0, look.Problem)
+                {
+                    IsNeverReached = look.IsCutOff,
+                }));
+
+    // The configuration changes before HAProxy closes a port, but its probes end seconds later.
+    private static bool IsRemoved(ClusterSnapshot cluster, ServiceProbe probe) =>
+        probe is { IsGenerated: true, Problem: not null }
+            && !cluster.Services.Any(service => service.IsTargetOf(probe));
 }

@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using static Ha.Core.Catalog.ServiceCheckMessages;
 
 namespace Ha.Core.Monitoring.Health;
@@ -31,12 +32,19 @@ public sealed class ServiceComparison
         var group = cluster.Groups.FirstOrDefault(candidate => candidate.Id == groupId);
         hidden.RecordBackends(cluster);
         if (group is { State: GroupState.Active, ActiveOn: [var active] } && !cluster.Maintenance)
-            return lastFault = Compare(cluster, group, active, now);
+            return lastFault = Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster);
 
         // A node that recovered during a slow move would attract the group again.
         hidden.Extend(now);
         return lastFault = group?.State == GroupState.Moving ? lastFault : null;
     }
+
+    // A full conntrack table admits a connection now and then, which is no recovery.
+    private Message? KeepWhileTableIsFull(ClusterSnapshot cluster) =>
+        lastFault is not null && FindingProblems.FindFullConntrack(cluster, cluster.Node) is { } full
+        && cluster.Nodes.Any(node =>
+            node.State == NodeState.Online && FindingProblems.FindFullConntrack(cluster, node.Name) is null)
+            ? ServiceCheckPortFailed(full.Sentence) : null;
 
     private Message? Compare(ClusterSnapshot cluster, GroupSnapshot group, string active, MonotonicTime now)
     {
@@ -109,9 +117,13 @@ public sealed class ServiceComparison
         ClusterSnapshot cluster, List<ResourceSnapshot> resources, string node, List<ServiceProbe> ports)
     {
         var running = resources.Where(resource => Runs(resource, node)).Select(static resource => resource.Id).ToList();
+        var unused = cluster.Services.Where(static service => service.IsInMaintenance)
+            .Select(static service => (string?)service.Id).ToHashSet();
+        bool IsUsed(string resource, string backend) =>
+            running.Contains(resource) && !unused.Contains(ProxyNames.ServiceOf(backend));
         return new NodeService(node, ports,
-            [.. cluster.DownServers.Where(server => server.Node == node && running.Contains(server.Resource))],
-            hidden.BackendsOf(node).FindAll(backend => running.Contains(backend.Resource)), running);
+            [.. cluster.DownServers.Where(server => server.Node == node && IsUsed(server.Resource, server.Backend))],
+            hidden.BackendsOf(node).FindAll(backend => IsUsed(backend.Resource, backend.Backend)), running);
     }
 
     private static bool FailsAnotherCheck(ClusterSnapshot cluster, GroupSnapshot group, string node) =>

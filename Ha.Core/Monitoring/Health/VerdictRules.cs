@@ -20,17 +20,28 @@ public static class VerdictRules
         Freshness(problems, cluster, now - cluster.TakenAt);
         Maintenance(problems, cluster);
         problems.AddRange(ClientProblems.Duplicates(cluster));
+        var conditions = cluster.Groups
+            .Where(group => cluster.ServiceProbes.Any(probe => probe.Group == group.Id)
+                || cluster.ClientLooks.Any(look => look.Group == group.Id))
+            .Select(group => (Group: group, Condition: ServiceCondition.Of(cluster, group))).ToList();
+        // A node that drops new connections also finds its healthy servers down.
+        var hostFaults = conditions.Where(static of => of.Condition.IsOfHost).Select(static of => of.Condition.Fault!)
+            .DistinctBy(static fault => fault.Id).ToList();
+        bool IsGenuine(VerdictProblem? backend) => !hostFaults.Exists(fault => fault.Node == backend?.Node);
         problems.AddRange(cluster.Groups.Select(group => Service(cluster, group, now))
-            .Append(ClientProblems.Isolation(cluster))
-            .Concat(cluster.EmptyBackends.Select(empty => ClientProblems.Backend(cluster, empty)))
+            .Append(ClientProblems.Isolation(cluster)).Concat(hostFaults)
+            .Concat(cluster.EmptyBackends.Select(empty => BackendProblems.Of(cluster, empty)).Where(IsGenuine))
             .Concat(cluster.Checks.Select(check => ClientProblems.Check(cluster, check))).OfType<VerdictProblem>());
-        foreach (var group in cluster.Groups) Probes(problems, cluster, group);
+        foreach (var (group, condition) in conditions) Probes(problems, cluster, group, condition);
         Configuration(problems, cluster);
-        problems.AddRange(FindingProblems.Of(cluster));
+        problems.AddRange(FindingProblems.Of(cluster)
+            .Where(found => !hostFaults.Exists(fault => fault.Id == found.Id)));
         foreach (var group in cluster.Groups) Restart(problems, group);
         problems.AddRange(cluster.Nodes.Where(static node => node.Product == NodeProduct.Keepalived).Select(Bridge));
         AbsentNodes(problems, cluster, reported: Redundancy.Check(problems, cluster));
-        problems.AddRange(ClientProblems.DownServers(cluster));
+        problems.AddRange(BackendProblems.DownServers(cluster).Where(IsGenuine));
+        problems.AddRange(cluster.Nodes.Where(static node =>
+            node is { State: NodeState.Online, ClockOffsetSeconds: not null }).Select(node => Clock(cluster, node)));
         Devices(problems, cluster);
         problems.AddRange(AlertProblems.Of(cluster));
         if (cluster.Groups.IsEmpty && problems.Count == 0)
@@ -48,8 +59,10 @@ public static class VerdictRules
                     Since = start.Since, Incident = start.Incident, IsPlanned = problem.IsPlanned || start.IsPlanned,
                 }),
         ];
-        return new ClusterVerdict(
-            sorted.IsEmpty ? VerdictLevel.Well : sorted[0].Level, Summary(cluster, sorted), sorted);
+        return new(sorted.IsEmpty ? VerdictLevel.Well : sorted[0].Level, Summary(cluster, sorted), sorted)
+        {
+            Services = ServiceStates.Of(cluster, isStale: now - cluster.TakenAt > Stale),
+        };
     }
 
     // Stale state puts every other problem in doubt, but one group's unknown state must not hide another's outage.
@@ -64,6 +77,13 @@ public static class VerdictRules
     private static VerdictProblem Bridge(NodeSnapshot peer) => Problems.Warning(
         peer.Name, VrrpMessages.HealthVrrpBridge(peer.Name), VrrpMessages.RemedyFinishMigration(peer.Name))
         with { IsPlanned = true, Topic = "vrrp" };
+
+    // Both nodes have the same problem id, because neither knows which clock is wrong.
+    private static VerdictProblem Clock(ClusterSnapshot cluster, NodeSnapshot peer) => Problems.Warning("cluster",
+        HealthClocksDiffer(peer.Name, cluster.Node, TimeSpan.FromSeconds(peer.ClockOffsetSeconds!.Value)),
+        RemedySynchronizeClocks())
+            .About(string.Join('/', new[] { peer.Name, cluster.Node }.Order(StringComparer.Ordinal)))
+        with { Topic = "clocks" };
 
     private static void Configuration(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {
@@ -97,6 +117,15 @@ public static class VerdictRules
         if (group.State is GroupState.Failed or GroupState.Partial or GroupState.Moving
             && Redundancy.ServesFollowers(cluster, group)) return null;
         var name = ServiceName.Of(group);
+        // In maintenance mode, an agent that stops leaves its resources running.
+        if (cluster.Maintenance && group.State is GroupState.Stopped or GroupState.Partial
+            && ServiceCondition.Of(cluster, group) is { Fault: null } condition
+            && condition.Probes.Exists(static probe => probe.Problem is null))
+        {
+            return Problems.Warning(group.Id, HealthGroupUnmanaged(name), RemedyStartAgents())
+                with { Group = group.Id, IsPlanned = true };
+        }
+
         var problem = group.State switch
         {
             GroupState.Active => null,
@@ -128,12 +157,13 @@ public static class VerdictRules
     }
 
     // A known fault of the service is more specific than a failed probe, and replaces it.
-    private static void Probes(List<VerdictProblem> problems, ClusterSnapshot cluster, GroupSnapshot group)
+    private static void Probes(
+        List<VerdictProblem> problems, ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition)
     {
-        if (ClientProblems.Probes(cluster, group) is { } failed && !problems.Exists(known =>
-            known.Level == VerdictLevel.Down && (known.Group == group.Id || group.Needs.Contains(known.Group!)
-                || (known.Is(nameof(HealthBackendEmpty)) && group.ActiveOn.Contains(known.Node!)))))
-            problems.Add(failed);
+        if (!problems.Exists(known => known.Level == VerdictLevel.Down && (known.Group == group.Id
+            || group.Needs.Contains(known.Group!) || (known.Topic is null && group.ActiveOn.Contains(known.Node!)
+                && (known.Is(nameof(HealthBackendEmpty)) || condition.IsOfHost)))))
+            problems.AddRange(ClientProblems.Probes(cluster, group, condition));
     }
 
     /// <summary>
@@ -164,7 +194,8 @@ public static class VerdictRules
                 var service = FailoverCandidates.Service(resource);
                 problems.Add(Problems.Warning(resource.Id,
                     HealthRestartWouldFail(service, there.Node, BrokenFile.Of(broken.Problem)),
-                    RemedyFixService(service, there.Node)).On(there.Node));
+                    RemedyFixService(service, there.Node)).On(there.Node)
+                    with { Title = HealthRestartWouldFail(service, there.Node, error: "").Text });
             }
         }
     }
@@ -196,26 +227,35 @@ public static class VerdictRules
             var first = device.First();
             problems.Add(Problems.Warning(device.Key,
                 HealthFenceDeviceFailed(device.Key, first.By, FailoverCandidates.OneLine(first.Detail)),
-                RemedyQueryFenceDevice(first.Target)));
+                RemedyQueryFenceDevice(first.Target))
+                with { Title = HealthFenceDeviceFailed(device.Key, first.By, detail: "").Text });
         }
     }
 
-    // The summary always includes the first problem, so the dashboard does not repeat it.
+    // The summary always includes the first problem, so the dashboard repeats it only to add a tool's output.
     private static string Summary(ClusterSnapshot cluster, ImmutableArray<VerdictProblem> problems)
     {
         if (!problems.IsEmpty && problems[0].Level != VerdictLevel.Warning)
         {
             return problems.Length == 1
-                ? problems[0].Sentence : HealthSeveralProblems(problems[0].Sentence, problems.Length - 1).Text;
+                ? Headline(problems[0]) : HealthSeveralProblems(Headline(problems[0]), problems.Length - 1).Text;
         }
 
         // In maintenance mode nothing is monitored, so the summary does not claim that a service is active.
         var moving = cluster.Groups.Any(static group => group.State == GroupState.Moving);
-        if (!problems.IsEmpty && (moving || cluster.Maintenance || cluster.Groups.IsEmpty)) return problems[0].Sentence;
+        if (!problems.IsEmpty && (moving || cluster.Maintenance || cluster.Groups.IsEmpty))
+            return Headline(problems[0]);
         var placement = Placement(cluster);
         return problems.IsEmpty
-            ? HealthOk(placement, ReadyNodes(cluster)).Text : HealthWarning(placement, problems[0].Sentence).Text;
+            ? HealthOk(placement, ReadyNodes(cluster)).Text : HealthWarning(placement, Headline(problems[0])).Text;
     }
+
+    /// <summary>Whether the summary has only a problem's title, because the output of its tool fills several lines.
+    /// </summary>
+    public static bool IsShortened(VerdictProblem problem) =>
+        problem.Title is not null && problem.Is(nameof(HealthServiceFinding));
+
+    private static string Headline(VerdictProblem problem) => IsShortened(problem) ? problem.Brief() : problem.Sentence;
 
     private static Message Placement(ClusterSnapshot cluster)
     {

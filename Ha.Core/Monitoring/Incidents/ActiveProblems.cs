@@ -12,7 +12,7 @@ internal sealed class ActiveProblems
     /// <summary>A shorter warning, such as a restart on the standby, opens no incident.</summary>
     private static readonly TimeSpan LastingWarning = TimeSpan.FromSeconds(5);
 
-    private Dictionary<(string Id, bool IsPlanned), DateTimeOffset> starts = [];
+    private Dictionary<(string Id, bool IsPlanned, VerdictLevel Level), DateTimeOffset> starts = [];
     private ClusterSnapshot? evaluated;
     private ClusterVerdict? health;
 
@@ -20,7 +20,7 @@ internal sealed class ActiveProblems
     /// <param name="gaps">The local node's gaps.</param>
     public List<ActiveProblem> Update(ClusterSnapshot cluster, ImmutableArray<ServiceOutage> gaps, DateTimeOffset now)
     {
-        var open = gaps.Where(static gap => gap.To is null).ToDictionary(static gap => gap.Group);
+        var open = gaps.Where(static gap => gap is { To: null, Service: null }).ToDictionary(static gap => gap.Group);
         foreach (var group in cluster.Groups)
         {
             if (!open.TryGetValue(group.Id, out var gap)) continue;
@@ -35,7 +35,8 @@ internal sealed class ActiveProblems
         var problems = health!.Problems.Where(problem => IsRecorded(problem, isIsolated))
             .DistinctBy(static problem => problem.Id)
             .Select(problem => problem with { IsPlanned = IsPlanned(problem, cluster, open) }).ToList();
-        starts = problems.Select(KeyOf).ToDictionary(static key => key, key => starts.GetValueOrDefault(key, now));
+        starts = problems.Select(KeyOf)
+            .ToDictionary(static key => key, key => Period.Earlier(starts.GetValueOrDefault(key, now), now));
         return problems.ConvertAll(problem =>
         {
             var since = starts[KeyOf(problem)];
@@ -44,13 +45,15 @@ internal sealed class ActiveProblems
         });
     }
 
-    private static (string Id, bool IsPlanned) KeyOf(VerdictProblem problem) => (problem.Id!, problem.IsPlanned);
+    // A warning that becomes critical begins again, because clients are affected only from then on.
+    private static (string, bool, VerdictLevel) KeyOf(VerdictProblem problem) =>
+        (problem.Id!, problem.IsPlanned, problem.Level);
 
     // Two holders of an address are never planned. The first start of a group has no gap, as it has had no clients.
     private static bool IsPlanned(
         VerdictProblem problem, ClusterSnapshot cluster, Dictionary<string, ServiceOutage> openGaps) =>
         !problem.Is(nameof(ClusterHealthMessages.HealthAddressDuplicate))
-        && (problem.IsPlanned || (cluster.Maintenance && problem.Topic is null)
+        && (problem.IsPlanned || (cluster.Maintenance && problem.IsFailure())
             || (openGaps.GetValueOrDefault(problem.Group ?? "")?.IsPlanned
                 ?? problem.Is(nameof(ClusterHealthMessages.HealthGroupInterrupted))));
 

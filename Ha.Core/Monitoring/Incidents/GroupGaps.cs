@@ -19,6 +19,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private DateTimeOffset runningChangedAt;
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
+    private FailingCheck? failingCheck;
     private bool isRunning;
     private OutageEvidence evidence = OutageEvidence.Absence;
 
@@ -45,14 +46,29 @@ internal sealed class GroupGaps(OutageCauses causes)
 
         var isServed = isConfirmed || (runs && condition.Fault is null);
         // A service that another node runs, or that has outlived the agent, has probably been running all the time.
-        if (Interruption is { } away && (!isServed || (away.HasRebooted && condition.Node == cluster.Node)))
+        if (Interruption is { } away && (!isServed || (away.HasStoppedServices && condition.Node == cluster.Node)))
             Resume(cluster, group, away, now);
         Interruption = null;
         // A virtual IP can fail over between two snapshots.
-        if (hasJumped && causes.OfFailover(cluster, holder, now) is { } failover) Open(group, failover, now);
+        failingCheck = FailingCheck.Follow(failingCheck, cluster, group, condition, holder, now);
+        if (hasJumped && causes.OfFailover(cluster, holder, now) is { } failover) Open(group, Dated(failover), now);
         if (isServed) Close(condition, isConfirmed, hasTimeline, now);
-        else Extend(cluster, group, causes.Of(cluster, group, condition, holder, now), now);
+        else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
+        if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
+            gaps[^1] = open with { Addresses = [.. open.Addresses, .. more] };
         holder = condition.Node ?? holder;
+
+        OutageCause Dated(OutageCause cause) => failingCheck?.Explain(cause, now) ?? cause;
+    }
+
+    /// <summary>
+    /// Ends the planned gap with which the previous run has ended. A shutdown plans only a switchover: if no node took
+    /// over, the outage after it is a failure.
+    /// </summary>
+    public void EndPlannedGap(Interruption away)
+    {
+        if (Current is not { IsPlanned: true } open) return;
+        (gaps[^1], Interruption) = (open with { To = Period.Later(open.From, away.From) }, away);
     }
 
     /// <summary>The local node has stalled. If it held the group, its lease has expired or its machine has paused.
@@ -102,7 +118,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>
         Open(group, new(IncidentMessages.OutageClusterDown().Text, away.From, OutageEvidence.Absence)
         {
-            IsPlanned = away.IsPlanned || Deliberate.IsStopped(cluster, group),
+            IsPlanned = Deliberate.IsStopped(cluster, group), IsUpperBound = true,
         }, now);
 
     private void Extend(ClusterSnapshot cluster, GroupSnapshot group, OutageCause cause, DateTimeOffset now)
@@ -117,7 +133,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         // A probe can show late that the service did not return when its resources did.
         if (gaps is [.., { To: { } end } last] && cause.From <= end && end <= now)
         {
-            if (now - end <= ProbeDelay)
+            if (now - end <= ProbeDelay && !(cause.IsUpperBound && last.IsPlanned != cause.IsPlanned))
             {
                 gaps[^1] = last with { To = null, After = null };
                 return;
@@ -129,8 +145,8 @@ internal sealed class GroupGaps(OutageCauses causes)
         evidence = cause.Evidence;
         gaps.Add(new ServiceOutage(group.Id, cause.From, null)
         {
-            Addresses = [.. ServiceName.AddressesOf(group)], IsPlanned = cause.IsPlanned, Cause = cause.Text,
-            Before = holder,
+            Addresses = [.. cause.Addresses ?? ServiceName.AddressesOf(group)], IsPlanned = cause.IsPlanned,
+            Cause = cause.Text, Detail = cause.Detail, Before = holder, IsUpperBound = cause.IsUpperBound,
         });
     }
 
@@ -145,18 +161,20 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (open.IsPlanned && hasFailed)
         {
             gaps[^1] = open with { To = now };
-            gaps.Add(open with { From = now, IsPlanned = false, Cause = cause.Text });
+            gaps.Add(open with { From = now, IsPlanned = false, Cause = cause.Text, Detail = cause.Detail });
             evidence = cause.Evidence;
         }
         else if (!open.IsPlanned)
         {
             var earliest = gaps.Count > 1 ? gaps[^2].To!.Value : DateTimeOffset.MinValue;
-            var isExplained = evidence < OutageEvidence.Failure && cause.Evidence >= OutageEvidence.Failure;
+            var isExplained = evidence < OutageEvidence.Failure ? cause.Evidence >= OutageEvidence.Failure
+                : (evidence, cause.Evidence) == (OutageEvidence.Failure, OutageEvidence.Host);
             if (isExplained) evidence = cause.Evidence;
             gaps[^1] = open with
             {
                 From = Period.Earlier(open.From, Period.Later(earliest, cause.From)),
                 Cause = isExplained ? cause.Text : open.Cause,
+                Detail = isExplained ? cause.Detail : open.Detail,
             };
         }
     }
@@ -177,6 +195,5 @@ internal sealed class GroupGaps(OutageCauses causes)
 
 /// <summary>The time between two runs of the local agent.</summary>
 /// <param name="From">The last observation of the earlier run.</param>
-/// <param name="HasRebooted">Whether the machine has restarted too.</param>
-/// <param name="IsPlanned">Whether the earlier run ended gracefully.</param>
-internal sealed record Interruption(DateTimeOffset From, bool HasRebooted, bool IsPlanned);
+/// <param name="HasStoppedServices">Whether the machine has restarted, or the agent has shut down gracefully.</param>
+internal sealed record Interruption(DateTimeOffset From, bool HasStoppedServices);

@@ -1,3 +1,5 @@
+using Ha.Core.Monitoring.Health;
+
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>Decides which problems and outages have one cause.</summary>
@@ -18,7 +20,10 @@ internal static class IncidentGrouping
     /// <param name="isCritical">Whether clients are affected.</param>
     public static bool Accepts(Incident incident, string? topic, DateTimeOffset at, bool isCritical)
     {
-        if (TopicOf(incident) != topic || at > incident.EndedAt + Quiet) return false;
+        if (at > incident.EndedAt + Quiet) return false;
+        if (Problems.IsServiceTopic(topic) && Problems.IsServiceTopic(TopicOf(incident)))
+            return AcceptsService(incident, topic, at, isCritical);
+        if (TopicOf(incident) != topic) return false;
         if (topic is not null || incident.Kind != IncidentKind.Failure) return true;
         var critical = Critical(incident).ToList();
         if (critical.Exists(period => period.From - Window <= at && at - Quiet <= period.To)) return true;
@@ -43,7 +48,28 @@ internal static class IncidentGrouping
 
     public static Period PeriodOf(ServiceOutage outage) => Period.Of(outage.From, outage.To);
 
-    private static string? TopicOf(Incident incident) => incident.Problems.FirstOrDefault()?.Problem.Topic;
+    public static string? TopicOf(ServiceOutage outage) => outage.Service is { } id ? Problems.TopicOf(id) : null;
+
+    /// <summary>What is unavailable: a service, or else a group.</summary>
+    public static (string Group, string? Service) SubjectOf(ServiceOutage outage) =>
+        outage.Service is null ? (outage.Group, null) : ("", outage.Service);
+
+    public static string? TopicOf(Incident incident) => incident.Problems is [var first, ..] ? first.Problem.Topic
+        : incident.Outages is [var outage, ..] ? TopicOf(outage) : null;
+
+    // Services that fail together have one cause, such as a shared server. Any other failure needs an alert of its own.
+    private static bool AcceptsService(Incident incident, string? topic, DateTimeOffset at, bool isCritical)
+    {
+        var parts = incident.Problems
+            .Select(static entry => (entry.Problem.Topic, Period: PeriodOf(entry), entry.Problem.Level))
+            .Concat(incident.Outages.Select(static outage =>
+                (Topic: TopicOf(outage), Period: PeriodOf(outage), Level: VerdictLevel.Down)))
+            .Where(part => part.Level == VerdictLevel.Down || !isCritical
+                || incident.Severity != EventSeverity.Critical)
+            .ToList();
+        return parts.Exists(part => part.Topic == topic && at - Quiet <= part.Period.To)
+            || (parts.Count > 0 && (at - parts.Min(static part => part.Period.From)).Duration() <= Quiet);
+    }
 
     private static IEnumerable<Period> Critical(Incident incident) => incident.Problems
         .Where(static entry => entry.Problem.Level == VerdictLevel.Down).Select(PeriodOf)

@@ -24,7 +24,7 @@ public sealed class IncidentOutbox
             isWhole || (tracker.IsLeader && revisions.GetValueOrDefault(incident.Id) != incident.Revision))];
         var own = state.Timelines[0];
         var timelines = isWhole ? state.Timelines : timeline is null || HasChanged(timeline, own) ? [own] : [];
-        (joins, timeline) = (tracker.Joins, own);
+        (joins, timeline) = (tracker.Joins, timelines.IsEmpty ? timeline : own);
         revisions = state.Incidents.ToDictionary(static incident => incident.Id, static incident => incident.Revision);
         if (isWhole) repeatAt = null;
         else if (incidents.Count + timelines.Length > 0) repeatAt ??= now + Repetition;
@@ -50,5 +50,6 @@ public sealed class IncidentOutbox
 
     private static bool HasChanged(NodeTimeline before, NodeTimeline now) =>
         !IncidentStore.AreEqual(before.Gaps, now.Gaps) || !before.Drills.SequenceEqual(now.Drills)
-        || before.Term?.From != now.Term?.From || before.Generation != now.Generation;
+        || before.Term?.From != now.Term?.From || before.Generation != now.Generation
+        || now.CompleteFrom - before.CompleteFrom > TimelineRecorder.Revisable;
 }

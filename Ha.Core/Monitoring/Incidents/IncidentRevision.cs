@@ -1,3 +1,4 @@
+using Ha.Core.Monitoring.Health;
 using static Ha.Core.Monitoring.Incidents.IncidentGrouping;
 
 namespace Ha.Core.Monitoring.Incidents;
@@ -25,7 +26,7 @@ internal sealed class IncidentRevision(
             for (var second = incidents.Count - 1; second > first; second--)
             {
                 var (earlier, later) = (incidents[first], incidents[second]);
-                if (!AreDuplicates(earlier, later)) continue;
+                if (Period.IsFuture(later.StartedAt, now) || !AreDuplicates(earlier, later)) continue;
                 var added = later.Problems.Where(entry => !earlier.Problems.Any(known =>
                     known.Problem.Id == entry.Problem.Id && PeriodOf(known).Meets(PeriodOf(entry))));
                 incidents[first] = earlier with
@@ -35,6 +36,7 @@ internal sealed class IncidentRevision(
                     MergedIds = [.. earlier.MergedIds, later.Id, .. later.MergedIds],
                     EndedAt = later.EndedAt is null ? null : earlier.EndedAt,
                     IsClosed = earlier.IsClosed && later.IsClosed,
+                    IsHarmless = earlier.IsHarmless && later.IsHarmless,
                 };
                 incidents.RemoveAt(second);
             }
@@ -44,13 +46,13 @@ internal sealed class IncidentRevision(
     /// <summary>Replaces the outages that end after the horizon, which may still be corrected.</summary>
     public void Apply(List<ServiceOutage> outages, DateTimeOffset horizon)
     {
-        var byHost = outages.Where(outage => !(outage.To <= horizon)).ToLookup(outage => incidents.FindIndex(incident =>
-            Suits(incident, KindOf(outage)) && incident.Outages.Any(known =>
-                known.Group == outage.Group && PeriodOf(known).Meets(PeriodOf(outage)))));
+        bool IsFinal(ServiceOutage outage) => outage.To <= horizon || Period.IsFuture(outage.To, now);
+        var byHost = outages.Where(outage => !IsFinal(outage)).ToLookup(outage => incidents.FindIndex(incident =>
+            Suits(incident, KindOf(outage)) && incident.Outages.Any(known => SubjectOf(known) == SubjectOf(outage)
+                && !Period.IsFuture(known.From, now) && PeriodOf(known).Meets(PeriodOf(outage)))));
         for (var at = 0; at < incidents.Count; at++)
         {
-            ImmutableArray<ServiceOutage> current =
-                [.. incidents[at].Outages.Where(outage => outage.To <= horizon), .. byHost[at]];
+            ImmutableArray<ServiceOutage> current = [.. incidents[at].Outages.Where(IsFinal), .. byHost[at]];
             if (!IncidentStore.AreEqual(current, incidents[at].Outages))
                 Change(at, incidents[at] with { Outages = current });
         }
@@ -71,8 +73,9 @@ internal sealed class IncidentRevision(
             {
                 Problems = [.. incident.Problems.Select(entry => entry.EndedAt is not null ? entry
                     : unassigned.TryGetValue(entry.Problem.Id!, out var current) && !HasOutlived(incident, current)
+                        && current.Problem.Level == entry.Problem.Level
                         && unassigned.Remove(entry.Problem.Id!)
-                        ? entry with { Problem = current.Problem }
+                        ? entry with { Problem = KeepTitle(entry.Problem, current.Problem) }
                         : entry with { EndedAt = Period.Later(entry.StartedAt, now) })],
             };
         }
@@ -84,7 +87,7 @@ internal sealed class IncidentRevision(
     public void Add(ActiveProblem active)
     {
         var (problem, since) = (active.Problem, active.Since);
-        var kind = problem.Topic is null && drills.Exists(drill => drill.Contains(since) && drill.Contains(now))
+        var kind = problem.IsFailure() && drills.Exists(drill => drill.Contains(since) && drill.Contains(now))
             ? IncidentKind.Drill : problem.IsPlanned ? IncidentKind.Maintenance : IncidentKind.Failure;
         var host = incidents.FindLastIndex(incident => !incident.IsClosed
             && (incident.Kind == kind || (active.HasLasted && Suits(incident, kind)))
@@ -98,12 +101,27 @@ internal sealed class IncidentRevision(
         });
     }
 
+    /// <summary>Adds a problem that has become known only after its end to the incident of that time.</summary>
+    public void AddEnded(IncidentProblem ended)
+    {
+        bool Meets(Period period) => period.Meets(PeriodOf(ended));
+        if (incidents.SelectMany(static incident => incident.Problems)
+            .Any(entry => entry.Problem.Code == ended.Problem.Code && Meets(PeriodOf(entry)))) return;
+        var host = incidents.FindIndex(incident => incident is { IsClosed: false, Kind: IncidentKind.Failure }
+            && TopicOf(incident) is null && Periods(incident).Any(Meets));
+        if (host >= 0) Change(host, incidents[host] with { Problems = Bounded([.. incidents[host].Problems, ended]) });
+    }
+
     /// <summary>Updates the derived fields of the incidents, and returns them.</summary>
     /// <param name="mayAlert">Whether the state is complete enough to release alerts.</param>
     public List<Incident> Finish(bool mayAlert)
     {
+        var areServed = incidents.Exists(static incident => incident is { EndedAt: null, IsHarmless: true })
+            && ClientEvidence.AreServed(cluster);
         for (var at = 0; at < incidents.Count; at++)
         {
+            if (incidents[at] is { EndedAt: null, IsHarmless: true } && !areServed)
+                incidents[at] = incidents[at] with { IsHarmless = false };
             if (incidents[at].IsClosed && before.Contains(incidents[at], ReferenceEqualityComparer.Instance)) continue;
             var incident = IncidentSummary.Of(incidents[at], cluster, now);
             var isDue = mayAlert && incident.Kind != IncidentKind.Switchover && Periods(incident).Any()
@@ -111,7 +129,8 @@ internal sealed class IncidentRevision(
             incidents[at] = incident with
             {
                 AlertSeverity = isDue ? incident.Severity : incident.AlertSeverity,
-                IsClosed = incident.EndedAt is { } end && (incident.IsClosed || (mayAlert && now - end >= Quiet)),
+                IsClosed = incident.EndedAt is { } end
+                    && (incident.IsClosed || (mayAlert && (now - end >= Quiet || Period.IsFuture(end, now)))),
             };
         }
 
@@ -122,8 +141,9 @@ internal sealed class IncidentRevision(
     {
         var kind = KindOf(outage);
         var host = incidents.FindLastIndex(incident => Suits(incident, kind)
-            && (incident.IsClosed ? incident.StartedAt <= outage.From && outage.To <= incident.EndedAt
-                : Accepts(incident, topic: null, outage.From, isCritical: true))
+            && (!incident.IsClosed || HasCovered(incident, outage))
+            && ((incident.IsClosed && outage.Service is null && !Problems.IsServiceTopic(TopicOf(incident)))
+                || Accepts(incident, TopicOf(outage), outage.From, isCritical: true))
             && incident.Outages.Length < MaxOutages);
         if (host < 0 && (outage.To is not null || now - outage.From >= Unconfirmed)) host = Open(kind, outage.From);
         if (host < 0) return;
@@ -133,6 +153,10 @@ internal sealed class IncidentRevision(
         });
     }
 
+    // An end that a wrong clock has put into the future would cover every outage until then.
+    private bool HasCovered(Incident incident, ServiceOutage outage) => incident.StartedAt <= outage.From
+        && outage.To <= incident.EndedAt && !Period.IsFuture(incident.EndedAt, now);
+
     private void Change(int at, Incident incident) => incidents[at] = IncidentSummary.Of(incident, cluster, now);
 
     private int Open(IncidentKind kind, DateTimeOffset at)
@@ -141,12 +165,16 @@ internal sealed class IncidentRevision(
         var stem = $"{now.UtcDateTime:yyyyMMdd-HHmmss}-{cluster.Node}";
         var id = Enumerable.Range(1, incidents.Count + 1).Select(number => number == 1 ? stem : $"{stem}-{number}")
             .First(id => !incidents.Exists(incident => incident.Id == id));
-        incidents.Add(new Incident { Id = id, Kind = kind, Severity = EventSeverity.Info, StartedAt = at });
+        incidents.Add(new() { Id = id, Kind = kind, Severity = EventSeverity.Info, StartedAt = at, IsHarmless = true });
         return incidents.Count - 1;
     }
 
     private IncidentKind KindOf(ServiceOutage outage) => Outages.IsDrill(outage, drills, now) ? IncidentKind.Drill
         : outage.IsPlanned ? IncidentKind.Switchover : IncidentKind.Failure;
+
+    // A problem's later messages describe the recovery, such as a service that has not started yet.
+    private static VerdictProblem KeepTitle(VerdictProblem first, VerdictProblem current) =>
+        current with { Title = first.Brief() == current.Sentence ? null : first.Brief() };
 
     // Planned work that turns into a failure gets an incident of its own, which pages.
     private bool HasOutlived(Incident incident, ActiveProblem current) => incident.Kind switch

@@ -16,8 +16,22 @@ public sealed record NodeTimeline(string Node, long Generation, DateTimeOffset O
     ImmutableArray<ServiceOutage> Gaps, ImmutableArray<Period> Led, ImmutableArray<Period> Drills,
     DateTimeOffset CompleteFrom)
 {
+    /// <summary>The recent periods in which the node may not have been the only holder of a group.</summary>
+    public ImmutableArray<Holding> Held { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>The period in which the node still led at its last observation; null if it did not.</summary>
     internal Period? Term => Led is [.., var last] && last.To == ObservedUntil ? last : null;
+
+    /// <summary>Without what was recorded for later times, by a clock that was ahead.</summary>
+    internal NodeTimeline Until(DateTimeOffset now) => this with
+    {
+        ObservedUntil = now,
+        Gaps = [.. Gaps.Where(gap => gap.From <= now && !(gap.To > now))],
+        Led = [.. Led.Where(period => period.To <= now)],
+        Drills = [.. Drills.Where(period => period.From <= now)],
+        Held = [.. Held.Where(held => held.To <= now)],
+        CompleteFrom = Period.Earlier(CompleteFrom, now),
+    };
 }
 
 /// <summary>The state that a node needs to continue after a restart.</summary>

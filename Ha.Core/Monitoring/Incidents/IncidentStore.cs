@@ -58,12 +58,14 @@ internal sealed class IncidentStore
     private static bool AreEqual(Incident left, Incident right) => ReferenceEquals(left, right)
         || (WithoutLists(left) == WithoutLists(right) && left.Problems.SequenceEqual(right.Problems)
             && AreEqual(left.Outages, right.Outages) && left.Nodes.SequenceEqual(right.Nodes)
-            && left.Addresses.SequenceEqual(right.Addresses) && left.MergedIds.SequenceEqual(right.MergedIds));
+            && left.Addresses.SequenceEqual(right.Addresses) && left.Services.SequenceEqual(right.Services)
+            && left.MergedIds.SequenceEqual(right.MergedIds));
 
     public static bool AreEqual(ImmutableArray<ServiceOutage> left, ImmutableArray<ServiceOutage> right) =>
-        left.Select(static outage => outage with { Addresses = [] })
-            .SequenceEqual(right.Select(static outage => outage with { Addresses = [] }));
+        left.Length == right.Length && left.Zip(right).All(static pair =>
+            pair.First with { Addresses = [] } == pair.Second with { Addresses = [] }
+            && pair.First.Addresses.SequenceEqual(pair.Second.Addresses));
 
     private static Incident WithoutLists(Incident incident) =>
-        incident with { Problems = [], Outages = [], Nodes = [], Addresses = [], MergedIds = [] };
+        incident with { Problems = [], Outages = [], Nodes = [], Addresses = [], Services = [], MergedIds = [] };
 }

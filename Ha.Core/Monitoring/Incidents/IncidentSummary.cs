@@ -21,6 +21,7 @@ internal static class IncidentSummary
         var end = periods.Max(static period => period.To);
         var active = incident.Problems.Where(static entry => entry.EndedAt is null)
             .Select(static entry => entry.Problem).OrderByDescending(static problem => problem.Level);
+        incident = incident with { IsHarmless = incident.IsHarmless && !Affected(incident).Any() };
         return incident with
         {
             StartedAt = periods.Min(static period => period.From),
@@ -32,6 +33,7 @@ internal static class IncidentSummary
             Nodes = Sorted(incident.Problems.Select(static entry => entry.Problem.Node)
                 .Concat(incident.Outages.SelectMany(static outage => new[] { outage.Before, outage.After }))),
             Addresses = Sorted(AddressesOf(incident, cluster)),
+            Services = Sorted(ServicesOf(incident, cluster).Distinct().Take(Incident.MaxServices)),
         };
     }
 
@@ -50,7 +52,9 @@ internal static class IncidentSummary
         if (incident.Kind != IncidentKind.Failure) return EventSeverity.Info;
         var affected = Affected(incident).ToList();
         var isLasting = affected.Exists(period => Period.Earlier(period.To, now) - period.From >= Lasting);
-        return isLasting ? EventSeverity.Critical : affected.Count > 0 ? EventSeverity.Error : EventSeverity.Warning;
+        return isLasting ? EventSeverity.Critical
+            : affected.Count > 0 || incident.Problems.Any(static entry => entry.Problem.IsUrgent) ? EventSeverity.Error
+            : EventSeverity.Warning;
     }
 
     private static IEnumerable<Period> Affected(Incident incident) =>
@@ -64,37 +68,63 @@ internal static class IncidentSummary
     private static string? TitleOf(Incident incident) => incident.Problems.Select(static entry => entry.Problem)
         .Where(problem => problem.Is(nameof(ClusterHealthMessages.HealthAddressDuplicate))
             || (problem.IsPlanned && incident.Kind == IncidentKind.Maintenance))
-        .Select(static problem => problem.Sentence)
-        .Concat(incident.Outages.OrderBy(static outage => outage.To is not null).Select(static outage => outage.Cause))
-        .Concat(Severe(incident).Concat(incident.Problems).Select(static entry => entry.Problem.Sentence))
-        .FirstOrDefault(static text => text.Length > 0);
+        .Concat(Severe(incident).Select(static entry => entry.Problem)
+            .Where(static problem => problem.Service is not null))
+        .Select(static problem => problem.Brief())
+        .Concat(incident.Outages.Select(static outage => outage.Cause))
+        .Concat(Severe(incident).Concat(incident.Problems).Select(static entry => entry.Problem.Brief()))
+        .Select(FailoverCandidates.OneLine).FirstOrDefault(static text => text.Length > 0);
 
     private static Message EffectOf(Incident incident, bool isActive)
     {
         if (incident.Outages.Where(static outage => outage.To is null).ToList() is [var first, ..] lasting)
-            return EffectUnavailable(ServicesOf(lasting), first.From);
+            return EffectUnavailable(NameOf(lasting), first.From, first.IsUpperBound);
         if (Severe(incident).Any(static entry => entry.EndedAt is null)) return EffectPossible(isActive: true);
         if (incident.Outages is not [.., var last])
-            return Severe(incident).Any() ? EffectPossible(isActive: false) : EffectNone(isActive);
-        var longest = incident.Outages.GroupBy(static outage => outage.Group)
+        {
+            return Severe(incident).Any() ? EffectPossible(isActive: false)
+                : incident.IsHarmless ? EffectNone(isActive) : EffectUnverified(isActive);
+        }
+
+        var longest = incident.Outages.GroupBy(SubjectOf)
             .Max(static same => same.Sum(static outage => (outage.To!.Value - outage.From).Ticks));
-        return EffectInterrupted(
-            ServicesOf(incident.Outages), TimeSpan.FromTicks(longest), last.After == last.Before ? null : last.After);
+        return EffectInterrupted(NameOf(incident.Outages), TimeSpan.FromTicks(longest),
+            last.After == last.Before ? null : last.After, incident.Outages.Any(static outage => outage.IsUpperBound));
     }
 
-    private static string ServicesOf(IEnumerable<ServiceOutage> outages)
+    private static string NameOf(IReadOnlyList<ServiceOutage> outages)
     {
+        if (outages.All(static outage => outage.Service is not null))
+            return ServiceName.Of([.. outages.Select(static outage => outage.Service!).Distinct()]);
         List<string> names = [.. outages
             .SelectMany(static outage => outage.Addresses.IsEmpty ? [outage.Group] : outage.Addresses).Distinct()];
         return EffectServices([.. names.Take(MaxNamedServices)], names.Count).Text;
     }
 
-    // A problem that names no group, such as a certificate, concerns every address of the cluster.
+    // The list of a closed incident does not follow the configuration.
+    private static IEnumerable<string> ServicesOf(Incident incident, ClusterSnapshot cluster)
+    {
+        var addresses = incident.Outages.SelectMany(static outage => outage.Addresses).ToHashSet();
+        return incident.Problems.Select(static entry => entry.Problem.Service)
+            .Concat(incident.Outages.Select(static outage => outage.Service)).OfType<string>()
+            .Concat(addresses.Count == 0 ? [] : incident.IsClosed ? incident.Services : cluster.Services
+                .Where(service => service.Addresses().Any(addresses.Contains)).Select(static service => service.Id));
+    }
+
+    // A problem that names no group or service, such as a full disk, concerns every address of the cluster.
     private static IEnumerable<string> AddressesOf(Incident incident, ClusterSnapshot cluster)
     {
-        if (!incident.Outages.IsEmpty) return incident.Outages.SelectMany(static outage => outage.Addresses);
+        if (incident.Outages.Any(static outage => outage.Service is null))
+            return incident.Outages.SelectMany(static outage => outage.Addresses);
+        if (incident.IsClosed) return incident.Addresses;
+        if (ServicesOf(incident, cluster).ToHashSet() is { Count: > 0 } services)
+        {
+            return cluster.Services.Where(service => services.Contains(service.Id))
+                .SelectMany(static service => service.Addresses()).Distinct().Take(TimelineRecorder.MaxGroups);
+        }
+
         var groups = incident.Problems.Select(static entry => entry.Problem.Group).ToHashSet();
-        return incident.IsClosed ? incident.Addresses : cluster.Groups
+        return cluster.Groups
             .Where(group => groups.Contains(null) || groups.Contains(group.Id) || group.Needs.Any(groups.Contains))
             .SelectMany(ServiceName.AddressesOf).Take(TimelineRecorder.MaxGroups);
     }

@@ -28,7 +28,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private readonly Leadership leadership = new(localNode);
     private readonly ActiveProblems problems = new();
     private readonly IncidentStore store = new();
-    private readonly Dictionary<string, NodeTimeline> others = new(StringComparer.Ordinal);
+    private readonly PeerTimelines others = new();
     private List<ActiveProblem> active = [];
     private HashSet<string> critical = [];
     private ClusterSnapshot? latest;
@@ -53,7 +53,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 
     /// <summary>Everything that other nodes may need. The local timeline comes first.</summary>
     public IncidentState State =>
-        new([recorder.Timeline, .. others.Values], store.Incidents, observedFrom, store.EvictedUntil);
+        new([recorder.Timeline, .. others.All], store.Incidents, observedFrom, store.EvictedUntil);
 
     public StoredIncidents Stored => new(localNode, State, [.. recorder.Served],
         HasLeft: latest?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving }) == true);
@@ -83,7 +83,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         if (stored.State.Timelines.FirstOrDefault(timeline => timeline.Node == localNode) is not { } own) return;
         var isOwn = stored.Node == localNode;
         recorder.Restore(own, isOwn ? stored.Served : [], new Interruption(
-            isOwn ? Period.Later(own.ObservedUntil, lastAlive) : own.ObservedUntil, hasRebooted, stored.HasLeft));
+            isOwn ? Period.Later(own.ObservedUntil, lastAlive) : own.ObservedUntil, hasRebooted || stored.HasLeft));
     }
 
     /// <summary>Merges the state that another node has sent.</summary>
@@ -92,8 +92,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         hasInput = true;
         foreach (var timeline in state.Timelines.Where(timeline => timeline.Node != localNode))
         {
-            var isOutdated = others.GetValueOrDefault(timeline.Node)?.ObservedUntil > timeline.ObservedUntil;
-            if (timeline.Node == node || !isOutdated) leadership.Add(others[timeline.Node] = timeline);
+            if (others.Add(timeline, isFromOwner: timeline.Node == node)) leadership.Add(timeline);
         }
 
         if (!(observedFrom <= state.ObservedFrom)) observedFrom = state.ObservedFrom ?? observedFrom;
@@ -153,11 +152,10 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 
         Record(cluster, view, now);
         recorder.Trim(now);
-        foreach (var removed in others.Keys.Where(node => !cluster.Nodes.Any(known => known.Name == node)).ToList())
-            others.Remove(removed);
+        if (others.Update(cluster, now)) recorder.Freeze(now);
         active = problems.Update(cluster, recorder.Timeline.Gaps, now);
         if (IsLeader) Revise(cluster, now);
-        else if (others.GetValueOrDefault(leadership.Leader ?? "")?.Term is { } term)
+        else if (others.Of(leadership.Leader ?? "")?.Term is { } term)
             recorder.Yield(term with { To = now - LeaderDelay });
         isClosing = store.Incidents.Any(static incident => incident is { EndedAt: not null, IsClosed: false });
         return CriticalChanges();
@@ -165,7 +163,8 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 
     private void Record(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {
-        recorder.Observe(cluster, node => node == localNode || others.ContainsKey(node), now);
+        if (recorder.DropFuture(now)) leadership.Stall();
+        recorder.Observe(cluster, node => node == localNode || others.Of(node) is not null, now);
         leadership.Observe(cluster, view, now);
         recorder.Continue(now, leadership.VouchesFrom);
         if (observedFrom is null && recorder.Served.Any()) observedFrom = now;
@@ -173,7 +172,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 
     private void Revise(ClusterSnapshot cluster, DateTimeOffset now)
     {
-        List<NodeTimeline> timelines = [recorder.Timeline, .. others.Values];
+        List<NodeTimeline> timelines = [recorder.Timeline, .. others.Comparable(cluster)];
         var revision = new IncidentRevision(store.Incidents, cluster, Outages.DrillsOf(timelines), now);
         var isSettled = !leadership.IsSettling;
         if (isSettled && mayHaveDuplicates) revision.MergeDuplicates();
@@ -182,8 +181,10 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         if (isSettled)
         {
             var horizon = Period.Later(store.EvictedUntil, timelines.Max(static timeline => timeline.CompleteFrom));
-            revision.Apply(Outages.Of(timelines[0], others.Values), horizon);
+            revision.Apply(Outages.Of(timelines[0], timelines[1..]),
+                Period.IsFuture(horizon, now) ? now - TimelineRecorder.Revisable : horizon);
             foreach (var problem in unassigned) revision.Add(problem);
+            foreach (var split in SplitBrains.Of(timelines, cluster)) revision.AddEnded(split);
         }
 
         store.Commit(revision.Finish(mayAlert: isSettled));

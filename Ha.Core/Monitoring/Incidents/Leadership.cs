@@ -36,7 +36,7 @@ internal sealed class Leadership(string localNode)
     /// <summary>A node has sent its timeline, so this generation of its agent tracks incidents.</summary>
     public void Add(NodeTimeline timeline) => trackers[timeline.Node] = timeline.Generation;
 
-    /// <summary>This node has stalled, and knows nothing about that time.</summary>
+    /// <summary>This node has stalled or its clock was set back, and it knows nothing about that time.</summary>
     public void Stall() => (reliableFrom, term, members) = (null, null, []);
 
     public void Observe(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)

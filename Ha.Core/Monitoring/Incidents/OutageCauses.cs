@@ -10,6 +10,18 @@ namespace Ha.Core.Monitoring.Incidents;
 internal sealed record OutageCause(string Text, DateTimeOffset From, OutageEvidence Evidence)
 {
     public bool IsPlanned { get; init; }
+
+    /// <summary>The text with the output of a tool; null if there is none.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>Whether the local node was not running, so that it does not know when the outage began.</summary>
+    public bool IsUpperBound { get; init; }
+
+    /// <summary>The virtual IPs that are unavailable; null for all of the group.</summary>
+    public List<string>? Addresses { get; init; }
+
+    public static OutageCause Of(VerdictProblem? problem, DateTimeOffset from, OutageEvidence evidence) =>
+        new(problem?.Brief() ?? "", from, evidence) { Detail = problem?.Title is null ? null : problem.Sentence };
 }
 
 /// <summary>The evidence for an outage's cause. A failure replaces the others when it becomes known.</summary>
@@ -22,6 +34,9 @@ internal enum OutageEvidence
 
     /// <summary>A node, resource, backend or health check has failed.</summary>
     Failure,
+
+    /// <summary>A fault of the node explains other failures.</summary>
+    Host,
 
     /// <summary>The local node was isolated, stalled or not running, so another node may have served.</summary>
     Absence,
@@ -58,12 +73,13 @@ internal sealed class OutageCauses(TimeSpan deadping)
     {
         var cause = Isolation(cluster, now)
             ?? (condition.Node is null && !cluster.Maintenance ? Stopped(cluster, group, holder, now) : null)
-            ?? new(condition.Fault?.Sentence ?? "", condition.LastSuccess ?? now,
-                condition.IsSymptom ? OutageEvidence.Probe : OutageEvidence.Failure);
+            ?? OutageCause.Of(condition.Fault, condition.LastSuccess ?? now, condition.IsSymptom ? OutageEvidence.Probe
+                : condition.IsOfHost ? OutageEvidence.Host : OutageEvidence.Failure);
         var from = condition.LastSuccess < cause.From - Precision ? condition.LastSuccess.Value : cause.From;
         return cause with
         {
             From = Period.Earlier(from, now), IsPlanned = cause.IsPlanned || Deliberate.IsStopped(cluster, group),
+            Addresses = condition.Unavailable,
         };
     }
 
@@ -91,8 +107,7 @@ internal sealed class OutageCauses(TimeSpan deadping)
     {
         if (Unreachable(cluster, holder, now) is { } unreachable) return unreachable;
         var node = cluster.Nodes.FirstOrDefault(node => node.Name == holder);
-        if (node is not null && Failure(cluster, group, node.Name) is { } failure)
-            return new(failure.Text, now, OutageEvidence.Failure);
+        if (node is not null && Failure(cluster, group, node.Name, now) is { } failure) return failure;
         // The events of older coordinators do not name the cause.
         var isOrdered = (cluster.Transition is not null || now - transitionAt <= TransitionDelay)
             && (IsTransitionPlanned ?? cluster.Operations.Any(static command => command.State == CommandState.Running));
@@ -105,14 +120,19 @@ internal sealed class OutageCauses(TimeSpan deadping)
         };
     }
 
-    private static Message? Failure(ClusterSnapshot cluster, GroupSnapshot group, string node)
+    private static OutageCause? Failure(ClusterSnapshot cluster, GroupSnapshot group, string node, DateTimeOffset now)
     {
         foreach (var resource in Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources))
         {
             var there = resource.Nodes.FirstOrDefault(there => there.Node == node);
-            if (there?.WaitsFor is { } missing) return CandidateWaiting(node, missing);
-            if (there?.State == ResourceState.Failed)
-                return CandidateResourceFailed(node, resource.Id, FailoverCandidates.OneLine(there.Detail));
+            if (there?.WaitsFor is { } missing)
+                return new(CandidateWaiting(node, missing).Text, now, OutageEvidence.Failure);
+            if (there?.State != ResourceState.Failed) continue;
+            var output = FailoverCandidates.OneLine(there.Detail);
+            return new(CandidateResourceFailed(node, resource.Id, detail: "").Text, now, OutageEvidence.Failure)
+            {
+                Detail = output.Length == 0 ? null : CandidateResourceFailed(node, resource.Id, output).Text,
+            };
         }
 
         return null;

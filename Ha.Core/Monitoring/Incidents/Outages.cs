@@ -18,10 +18,11 @@ internal static class Outages
         var drills = DrillsOf(timelines);
         return
         [
-            .. timelines.SelectMany(static timeline => timeline.Gaps).Select(static gap => gap.Group).Distinct()
-                .SelectMany(group => OfGroup(group, timelines))
+            .. timelines.SelectMany(static timeline => timeline.Gaps).Select(IncidentGrouping.SubjectOf).Distinct()
+                .SelectMany(subject => OfSubject(subject, timelines))
                 .Select(outage => outage with
                 {
+                    IsUpperBound = outage.IsUpperBound && timelines.Exists(node => node.ObservedUntil <= outage.From),
                     IsPlanned = outage.IsPlanned || IsDrill(outage, drills, own.ObservedUntil),
                 })
                 .OrderBy(static outage => outage.From).ThenBy(static outage => outage.Group, StringComparer.Ordinal),
@@ -38,15 +39,17 @@ internal static class Outages
     public static bool IsDrill(ServiceOutage outage, List<Period> drills, DateTimeOffset now) =>
         drills.Exists(drill => outage.From >= drill.From - BeforeDrill && drill.Contains(outage.To ?? now));
 
-    private static List<ServiceOutage> OfGroup(string group, List<NodeTimeline> timelines)
+    private static List<ServiceOutage> OfSubject((string, string?) subject, List<NodeTimeline> timelines)
     {
+        IEnumerable<ServiceOutage> GapsOf(NodeTimeline timeline) =>
+            timeline.Gaps.Where(gap => IncidentGrouping.SubjectOf(gap) == subject);
         List<Period> covered = [.. timelines.SelectMany(timeline => timeline.Led.SelectMany(period =>
-            period.Without(timeline.Gaps.Where(gap => gap.Group == group).Select(PeriodOf))))];
+            period.Without(GapsOf(timeline).Select(PeriodOf))))];
         var pieces = new List<ServiceOutage>();
         // A leader knows the cause best, because it has issued the transition.
         foreach (var (gap, _) in timelines
-            .SelectMany(timeline => timeline.Gaps.Where(gap => gap.Group == group)
-                .Select(gap => (Gap: gap, IsLed: timeline.Led.Any(period => period.Contains(gap.From)))))
+            .SelectMany(timeline => GapsOf(timeline).Select(gap =>
+                (Gap: gap, IsLed: timeline.Led.Any(period => period.From <= gap.From && gap.From < period.To))))
             .OrderBy(static seen => (!seen.IsLed, !seen.Gap.IsPlanned, seen.Gap.From)))
         {
             pieces.AddRange(PeriodOf(gap).Without(covered)

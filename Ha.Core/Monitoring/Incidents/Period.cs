@@ -4,6 +4,9 @@ namespace Ha.Core.Monitoring.Incidents;
 /// <param name="To">The end; <see cref="Open"/> while the period lasts.</param>
 public readonly record struct Period(DateTimeOffset From, DateTimeOffset To)
 {
+    /// <summary>Synchronized clocks differ by less.</summary>
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(5);
+
     /// <summary>The end of a period that still lasts.</summary>
     internal static DateTimeOffset Open => DateTimeOffset.MaxValue;
 
@@ -12,6 +15,9 @@ public readonly record struct Period(DateTimeOffset From, DateTimeOffset To)
     internal static DateTimeOffset Earlier(DateTimeOffset left, DateTimeOffset right) => left < right ? left : right;
 
     internal static DateTimeOffset Later(DateTimeOffset left, DateTimeOffset right) => left > right ? left : right;
+
+    /// <summary>Whether a time comes from a clock that is or was ahead.</summary>
+    internal static bool IsFuture(DateTimeOffset? time, DateTimeOffset now) => time - now > ClockTolerance;
 
     internal bool Contains(DateTimeOffset time) => From <= time && time <= To;
 

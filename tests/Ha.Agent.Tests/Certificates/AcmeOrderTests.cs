@@ -40,7 +40,7 @@ public sealed class AcmeOrderTests : IDisposable
         var failed = Order(CertificateAction.Add, Acme(pebble.Http));
         var rule = cluster.S1.Store.Read()!.Account!.ChallengeRule();
         Assert.EndsWith(rule, failed.Problem);
-        Wait.Until(() => s1.Findings is [{ Kind: CertificateFindings.Order }], "the failure is a finding");
+        Wait.Until(() => s1.Findings is [{ Kind: ServiceFinding.CertificateOrder }], "the failure is a finding");
 
         pebble.StartHaproxy(rule, cluster.Text(failed.Path)!);
         cluster.Leader = "s2";

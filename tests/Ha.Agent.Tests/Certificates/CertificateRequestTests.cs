@@ -26,7 +26,7 @@ public sealed class CertificateRequestTests : IDisposable
         Node.Send(CertificateAction.Add, SelfSigned);
         cluster.Now = Node.Only.NotAfter.AddDays(-14);
         Assert.Equal(CertificateState.Expiring, Node.Only.State);
-        Assert.Equal(CertificateFindings.Expiry, Assert.Single(Node.Findings));
+        Assert.Equal(ServiceFinding.ManagedCertificateExpiry, Assert.Single(Node.Findings));
 
         Node.Send(CertificateAction.Renew);
 

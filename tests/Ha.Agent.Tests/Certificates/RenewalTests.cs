@@ -53,6 +53,17 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Fact]
+    public void FirstOrderFails_TheServicesThatUseItsPlaceholderAreRejected()
+    {
+        cluster.Services.Add(new() { Id = "site", Listen = ["192.0.2.1:443"], Certificates = [S1.Only.Name] });
+        Assert.Empty(S1.Findings);
+
+        End(Failure);
+
+        Assert.Equal(["site"], S1.Problems.SelectMany(static finding => finding.Services));
+    }
+
+    [Fact]
     public void FailingRenewal_AlertsAndBacksOffUntilItSucceeds()
     {
         End(new(cluster.Issue(90)));
@@ -62,7 +73,9 @@ public sealed class RenewalTests : IDisposable
             cluster.Advance(UntilDue);
             End(Failure);
             Assert.Equal(TimeSpan.FromMinutes(minutes), UntilDue);
-            Assert.Equal(CertificateFindings.Order, Assert.Single(S1.Findings));
+            Assert.Equal(ServiceFinding.CertificateOrder, Assert.Single(S1.Findings));
+            // A default receiver hears of the third failure.
+            Assert.Equal(minutes >= 32, S1.Problems.Single().IsUrgent);
             Assert.Equal((CertificateState.Failing, served), (S2.Only.State, S2.Only.Fingerprint));
         }
 
@@ -80,7 +93,7 @@ public sealed class RenewalTests : IDisposable
         cluster.Leader = "s2";
         cluster.Advance(TimeSpan.FromHours(3) - Second);
         Assert.Empty(S2.Orders);
-        Assert.Equal(CertificateFindings.Order, Assert.Single(S2.Findings));
+        Assert.Equal(ServiceFinding.CertificateOrder, Assert.Single(S2.Findings));
 
         S1.Send(CertificateAction.Renew);
         cluster.Advance();
@@ -107,7 +120,7 @@ public sealed class RenewalTests : IDisposable
         End(new(issued));
         for (var i = 0; i < 3600; i++) cluster.Advance(Second);
         Assert.InRange(cluster.Rollouts, 10, 20);
-        Assert.Equal(CertificateFindings.Order, Assert.Single(S1.Findings));
+        Assert.Equal(ServiceFinding.CertificateOrder, Assert.Single(S1.Findings));
 
         cluster.RolloutsFail = false;
         cluster.Advance(TimeSpan.FromMinutes(6));
@@ -182,7 +195,7 @@ public sealed class RenewalTests : IDisposable
         blocked.Step();
 
         Assert.Empty(blocked.Orders);
-        Assert.Equal(CertificateFindings.Expiry, Assert.Single(blocked.Findings));
+        Assert.Equal(ServiceFinding.ManagedCertificateExpiry, Assert.Single(blocked.Findings));
     }
 
     [Fact]
@@ -190,7 +203,7 @@ public sealed class RenewalTests : IDisposable
     {
         File.Delete(cluster.Folder.File("lego"));
 
-        Assert.Equal(CertificateFindings.ClientMissing, Assert.Single(S2.Findings));
+        Assert.Equal(ServiceFinding.AcmeClientMissing, Assert.Single(S2.Findings));
         Assert.Equal(ChangeRejectionKind.Conflict, S2.Send(CertificateAction.Add, Acme(), "blog").Rejection?.Kind);
     }
 

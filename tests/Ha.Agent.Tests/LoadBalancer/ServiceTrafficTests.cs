@@ -1,7 +1,10 @@
 using System.Net.Sockets;
 using System.Text;
+using Ha.Agent.Haproxy;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Tests.Hosts;
+using Ha.Agent.Tests.Service;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 
@@ -39,6 +42,26 @@ public sealed class ServiceTrafficTests : IDisposable
         Assert.Equal("9004", PortOf("http://b.test/files/1"));
         Assert.Equal(404, haproxy.Get("http://a.test/").Status);
         Assert.Equal(404, haproxy.Get("http://shop.a.test.b.test/").Status);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(20)]
+    public void ClustersProbe_ReachesNoServer_AndIsCountedApart(int furtherHosts)
+    {
+        Start(Site("web", 80, 9001), Site("shop", 80, 9002) with { Hosts = ["a.test", .. Names(furtherHosts)] });
+
+        Assert.Equal("9001", PortOf("http://b.test/"));
+        foreach (var host in (string[])["a.test", "b.test"])
+        {
+            var probe = haproxy.Get($"http://{host}/", "-H", $"{ProxyNames.ProbeHeader}: 1");
+            Assert.Equal((200, null), (probe.Status, probe.Header("port")));
+        }
+
+        var status = StatusText.Read(haproxy.Ask("show info") + haproxy.Ask("show stat"), 0, HaproxySamples.Live(0));
+        var frontend = Assert.Single(status.Frontends);
+        Assert.Equal((3, 2), (frontend.Traffic.RequestsTotal, frontend.ProbeTraffic?.RequestsTotal));
+        Assert.Equal(["ha.web", "ha.shop"], status.Backends.Select(static backend => backend.Name));
     }
 
     [Theory]

@@ -36,15 +36,6 @@ public sealed class DownServerSearchTests
     }
 
     [Fact]
-    public void EmptyBackendThatHadClients_StaysAProblemAcrossAReload_UntilAServerIsUp()
-    {
-        var backends = new EmptyBackendSearch();
-        int Found(long sessions, bool isUp = false) => backends.In([Live(sessions, ("a", isUp), ("b", true))]).Count();
-
-        Assert.Equal([0, 1, 1, 0, 0], (int[])[Found(5), Found(6), Found(0), Found(0, isUp: true), Found(0)]);
-    }
-
-    [Fact]
     public void Standby_ListsTheServer_AndRaisesNoEventEvenAfterATakeover()
     {
         serves = false;

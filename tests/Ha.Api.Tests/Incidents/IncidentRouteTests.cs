@@ -36,6 +36,34 @@ public sealed class IncidentRouteTests
     }
 
     [Fact]
+    public async Task OutageOfOneService_LowersOnlyItsAvailability_AndThatOfItsAddressLowersAll()
+    {
+        var now = DateTimeOffset.UtcNow;
+        await using var api = await StartAsync(Failure("earlier", start, 60));
+        api.Agent.Show(Sample.Cluster() with
+        {
+            Version = 1000, EmptyBackends = [new("s1", "haproxy", "ha.shop") { IsPartial = true }],
+            Services = [.. ((string[])["shop", "blog"]).Select(static id =>
+                new ServiceSnapshot(id, "haproxy", [new(Address, 80, Sample.Group)], 1))],
+        });
+        var outage = Outage(now.AddMinutes(-20), 30) with { Service = "shop", Addresses = [] };
+        await ReportAsync(api, Failure("shop", outage.From, 30) with { Outages = [outage], Services = ["shop"] },
+            Failure("address", now.AddMinutes(-10), 2) with { Services = ["blog", "shop"] });
+
+        var availability = await api.GetAsync("/api/v1/availability", HaJson.Default.Availability);
+        var metrics = (await api.Client.GetStringAsync("/metrics")).Split('\n');
+
+        // The records of blog begin after all these outages.
+        Assert.Equal((62, 32, 0), (availability.Items[0].Day.OutageSeconds, availability.Services[0].Day.OutageSeconds,
+            availability.Services[1].Day.OutageSeconds));
+        Assert.Equal(["address", "shop"], await IdsAsync(api, "?service=shop"));
+        Assert.Equal(["address"], await IdsAsync(api, "?service=blog"));
+        Assert.Contains("ha_service_state{service=\"shop\",state=\"down\"} 1", metrics);
+        Assert.Contains("ha_service_state{service=\"blog\",state=\"online\"} 1", metrics);
+        Assert.Contains("ha_service_availability_ratio{service=\"blog\",period=\"24h\"} 1", metrics);
+    }
+
+    [Fact]
     public async Task AvailabilityAndMetrics_FollowTheIncidents()
     {
         await using var api = await StartAsync(Failure("open", start, null), Switchover("move", start.AddDays(-2), 1));

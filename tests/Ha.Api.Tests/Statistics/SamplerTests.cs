@@ -40,6 +40,22 @@ public sealed class SamplerTests
         Assert.Equal(missed, table.Of(StatisticsSubject.Node("s2").Id)[Amount.MissedHeartbeats]);
     }
 
+    [Theory]
+    [InlineData(10, 10, 0)]
+    [InlineData(30, 10, 20)]
+    [InlineData(10, 11, 0)] // a probe between the two rows of HAProxy's table
+    public void ClustersProbes_AreNoTraffic(int requests, int probes, int expected)
+    {
+        static NodeCounters Probed(int second, long all, long own) => new([Counters(second, 1, 100 + second, all)
+            .Haproxy[0] with { Probes = Counters(second, 1, 0, own).Haproxy[0].Frontends }], []);
+        sampler.Next(Probed(0, 5000, 1000), Sample.Cluster());
+
+        var table = sampler.Next(Probed(10, 5000 + requests, 1000 + probes), Sample.Cluster());
+
+        Assert.All(["cluster", "frontend:lb/web"], subject =>
+            Assert.Equal((expected, expected), (table[subject][Amount.Requests], table[subject][Amount.Status2xx])));
+    }
+
     [Fact]
     public void Standby_RecordsTraffic_ButNoServerStates()
     {

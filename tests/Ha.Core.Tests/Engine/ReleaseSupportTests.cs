@@ -21,7 +21,8 @@ public sealed class ReleaseSupportTests
         (peer.State, peer.Product, peer.Heartbeats.LacksManagedFiles) = (state, NodeProduct.HaAppliance, isOlder);
 
         var rejection = ReleaseSupport.Reject(
-            peers, options.Configuration, () => options.Configuration with { HasServices = true });
+            peers, options.Configuration, () => options.Configuration
+                with { Services = [new("web", "haproxy", [], 1)] });
 
         Assert.Equal(isRejected ? RejectionCode.InvalidConfiguration : null, rejection?.Code);
     }

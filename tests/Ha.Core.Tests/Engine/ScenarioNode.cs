@@ -107,7 +107,13 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Called for each event of any node.</summary>
     public Action<ClusterEvent> Appended { get; set; } = static _ => { };
 
-    public ClusterSnapshot Snapshot => engine!.Snapshot(cluster.Clock);
+    public ClusterSnapshot Snapshot => engine!.Snapshot(Clock);
+
+    /// <summary>How far this node's wall clock is ahead.</summary>
+    public TimeSpan ClockOffset { get; set; }
+
+    public ClusterTime Clock =>
+        cluster.Clock with { UnixMilliseconds = cluster.Clock.UnixMilliseconds + (long)ClockOffset.TotalMilliseconds };
 
     /// <summary>How punctual the others' heartbeats come in.</summary>
     public HeartbeatGaps Gaps => engine!.Gaps;
@@ -252,7 +258,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     {
         if (engine is null || paused) return;
         effects.Clear();
-        engine.Step(cluster.Clock, input, effects);
+        engine.Step(Clock, input, effects);
         var followUps = new List<OperationCompleted>();
         foreach (var effect in effects.Items) Execute(effect, followUps);
         if (engine is null) return;

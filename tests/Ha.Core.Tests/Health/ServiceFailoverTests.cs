@@ -28,6 +28,22 @@ public sealed class ServiceFailoverTests
         Assert.Equal((failback ? "s1 s2 s1" : "s1 s2", CheckState.Healthy), (cluster.Holders, cluster.StateOn("s1")));
     }
 
+    [Fact]
+    public void FullConntrackTableAdmitsOneProbe_TheFailoverIsNotDelayed()
+    {
+        var cluster = new ProbedCluster();
+        cluster.Distort = static snapshot =>
+            snapshot with { ServiceFindings = [new("s1", "s1", ServiceFinding.ConntrackFull, "full", "")] };
+        cluster.Broken.Add(("s1", 443));
+        cluster.Run(8);
+        cluster.Broken.Clear();
+        cluster.Run(3);
+        cluster.Broken.Add(("s1", 443));
+        cluster.Run(6);
+
+        Assert.Equal("s1 s2", cluster.Holders);
+    }
+
     [Theory]
     [InlineData(CheckState.Healthy, CheckState.Unhealthy)]
     [InlineData(CheckState.Unhealthy, CheckState.Healthy)]

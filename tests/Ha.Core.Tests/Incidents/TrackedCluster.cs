@@ -74,7 +74,7 @@ internal sealed class TrackedCluster
         {
             if (!SkipsSnapshots && agents.TryGetValue(name, out var agent) && agent.Version != version) Publish(name);
         };
-        node.Appended = happened => tracker.Observe(happened, Now);
+        node.Appended = happened => tracker.Observe(happened, node.Clock.Wall);
         node.Start();
     }
 
@@ -132,34 +132,34 @@ internal sealed class TrackedCluster
     /// <summary>The incidents and the story, for the message of a failed assertion.</summary>
     public override string ToString() => string.Join('\n', agents.SelectMany(static agent =>
             agent.Value.Tracker.State.Incidents.Select(incident => $"{agent.Key}: {incident.Id} {incident.Kind} "
-                + $"{incident.Severity} {incident.StartedAt:mm:ss.fff}-{incident.EndedAt:mm:ss.fff} {incident.Title} / "
-                + $"{incident.Effect} / {string.Join(' ', incident.Outages.Select(static outage =>
-                    $"{outage.From:mm:ss.fff}-{outage.To:mm:ss.fff}"))} / "
+                + $"{incident.Severity} {incident.StartedAt:HH:mm:ss.fff}-{incident.EndedAt:HH:mm:ss.fff} "
+                + $"{incident.Title} / {incident.Effect} / {string.Join(' ', incident.Outages.Select(static outage =>
+                    $"{outage.From:HH:mm:ss.fff}-{outage.To:HH:mm:ss.fff}"))} / "
                 + string.Join(' ', incident.Problems.Select(static entry => entry.Problem.Id))))
-        .Concat(ClientOutages.Select(static outage => $"client: {outage.From:mm:ss.fff}-{outage.To:mm:ss.fff}")));
+        .Concat(ClientOutages.Select(static outage => $"client: {outage.From:HH:mm:ss.fff}-{outage.To:HH:mm:ss.fff}")));
 
     private void Publish(string name)
     {
         var (agent, snapshot) = (agents[name], Cluster[name].Snapshot);
         agent.Version = snapshot.Version;
-        agent.Tracker.Observe(Observations(snapshot), Now);
+        agent.Tracker.Observe(Observations(snapshot), snapshot.TakenAt);
     }
 
     private void Update(string name, Agent agent)
     {
-        var node = Cluster[name];
+        var (node, now) = (Cluster[name], Cluster[name].Clock.Wall);
         foreach (var words in node.Heard.Skip(agent.Messages).Select(static line => line.Split(' ')))
             agent.Tracker.Receive(words[0], messages[int.Parse(words[^1], CultureInfo.InvariantCulture)]);
         agent.Messages = node.Heard.Count;
-        Events.AddRange(agent.Tracker.Update(Now));
-        foreach (var message in agent.Outbox.Take(agent.Tracker, Now))
+        Events.AddRange(agent.Tracker.Update(now));
+        foreach (var message in agent.Outbox.Take(agent.Tracker, now))
         {
             messages.Add(message);
             node.Relay(null, "incidents", (messages.Count - 1).ToString(CultureInfo.InvariantCulture));
         }
 
-        if (agent.Tracker.IsIdle) disks[name] = disks[name] with { At = Now };
-        else if (node.Halted is not null || node.Snapshot.View is not null) disks[name] = (agent.Tracker.Stored, Now);
+        if (agent.Tracker.IsIdle) disks[name] = disks[name] with { At = now };
+        else if (node.Halted is not null || node.Snapshot.View is not null) disks[name] = (agent.Tracker.Stored, now);
         if (node.Halted is not null) agents.Remove(name);
         if (agent.Tracker.IsLeader && !unplugged.Contains(name))
         {

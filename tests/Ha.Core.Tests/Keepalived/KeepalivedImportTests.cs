@@ -1,6 +1,6 @@
 using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Policy.Model;

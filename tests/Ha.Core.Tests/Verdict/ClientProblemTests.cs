@@ -40,7 +40,7 @@ public sealed class ClientProblemTests
 
     [Fact]
     public void ServersAreDown_OnlyThoseOfTheActiveNodeAreAWarning() => AssertOnly(VerdictLevel.Warning,
-        HealthServersDown("app", ["app1"], 1),
+        HealthServersDown("app", service: null, ["app1"], 1, unresolved: null),
         Cluster() with { DownServers = [new("s1", "haproxy", "app", "app1"), new("s2", "haproxy", "app", "app2")] });
 
     [Fact]

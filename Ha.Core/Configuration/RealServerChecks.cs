@@ -1,4 +1,6 @@
-namespace Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.LoadBalancer;
+
+namespace Ha.Core.Configuration;
 
 /// <summary>Points the health checks of a virtual server at each of its real servers.</summary>
 public static class RealServerChecks

@@ -1,4 +1,4 @@
-namespace Ha.Core.Configuration;
+namespace Ha.Core.Configuration.Documents;
 
 /// <summary>Indexes a validated configuration, to avoid a linear search for each of thousands of resources.</summary>
 internal sealed class DocumentIndex

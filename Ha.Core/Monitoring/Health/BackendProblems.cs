@@ -1,0 +1,78 @@
+using Ha.Core.Configuration.LoadBalancer;
+using static Ha.Core.Catalog.ClusterHealthMessages;
+using static Ha.Core.Catalog.RemedyMessages;
+
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>The problems of HAProxy's backends and their servers, on the nodes that receive their clients.</summary>
+internal static class BackendProblems
+{
+    private const int MaxNamedServers = 5;
+
+    /// <summary>A backend without a server; null on a node that receives none of its clients.</summary>
+    public static VerdictProblem? Of(ClusterSnapshot cluster, EmptyBackend empty)
+    {
+        if (!HasClients(cluster, (empty.Node, empty.Resource, empty.Backend), empty.IsPartial)) return null;
+        var takenOut = cluster.Groups.SelectMany(static group => group.Resources)
+            .Where(resource => resource.Id == empty.Resource)
+            .SelectMany(static resource => resource.ServerIntents ?? [])
+            .FirstOrDefault(intent => intent.Backend == empty.Backend
+                && intent.State is HaproxyServerAdmin.Maintenance or HaproxyServerAdmin.Drain);
+        var service = ProxyNames.ServiceOf(empty.Backend);
+        var unresolved = cluster.DownServers.Where(down => down.IsOf(empty)).ToList();
+        if (!unresolved.TrueForAll(static down => down.IsUnresolved)) unresolved.Clear();
+        var (message, remedy) =
+            empty.FailsRequests ? (HealthRequestsFailing(service ?? empty.Backend), RemedyCheckApplication())
+            : (HealthBackendEmpty(empty.Backend, service, unresolved.Count > 0),
+                takenOut is not null
+                    ? RemedyEnableServer(takenOut.Backend, takenOut.Server, takenOut.Actor, takenOut.Reason)
+                    : unresolved.Count > 0 ? RemedyCheckNames(empty.Node) : RemedyCheckServers(empty.Node));
+        var problem = Problems.Down(empty.Resource, message, remedy).About(empty.Backend) with { Node = empty.Node };
+        return service is not null ? problem.OfService(service)
+            : empty.IsPartial ? problem with { Topic = Problems.TopicOf(empty.Backend) }
+            : problem with { Group = cluster.Groups.FirstOrDefault(group => Affects(empty, cluster, group))?.Id };
+    }
+
+    /// <summary>Whether an empty backend leaves all clients of a group without a server.</summary>
+    public static bool Affects(EmptyBackend empty, ClusterSnapshot cluster, GroupSnapshot group) =>
+        !empty.IsPartial && ProxyNames.ServiceOf(empty.Backend) is null
+        && group.ActiveOn.Contains(empty.Node) && !Redundancy.Followers(cluster, group).Any()
+        && Redundancy.WithClones(cluster, group)
+            .Any(part => part.Resources.Any(resource => resource.Id == empty.Resource));
+
+    /// <summary>One warning for each backend that has servers down, but is not empty.</summary>
+    public static IEnumerable<VerdictProblem> DownServers(ClusterSnapshot cluster) => cluster.DownServers
+        .GroupBy(static down => (down.Node, down.Resource, down.Backend))
+        .Where(on => HasClients(cluster, on.Key, knowsServices: !cluster.Services.IsEmpty)
+            && !cluster.EmptyBackends.Any(on.First().IsOf))
+        .SelectMany(static on => on).GroupBy(static down => (down.Resource, down.Backend))
+        .Select(static backend => Of([.. backend]));
+
+    /// <param name="down">The servers of one backend; at least one.</param>
+    public static VerdictProblem Of(List<DownServer> down)
+    {
+        var (first, service) = (down[0], ProxyNames.ServiceOf(down[0].Backend));
+        List<string> servers = [.. down.Select(static server => server.Server).Distinct()];
+        var unresolved = down.Find(static server => server.IsUnresolved);
+        var problem = Problems.Warning(first.Resource,
+            HealthServersDown(
+                first.Backend, service, [.. servers.Take(MaxNamedServers)], servers.Count, unresolved?.Server),
+            unresolved is null ? RemedyCheckServers(first.Node) : RemedyCheckNames(unresolved.Node))
+            .About(first.Backend) with { Node = first.Node };
+        return service is null ? problem : problem.OfService(service);
+    }
+
+    // On a node without client traffic, a fault of a backend is only an obstacle to failover.
+    private static bool HasClients(ClusterSnapshot cluster, (string Node, string Resource, string Backend) at,
+        bool knowsServices)
+    {
+        var (id, active) = (ProxyNames.ServiceOf(at.Backend),
+            cluster.Groups.Where(on => on.ActiveOn.Contains(at.Node)));
+        if (cluster.Services.FirstOrDefault(known => known.Id == id && known.Resource == at.Resource) is { } service)
+            return !service.IsInMaintenance && active.Any(group => ServiceName.Carries(group, service));
+        // HAProxy has the backend of a removed service until its reload.
+        return (id is null || !knowsServices) && (active.Any(HasAddress) || !cluster.Groups.Any(HasAddress));
+
+        static bool HasAddress(GroupSnapshot group) => ServiceName.AddressesOf(group).Any();
+    }
+}

@@ -1,0 +1,139 @@
+using System.Collections.Immutable;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
+using static Ha.Core.Tests.Incidents.TrackedCluster;
+
+namespace Ha.Core.Tests.Incidents;
+
+/// <summary>Incidents of load-balanced services that share one virtual IP.</summary>
+public sealed class SingleServiceIncidentTests
+{
+    private static readonly ImmutableArray<ServiceSnapshot> Services =
+        [.. Enumerable.Range(0, 17).Select(static n =>
+            new ServiceSnapshot($"site{n}", Proxy, [new(Vip, 80, Group)], 1))];
+
+    private readonly TrackedCluster tracked = new();
+
+    [Fact]
+    public void OneOfManySitesIsDown_TheOutageIsOfThatServiceAndNotOfTheAddress()
+    {
+        var failedAt = tracked.Now;
+        tracked.Run(6);
+        Down(20, 3);
+        var recoveredAt = tracked.Now;
+        Down(15);
+
+        var incident = Assert.Single(tracked.IncidentsOf("s2"));
+        var outage = Assert.Single(incident.Outages);
+        Assert.Equal(("site3", failedAt, recoveredAt), (outage.Service, outage.From, outage.To));
+        Assert.Empty(outage.Addresses);
+        Assert.Equal("site3", Assert.Single(incident.Services));
+        Assert.Equal([(incident.Id, EventSeverity.Critical)], tracked.Alerts);
+    }
+
+    [Fact]
+    public void SitesFailTogetherAndAnotherLater_TheFirstShareAnIncident_AndTheLastHasItsOwn()
+    {
+        Down(2, 1);
+        Down(30, 1, 2);
+        Down(10, 1, 2, 3);
+
+        Assert.Equal(["site1 site2", "site3"],
+            tracked.IncidentsOf("s1").Select(static incident => string.Join(' ', incident.Services)));
+        Assert.Equal(2, tracked.Alerts.Count);
+    }
+
+    [Fact]
+    public void FailoverWhileASiteIsDown_GetsItsOwnAlert_AndTheSitesOutageContinues()
+    {
+        Down(20, 3);
+        tracked.PowerOff("s1");
+        tracked.Run(20);
+
+        Assert.True(tracked.IncidentsOf("s2") is
+        [
+            { Severity: EventSeverity.Critical, Outages: [{ Service: "site3", To: null }] },
+            { AlertSeverity: EventSeverity.Error, Outages: [{ Service: null }], Services.Length: 17 },
+        ], $"{tracked}");
+    }
+
+    [Fact]
+    public void CertificateOfManySitesExpires_IsOneCriticalIncident_AfterTheUrgentWarning()
+    {
+        var expiring =
+            new ServiceFinding("s1", Proxy, ServiceFinding.ManagedCertificateExpiry, "", "") { IsUrgent = true };
+        var rejected = new ServiceFinding("s1", Proxy, ServiceFinding.CertificateRejected, "expired", "")
+        {
+            Services = [.. Services.Select(static service => service.Id)],
+        };
+        tracked.Observations = cluster => cluster with { Services = Services, ServiceFindings = [expiring] };
+        tracked.Run(30);
+        tracked.Observations = cluster => cluster with { Services = Services, ServiceFindings = [expiring, rejected] };
+        tracked.Run(10);
+
+        Assert.True(tracked.IncidentsOf("s1") is
+        [
+            { AlertSeverity: EventSeverity.Error, Outages: [] },
+            { AlertSeverity: EventSeverity.Critical, Title: "expired", Outages.Length: 17 },
+        ], $"{tracked}");
+    }
+
+    [Fact]
+    public void PortsOfAnAddressReturnASecondApart_NoServiceGetsAnOutage()
+    {
+        var since = tracked.Now;
+        tracked.Observations = cluster => cluster with
+        {
+            Services = Services,
+            ServiceProbes =
+                [new("s2", Group, "s1", Vip, 80, "refused") { Since = since }, Probe("s2") with { Port = 81 }],
+        };
+        tracked.Run(1.5);
+        Down(15);
+
+        Assert.Empty(tracked["s1"].State.Incidents);
+    }
+
+    [Theory]
+    [InlineData("s2", ServiceFinding.DiskFull, true)]
+    [InlineData("s1", ServiceFinding.DiskFull, false)]
+    [InlineData("s2", ServiceFinding.FileConflict, false)]
+    public void Warning_IsHarmlessOnlyIfAnotherNodesProbeRulesOutItsEffect(string prober, string kind, bool isHarmless)
+    {
+        tracked.Observations = cluster =>
+            cluster with { ServiceProbes = [Probe(prober)], ServiceFindings = [new("s1", Proxy, kind, "", "")] };
+        tracked.Run(10);
+
+        var incident = Assert.Single(tracked.IncidentsOf("s1"));
+        Assert.Equal(isHarmless, incident.IsHarmless);
+        Assert.Equal(isHarmless, incident.Effect == IncidentMessages.EffectNone(isActive: true).Text);
+    }
+
+    [Fact]
+    public void ToolsOutput_IsInTheProblemButNotInTheTitle()
+    {
+        var finding = new ServiceFinding("s1", Proxy, ServiceFinding.CertificateOrder, "failed; output: x", "");
+        tracked.Observations = cluster => cluster with { ServiceFindings = [finding with { Title = "failed" }] };
+        tracked.Run(10);
+
+        var incident = Assert.Single(tracked.IncidentsOf("s1"));
+        Assert.Equal(("failed", finding.Sentence), (incident.Title, incident.Problems[0].Problem.Sentence));
+    }
+
+    private static ServiceProbe Probe(string from) => new(from, Group, "s1", Vip, 80, null);
+
+    private void Down(double seconds, params int[] sites)
+    {
+        tracked.Observations = cluster => cluster with
+        {
+            Services = Services,
+            EmptyBackends =
+            [
+                .. cluster.View?.Members.SelectMany(_ => sites, static (node, site) =>
+                    new EmptyBackend(node, Proxy, $"ha.site{site}") { IsPartial = true, DetectionSeconds = 6 }) ?? [],
+            ],
+        };
+        tracked.Run(seconds);
+    }
+}
