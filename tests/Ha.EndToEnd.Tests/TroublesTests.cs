@@ -33,6 +33,16 @@ public sealed class TroublesTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void FaultsOfSingleServicesAndOfAllNodes_AreReportedForEachServiceAsItsClientSawThem()
+    {
+        using var pauses = new MachinePauses();
+        using var ring = new SiteRing(pauses);
+
+        foreach (var name in (string[])["services-added", "site-down", "reboot-all"])
+            Assert.Empty(ring.Evaluate(SiteFaults.All.Single(fault => fault.Name == name), new(1), name));
+    }
+
+    [Fact]
     public void FirewallReloadOnBothNodesDuringADrain_LeavesOneOwnerAndNoHangingConnection()
     {
         using var pauses = new MachinePauses();

@@ -49,7 +49,7 @@ internal sealed class WebServers : IDisposable
         Servers = [.. Enumerable.Range(1, servers).Select(number => new ServiceServer { Address = Address(number) })],
     };
 
-    public void Dispose() => daemon.Dispose();
+    internal static string Host(int number) => $"192.168.1.{10 + number}";
 
-    private static string Host(int number) => $"192.168.1.{10 + number}";
+    public void Dispose() => daemon.Dispose();
 }

@@ -23,7 +23,10 @@ public sealed unsafe class Probe : IDisposable
     /// <param name="interval">Pace; null: <see cref="DefaultInterval"/>.</param>
     /// <param name="duration">It ends by itself after this time; null: 10 minutes.</param>
     /// <param name="timeoutMs">When an answer is too late to count.</param>
-    public Probe(Laboratory lab, TimeSpan? interval = null, TimeSpan? duration = null, int timeoutMs = 200)
+    /// <param name="port">The port of the virtual IP.</param>
+    /// <param name="host">The Host header.</param>
+    public Probe(Laboratory lab, TimeSpan? interval = null, TimeSpan? duration = null, int timeoutMs = 200,
+        int port = 80, string host = "vip")
     {
         var pace = interval ?? DefaultInterval;
         var capacity = (long)((duration ?? TimeSpan.FromMinutes(10)) / pace) + 1;
@@ -38,8 +41,8 @@ public sealed unsafe class Probe : IDisposable
         view.SafeMemoryMappedViewHandle.AcquirePointer(ref memory);
         header = (ProbeHeader*)memory;
         records = (ProbeRecord*)(memory + sizeof(ProbeHeader));
-        process = lab.Client.Start(Command.Self("probe", lab.Topology.VirtualAddress, "80",
-            ((long)pace.TotalMicroseconds).ToString(), timeoutMs.ToString(), capacity.ToString(), path));
+        process = lab.Client.Start(Command.Self("probe", lab.Topology.VirtualAddress, port.ToString(),
+            ((long)pace.TotalMicroseconds).ToString(), timeoutMs.ToString(), capacity.ToString(), path, host));
         LabClock.WaitUntil(() => Count > 0, TimeSpan.FromSeconds(60), () => "the probe client did not start");
     }
 

@@ -2,6 +2,7 @@ using System.IO.MemoryMappedFiles;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using System.Text;
 using Ha.Lab.Interop;
 
 namespace Ha.Lab.Probing;
@@ -18,6 +19,7 @@ internal sealed unsafe class ProbeLoop : IDisposable
     private const int MaxInFlight = 256;
     private const long MaxWait = 5_000_000;
     private readonly byte[] address;
+    private readonly byte[] request;
     private readonly int family;
     private readonly byte[] buffer = new byte[4096];
     private readonly long interval;
@@ -31,12 +33,14 @@ internal sealed unsafe class ProbeLoop : IDisposable
     private readonly long[] started = new long[MaxInFlight + 1];
     private int inFlight;
 
-    /// <param name="arguments">Address, port, interval in µs, timeout in ms, capacity in requests, shared file.</param>
+    /// <param name="arguments">Address, port, interval in µs, timeout in ms, capacity in requests, shared file,
+    /// and host name.</param>
     internal ProbeLoop(ReadOnlySpan<string> arguments)
     {
         var service = new IPEndPoint(IPAddress.Parse(arguments[0]), ushort.Parse(arguments[1])).Serialize();
         address = service.Buffer[..service.Size].ToArray();
         family = service.Family == AddressFamily.InterNetworkV6 ? Libc.AfInet6 : Libc.AfInet;
+        request = Encoding.ASCII.GetBytes($"GET / HTTP/1.0\r\nHost: {arguments[6]}\r\n\r\n");
         interval = long.Parse(arguments[2]) * 1000;
         timeout = long.Parse(arguments[3]) * 1_000_000;
         capacity = long.Parse(arguments[4]);
@@ -117,11 +121,11 @@ internal sealed unsafe class ProbeLoop : IDisposable
         if (fds[slot].Events == Libc.PollOut)
         {
             nint sent;
-            fixed (byte* request = "GET / HTTP/1.0\r\nHost: vip\r\n\r\n"u8)
+            fixed (byte* bytes = request)
             {
-                sent = Libc.Send(fds[slot].Fd, request, 29, Libc.MsgNoSignal);
+                sent = Libc.Send(fds[slot].Fd, bytes, (nuint)request.Length, Libc.MsgNoSignal);
             }
-            if (sent == 29)
+            if (sent == request.Length)
             {
                 fds[slot].Events = Libc.PollIn;
                 fds[slot].Returned = 0;

@@ -11,7 +11,11 @@ namespace Ha.Lab.Reporting;
 internal sealed record HealthPeriod(
     string Node, Period Period, VerdictLevel Level, IReadOnlyList<string> Members, IReadOnlyList<string> Codes)
 {
+    /// <summary>The state of each load-balanced service.</summary>
+    internal IReadOnlyDictionary<string, ServiceState> Services { get; init; } = new Dictionary<string, ServiceState>();
+
     /// <inheritdoc/>
     public override string ToString() =>
-        $"{Node}: {Level} for {Period}, members [{string.Join(' ', Members)}] {string.Join(' ', Codes)}";
+        $"{Node}: {Level} for {Period}, members [{string.Join(' ', Members)}] {string.Join(' ', Codes)} "
+        + string.Join(' ', Services.Where(static service => service.Value != ServiceState.Online));
 }

@@ -89,7 +89,10 @@ internal sealed class HealthRecorder : IDisposable
         var now = DateTimeOffset.UtcNow;
         var verdict = VerdictRules.Of(snapshot with { TakenAt = now }, now);
         var next = new HealthPeriod(node, new Period(now, now), verdict.Level, [.. snapshot.View?.Members ?? []],
-            [.. verdict.Problems.Select(problem => problem.Code ?? "")]);
+            [.. verdict.Problems.Select(problem => problem.Code ?? "")])
+        {
+            Services = verdict.Services.ToDictionary(service => service.Id, service => service.State),
+        };
         lock (gate)
         {
             var list = periods[node];
@@ -97,7 +100,7 @@ internal sealed class HealthRecorder : IDisposable
             {
                 list[^1] = last with { Period = last.Period with { To = now } };
                 if (last.Level == next.Level && last.Members.SequenceEqual(next.Members)
-                    && last.Codes.SequenceEqual(next.Codes)) return;
+                    && last.Codes.SequenceEqual(next.Codes) && last.Services.SequenceEqual(next.Services)) return;
             }
             list.Add(next);
         }

@@ -15,6 +15,14 @@ internal static class HealthRule
         client.LongOutages.SelectMany(outage => CheckDetection(outage, client.Tolerance(outage), health)
             .Concat(CheckAgreement(outage, client.Tolerance(outage), health)));
 
+    /// <summary>Returns a violation for each long period in which a served client's service counted as down.</summary>
+    internal static IEnumerable<string> CheckFalseAlarms(ClientRecord client, IReadOnlyList<HealthPeriod> health) =>
+        from node in health.Where(report => report.Level == VerdictLevel.Down).GroupBy(report => report.Node)
+        from down in Period.Join(node.Select(report => report.Period.Within(client.Period)))
+        let served = down.Seconds - client.Outages.Sum(outage => outage.Within(down).Seconds)
+        where served > PropagationSeconds + client.Tolerance(down)
+        select $"{node.Key} reported it as down for {down}, in which the client was served for {served:0.0} s";
+
     private static IEnumerable<string> CheckDetection(
         Period outage, double tolerance, IReadOnlyList<HealthPeriod> health)
     {

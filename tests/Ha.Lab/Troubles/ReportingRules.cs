@@ -1,14 +1,14 @@
 using Ha.Core.Contracts;
-using Ha.Lab.Probing;
 using Ha.Lab.Reporting;
 
 namespace Ha.Lab.Troubles;
 
 /// <summary>Applies the rules for health, incidents and alerts to the faults of one cluster.</summary>
 /// <param name="reports">What the cluster reports.</param>
-/// <param name="probe">The cluster's client.</param>
+/// <param name="clients">The cluster's clients.</param>
 /// <param name="pauses">The stalls of this machine.</param>
-internal sealed class ReportingRules(ClusterReports reports, Probe probe, MachinePauses pauses)
+internal sealed class ReportingRules(
+    ClusterReports reports, IReadOnlyList<ReportedClient> clients, MachinePauses pauses)
 {
     /// <summary>An incident can begin before its cause, at the last probe that succeeded.</summary>
     private const double LeadSeconds = 2;
@@ -27,47 +27,66 @@ internal sealed class ReportingRules(ClusterReports reports, Probe probe, Machin
 
     /// <summary>Waits until the cluster is healthy and can send alerts.</summary>
     /// <returns>What prevents that; empty if the fault can begin.</returns>
-    internal IReadOnlyList<string> Prepare(TroubleKind kind)
+    internal IReadOnlyList<string> Prepare(bool isHarmless)
     {
         // A fault may have destroyed the receiver's settings on all nodes.
         reports.EnsureReceiver();
         // An incident that is not closed yet would absorb, and so hide, a false alarm.
-        var problems = Settle(() => CheckRecovery(reports.Incidents, mustBeClosed: kind.IsHarmless));
+        var problems = Settle(() => CheckRecovery(reports.Incidents, mustBeClosed: isHarmless));
         if (disturbances.Count == 0) disturbances.Add(new Period(DateTimeOffset.MinValue, DateTimeOffset.UtcNow));
         return problems;
     }
 
     /// <summary>Returns the violations for a fault from which the cluster has recovered.</summary>
-    /// <param name="kind">The kind of the fault.</param>
+    /// <param name="isHarmless">Whether it must raise nothing above info.</param>
+    /// <param name="tolerance">The seconds by which its reports may deviate beyond the rules' limits.</param>
     /// <param name="from">When it began, by <see cref="LabClock"/>.</param>
-    internal IReadOnlyList<string> Check(TroubleKind kind, long from)
+    internal IReadOnlyList<string> Check(bool isHarmless, double tolerance, long from)
     {
-        ClientRecord Client() =>
-            ClientRecord.Of(probe, from, period => kind.ReportToleranceSeconds + pauses.Delay(period));
+        List<(ReportedClient Client, ClientRecord Record)> Records() => [.. clients.Select(client =>
+            (client, ClientRecord.Of(client.Probe, from, period => tolerance + pauses.Delay(period))))];
 
         // Only a long outage waits for its resolution. That also keeps the next fault from reopening its incident.
-        var violations = Settle(() => CheckIncidents(Client()));
+        var violations = Settle(() => CheckIncidents(Records()));
         if (violations.Count == 0)
         {
-            foreach (var incident in OfLongOutages(Client(), reports.Incidents)) alerted[incident.Id] = incident;
+            var incidents = reports.Incidents;
+            foreach (var incident in Records().SelectMany(of => OfLongOutages(of.Record, of.Client.Of(incidents))))
+                alerted[incident.Id] = incident;
             violations = Settle(() =>
                 alerted.Values.SelectMany(one => AlertRule.Check(one, reports.Alerts, reports.Health.Periods)));
         }
 
-        if (!kind.IsHarmless)
+        if (!isHarmless)
             disturbances.Add(new Period(LabClock.ToUtc(from).AddSeconds(-LeadSeconds), DateTimeOffset.UtcNow));
         var raised = reports.Incidents.Values.SelectMany(list => list)
             .Concat(reports.Alerts.Select(alert => alert.Incident));
-        return [.. HealthRule.Check(Client(), reports.Health.Periods), .. violations,
+        return [.. Records().SelectMany(of => CheckHealth(of.Client, of.Record).Select(of.Client.Label)), .. violations,
             .. AlertRule.CheckQuiet(raised, WasDisturbed)];
     }
 
-    private IEnumerable<string> CheckIncidents(ClientRecord client)
+    // The health of the whole cluster also counts faults that its one client does not notice.
+    private IEnumerable<string> CheckHealth(ReportedClient client, ClientRecord record)
+    {
+        var health = client.Of(reports.Health.Periods);
+        return HealthRule.Check(record, health)
+            .Concat(client.Service is null ? [] : HealthRule.CheckFalseAlarms(record, health));
+    }
+
+    private IEnumerable<string> CheckIncidents(List<(ReportedClient Client, ClientRecord Record)> records)
     {
         var incidents = reports.Incidents;
-        return IncidentRule.Check(client, incidents)
-            .Concat(CheckRecovery(incidents, mustBeClosed: client.LongOutages.Any()));
+        return records.SelectMany(of => IncidentRule.Check(of.Record, of.Client.Of(incidents))
+                .Concat(CheckAlerting(of.Client, OfLongOutages(of.Record, of.Client.Of(incidents))))
+                .Select(of.Client.Label))
+            .Concat(CheckRecovery(incidents, mustBeClosed: records.Exists(of => of.Record.LongOutages.Any())));
     }
+
+    private static IEnumerable<string> CheckAlerting(ReportedClient client, IEnumerable<Incident> ofLongOutages) =>
+        from incident in ofLongOutages
+        where client.Service is { } service
+            && !(incident.AlertSeverity == EventSeverity.Critical && incident.Services.Contains(service))
+        select $"incident {incident.Id} is not critical, or does not name the service";
 
     private IEnumerable<string> CheckRecovery(
         IReadOnlyDictionary<string, IReadOnlyList<Incident>> incidents, bool mustBeClosed)

@@ -43,7 +43,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     {
         var at = Healthy(trouble);
         using var rollout = trouble.Kind.Rollout is null ? null : new RolloutTrial(trouble, at);
-        if (at.Reporting.Prepare(trouble.Kind) is { Count: > 0 } unready)
+        if (at.Reporting.Prepare(trouble.Kind.IsHarmless) is { Count: > 0 } unready)
             throw Abort(trouble, $"the cluster is not healthy before the fault: {string.Join("; ", unready)}");
         var course = new Course(at.Cluster.Nodes);
         using var connections = new OpenConnections(at.Cluster.Lab);
@@ -89,7 +89,9 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         broken.AddRange(responders);
         if (trouble.MustEndConnections)
             broken.AddRange(ConnectionRules.CheckEnds(trouble, connections, at.Cluster, fromAt));
-        if (broken.Count == 0) broken.AddRange(at.Reporting.Check(trouble.Kind, from).Select(Short));
+        var kind = trouble.Kind;
+        if (broken.Count == 0)
+            broken.AddRange(at.Reporting.Check(kind.IsHarmless, kind.ReportToleranceSeconds, from).Select(Short));
         var powersOff = broken.Count == 0 && trouble.EndsWithPowerOff && ReadinessRule.Applies(at);
         if (powersOff) broken.AddRange(ReadinessRule.Check(at, at.Active, pauses));
         var verdict = new Verdict(trouble, outages.Max(one => one.Milliseconds), well, broken);
@@ -108,21 +110,23 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
 
     public void Dispose() => Forget();
 
+    /// <summary>Saves the evidence of a failed fault.</summary>
+    internal static void SaveReport(string id, IEnumerable<string> parts)
+    {
+        var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "troubles");
+        Directory.CreateDirectory(folder);
+        File.WriteAllText(Path.Combine(folder, id.Replace('/', '-') + ".txt"), string.Join("\n\n", parts));
+    }
+
     private InvalidOperationException Abort(Trouble trouble, string problem)
     {
         SaveReport(trouble, problem, TopologyNetwork.Describe(kept!.Cluster.Lab));
         return new InvalidOperationException(problem);
     }
 
-    private void SaveReport(Trouble trouble, string verdict, string network)
-    {
-        var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "troubles");
-        Directory.CreateDirectory(folder);
-        File.WriteAllText(Path.Combine(folder, trouble.Id.Replace('/', '-') + ".txt"),
-            $"{verdict}\n\n{string.Join("\n\n", kept!.Cluster.Nodes.Select(kept.Status))}\n\n"
-            + $"{kept.Cluster.Transcript}\n"
-            + $"{kept.Reports.Describe()}\n\n{network}");
-    }
+    private void SaveReport(Trouble trouble, string verdict, string network) => SaveReport(trouble.Id,
+        [verdict, .. kept!.Cluster.Nodes.Select(kept.Status), kept.Cluster.Transcript,
+            kept.Reports.Describe(), network]);
 
     private RingCluster Healthy(Trouble trouble)
     {

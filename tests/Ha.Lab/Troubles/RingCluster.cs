@@ -33,7 +33,7 @@ internal sealed class RingCluster : IDisposable
             foreach (var node in Cluster.Nodes) Install(node);
             Probe = new Probe(Cluster.Lab, ProbePace, ProbeLife);
             Reports = new ClusterReports(Cluster);
-            Reporting = new ReportingRules(Reports, Probe, pauses);
+            Reporting = new ReportingRules(Reports, [new(Probe)], pauses);
             // The APIs start first, so that their start does not take the CPU from the first heartbeats.
             foreach (var node in Cluster.Nodes) node.KeepApi();
             Reports.AwaitApis();

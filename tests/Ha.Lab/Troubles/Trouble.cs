@@ -124,7 +124,7 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
     }
 
     // Each item comes once, in shuffled order, before any comes twice.
-    private static T Deal<T>(IReadOnlyList<T> items, ulong seed, ulong what, int index)
+    internal static T Deal<T>(IReadOnlyList<T> items, ulong seed, ulong what, int index)
     {
         var draw = From(seed, what, index / items.Count);
         var deck = items.ToList();
@@ -137,6 +137,6 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
     }
 
     // Each draw has a generator of its own, so that a run can begin anywhere.
-    private static SplitMix64 From(ulong seed, ulong what, int number) =>
+    internal static SplitMix64 From(ulong seed, ulong what, int number) =>
         new(new SplitMix64(seed).Next() ^ (what << 56) ^ (ulong)number * 0x9E3779B97F4A7C15);
 }

@@ -14,6 +14,8 @@ internal static class TroublesCommand
         {
             Console.WriteLine("Faults (--only):");
             foreach (var kind in TroubleKinds.All) Console.WriteLine($"  {kind.Name,-18} {kind.What}");
+            Console.WriteLine("Faults of a cluster with several services (--only, or all with --only services):");
+            foreach (var kind in SiteFaults.All) Console.WriteLine($"  {kind.Name,-18} {kind.What}");
             Console.WriteLine("Topologies (--topology):");
             foreach (var topology in Topology.All) Console.WriteLine($"  {topology.Name,-18} {topology.Description}");
             return 0;
@@ -26,9 +28,9 @@ internal static class TroublesCommand
                        ./test.sh faults --list
                   --seed      repeat the fault sequence of seed N, starting at fault M. Default: a random seed
                   --minutes   start no new fault after this many minutes. Default: 15
-                  --count     stop after this many faults
+                  --count     stop after this many faults of each of the two lists
                   --only      inject only these kinds of faults
-                  --topology  use only this network topology. Default: chosen by the seed
+                  --topology  use only this network topology, and no cluster with services. Default: by the seed
                   --labs      run this many clusters in parallel, 1 to 4. Default: 1
                   --table     write the longest waits to FILE as a Markdown table, as in docs/troubles.md
                   --shield    give the lab CPU priority over other work; must be the last argument
@@ -40,7 +42,8 @@ internal static class TroublesCommand
         Console.WriteLine($"Injecting faults with seed {options.Seed}");
         using var pauses = new MachinePauses();
         var until = LabClock.Now + (long)(options.Minutes * 60e9);
-        var (next, passed, failed) = (options.First - 1, 0, 0);
+        var (passed, failed) = RunSites(options, pauses, options.Kinds.Count == 0 ? until : (LabClock.Now + until) / 2);
+        var next = options.First - 1;
         var verdicts = new ConcurrentBag<Verdict>();
         var labs = Enumerable.Range(0, options.Labs).Select(_ => new Thread(Go)).ToList();
         labs.ForEach(lab => lab.Start());
@@ -52,7 +55,7 @@ internal static class TroublesCommand
         void Go()
         {
             using var ring = new Ring(pauses);
-            while (LabClock.Now < until)
+            while (LabClock.Now < until && options.Kinds.Count > 0)
             {
                 var number = Interlocked.Increment(ref next);
                 if (number - options.First >= options.Count) return;
@@ -64,6 +67,26 @@ internal static class TroublesCommand
                 else Interlocked.Increment(ref failed);
             }
         }
+    }
+
+    private static (int Passed, int Failed) RunSites(TroublesOptions options, MachinePauses pauses, long until)
+    {
+        var (passed, failed) = (0, 0);
+        using var ring = new SiteRing(pauses);
+        while (options.SiteKinds.Count > 0 && LabClock.Now < until && passed + failed < options.Count)
+        {
+            var number = options.First + passed + failed;
+            var (fault, random) = options.DrawSite(number);
+            var broken = ring.Evaluate(fault, random, $"{options.Seed}/{number}/services");
+            Console.WriteLine(string.Join("\n       ",
+            [
+                $"{(broken.Count == 0 ? "passed" : "FAILED")} {options.Seed}/{number} {fault.Name}", .. broken,
+                .. broken.Take(1).Select(_ => $"reproduce: ./test.sh faults {options.ReproducingSite(number)}"),
+            ]));
+            if (broken.Count == 0) passed++;
+            else failed++;
+        }
+        return (passed, failed);
     }
 
     /// <summary>Null: the lab itself could not do it. Told like a failure, because nothing was shown.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Ha.Core.Primitives;
 using Ha.Lab.Topologies;
 
 namespace Ha.Lab.Troubles;
@@ -24,6 +25,21 @@ internal sealed record TroublesOptions(
 
     /// <summary>The topology of every cluster; null: the seed chooses.</summary>
     internal Topology? Topology { get; private init; }
+
+    /// <summary>The faults of the cluster with several services, which has only the plain topology.</summary>
+    internal IReadOnlyList<SiteFault> SiteKinds
+    {
+        get => Topology is null ? field : [];
+        private init;
+    } = SiteFaults.All;
+
+    /// <summary>The fault of <see cref="SiteKinds"/> with that number, and the source of its choices.</summary>
+    internal (SiteFault Fault, SplitMix64 Random) DrawSite(int number) =>
+        (Trouble.Deal(SiteKinds, Seed, 7, number - 1), Trouble.From(Seed, 8, number));
+
+    /// <summary>The options that run one fault of <see cref="SiteKinds"/> again.</summary>
+    internal string ReproducingSite(int number) =>
+        $"--seed {Seed}/{number} --count 1 --only {DrawSite(number).Fault.Name}";
 
     /// <summary>The fault with that number.</summary>
     internal Trouble Draw(int number)
@@ -52,7 +68,7 @@ internal sealed record TroublesOptions(
             if (i + 1 == arguments.Length || options.With(arguments[i], arguments[i + 1]) is not { } more) return null;
             options = more;
         }
-        return options;
+        return options.Kinds.Count + options.SiteKinds.Count > 0 ? options : null;
     }
 
     private TroublesOptions? With(string option, string value)
@@ -76,7 +92,9 @@ internal sealed record TroublesOptions(
             case "--only":
                 var names = value.Split(',');
                 var kinds = TroubleKinds.All.Where(kind => names.Contains(kind.Name)).ToList();
-                return kinds.Count == names.Length ? this with { Kinds = kinds } : null;
+                var sites = SiteFaults.All.Where(kind => names.Contains(kind.Name)).ToList();
+                return value == "services" ? this with { Kinds = [] }
+                    : kinds.Count + sites.Count == names.Length ? this with { Kinds = kinds, SiteKinds = sites } : null;
             default:
                 return null;
         }

@@ -1,0 +1,142 @@
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+using Ha.Lab.Clusters;
+using Ha.Lab.LoadBalancing;
+
+namespace Ha.Lab.Troubles;
+
+/// <summary>A fault of a cluster with several services.</summary>
+/// <param name="Happen">Injects the fault, and ends it.</param>
+internal sealed record SiteFault(string Name, string What, Action<SiteFaults> Happen)
+{
+    /// <summary>Whether no client may notice it, and nothing above info may be raised.</summary>
+    internal bool IsHarmless { get; init; }
+}
+
+/// <summary>The faults of <see cref="SiteRing"/>. An instance injects one, with choices from its seed.</summary>
+internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
+{
+    internal static readonly IReadOnlyList<SiteFault> All =
+    [
+        new("site-down", "all servers of one service fail", static on => on.SiteDown()),
+        new("sites-down", "the servers of two services fail, one after the other", static on => on.SitesDown()),
+        new("site-blocked", "the switch drops the port of one service", static on => on.SiteBlocked()),
+        new("site-and-failover", "the active node loses power while a service is down", static on => on.Failover()),
+        new("services-added", "services are added and removed", static on => on.AddAndRemove()) { IsHarmless = true },
+        new("services-changed", "services are changed on both nodes", static on => on.Change()) { IsHarmless = true },
+        new("reboot-all", "all nodes shut down cleanly at once, and boot", static on => on.Reboot(isClean: true)),
+        new("power-all", "all nodes lose power, and boot", static on => on.Reboot(isClean: false)),
+        new("reboot-in-turn", "each node reboots cleanly in turn", static on => on.RebootInTurn())
+            { IsHarmless = true },
+    ];
+
+    /// <summary>The services that the fault may take down for long.</summary>
+    internal HashSet<string> Struck { get; } = [];
+
+    private void SiteDown()
+    {
+        using (Down(Pick(SiteCluster.Sites))) Last(20, 35);
+    }
+
+    private void SitesDown()
+    {
+        var first = Pick(SiteCluster.Sites);
+        using var earlier = Down(first);
+        Last(0, 25);
+        using (Down(Pick([.. SiteCluster.Sites.Where(site => site != first)]))) Last(20, 25);
+    }
+
+    // On both nodes, so that no failover helps.
+    private void SiteBlocked()
+    {
+        var port = Pick(SiteCluster.Sites).Port;
+        Struck.UnionWith(SiteCluster.Sites.Where(site => site.Port == port).Select(static site => site.Id));
+        using (new Undo(at.Lab.Switch.Disturb($"tcp dport {port} drop"))) Last(15, 25);
+    }
+
+    private void Failover()
+    {
+        using var down = Down(Pick([.. SiteCluster.Sites.Where(static site => site.Check != ServerCheckType.None)]));
+        Last(15, 20);
+        using (new Undo(new Patient(at.Cluster, at.Active).Off())) Last(5, 15);
+        Last(10, 15);
+    }
+
+    private void AddAndRemove()
+    {
+        for (var round = 0; round < 6; round++)
+        {
+            var port = round % 3 == 0 ? 80 : random.Next(9000, 9100);
+            Change(node => node.Put(new Site("extra", port, [7], ServerCheckType.Http).Definition));
+            Last(2, 5);
+            Pick(at.Cluster.Nodes).Node.Run("ha-agent", "service", "remove", "extra", "--wait");
+        }
+
+        Last(5, 6);
+    }
+
+    private void Change()
+    {
+        for (var round = 0; round < 6; round++)
+        {
+            var service = Pick(SiteCluster.Sites).Definition;
+            Change(node => node.Put(service with { Timeouts = new() { Connect = $"{random.Next(2000, 5000)}ms" } }));
+            Last(0, 3);
+        }
+    }
+
+    private void Reboot(bool isClean)
+    {
+        Struck.UnionWith(SiteCluster.Sites.Select(static site => site.Id));
+        Parallel.ForEach(at.Cluster.Nodes, node => PowerOff(node, isClean));
+        Last(10, 30);
+        foreach (var node in at.Cluster.Nodes) new Patient(at.Cluster, node).Boot();
+    }
+
+    private void RebootInTurn()
+    {
+        foreach (var node in at.Cluster.Nodes)
+        {
+            PowerOff(node, isClean: true);
+            Last(3, 10);
+            new Patient(at.Cluster, node).Boot();
+            LabClock.WaitUntil(() => at.Reports.Health.AllReport(static health => health.Level == VerdictLevel.Well),
+                LoadBalancerClient.Timeout, () => $"{node.Node.Name} has not become ready again");
+        }
+    }
+
+    private static void PowerOff(HaNode node, bool isClean)
+    {
+        if (isClean)
+        {
+            node.StopAgent();
+            if (!node.Agent!.WaitForEnd(LoadBalancerClient.Timeout))
+                throw new TimeoutException($"the agent of {node.Node.Name} did not stop");
+        }
+
+        node.Node.Die();
+    }
+
+    private Undo Down(Site site)
+    {
+        Struck.Add(site.Id);
+        var (table, hosts) = ($"site_{site.Id}", site.Servers.Select(WebServers.Host));
+        // A service without a health check notices a silent server only after its connect timeouts.
+        var action = site.Check == ServerCheckType.None || random.Chance(1, 2) ? "reject with tcp reset" : "drop";
+        at.Lab.Gateway.Run("nft", $"table ip {table} {{ chain input {{ type filter hook input priority 0; "
+            + $"ip daddr {{ {string.Join(", ", hosts)} }} ip protocol tcp {action}; }}; }}");
+        return new(() => at.Lab.Gateway.Run("nft", "delete", "table", "ip", table));
+    }
+
+    private void Change(Action<LoadBalancerClient> change) => change(new(Pick(at.Cluster.Nodes).Node));
+
+    private T Pick<T>(IReadOnlyList<T> items) => items[random.Next(0, items.Count)];
+
+    private void Last(int minSeconds, int maxSeconds) =>
+        LabClock.Pause(TimeSpan.FromMilliseconds(random.Next(1000 * minSeconds, 1000 * maxSeconds)));
+
+    private sealed class Undo(Action undo) : IDisposable
+    {
+        public void Dispose() => undo();
+    }
+}
