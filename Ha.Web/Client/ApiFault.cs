@@ -7,6 +7,12 @@ namespace Ha.Web.Client;
 /// <param name="TraceId">Identifies the request in the API's log.</param>
 public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, string? TraceId = null)
 {
+    /// <summary>An edit conflict that the dashboard has found itself.</summary>
+    public static readonly ApiFault Outdated = new(ApiFaultKind.Refused, "Concurrent change", "")
+    {
+        Status = HttpStatusCode.PreconditionFailed,
+    };
+
     public string Message => Detail.Length == 0 ? Title : $"{Title}: {Detail}";
 
     /// <summary>Whether the request only timed out, so that a retry may succeed on a busy machine.</summary>

@@ -5,13 +5,19 @@ public static class AccountPlan
 {
     public static CommandPlan Add(NewAccount user) => Plan($"Add user {user.Name}?", "Add user",
         [.. Describe(user.Role, user.Fencing == true), $"{user.Name} can sign in on every node."],
-        $"User {user.Name} added.", ClusterCommand.AddAccount(user));
+        $"User {user.Name} added.", ClusterCommand.AddAccount(user)) with
+    {
+        Evidence = new(ClusterCommand.AccountsPath, "items", new { user.Name, user.Role }),
+    };
 
     public static CommandPlan SetRole(UserAccount user, UserRole role, bool fencing) => Plan(
         $"Change the role of {user.Name}?", "Change role",
         [$"Current role: {AccountAppearance.Role(user)}.", .. Describe(role, fencing), "It applies to open sessions."],
         $"Role of {user.Name} changed.",
-        ClusterCommand.ChangeAccount(user.Id, new AccountSettings { Role = role, Fencing = fencing }));
+        ClusterCommand.ChangeAccount(user.Id, new AccountSettings { Role = role, Fencing = fencing })) with
+    {
+        Evidence = new(ClusterCommand.AccountsPath, "items", new { user.Id, role }),
+    };
 
     public static CommandPlan ToggleDisabled(UserAccount user)
     {
@@ -49,7 +55,11 @@ public static class AccountPlan
                 : (current.Issuer, current.ClientId) == (settings.Issuer, settings.ClientId)
                     ? ["The roles apply to open sessions."] : ["The previous provider's users are signed out."],
         ],
-        "Single sign-on saved.", ClusterCommand.SetProvider(settings));
+        "Single sign-on saved.", ClusterCommand.SetProvider(settings)) with
+    {
+        Evidence = new(
+            ClusterCommand.ProviderPath, "settings", new { settings.Issuer, settings.ClientId, settings.Groups }),
+    };
 
     public static CommandPlan TestProvider(SingleSignOnSettings settings) => Plan("Test the provider?", "Test",
         [$"A node reads the metadata and keys of {settings.Issuer}.", "Only a sign-in tests the client secret."],

@@ -31,6 +31,7 @@ public static class AlertPlan
         (EventSeverity.Info, "all severities"),
     ];
 
+    private const string Path = "api/v1/webhooks";
     private const string Mail = "mailto:";
 
     /// <summary>Only the host or e-mail recipient, because a URL's path may contain a secret.</summary>
@@ -63,7 +64,11 @@ public static class AlertPlan
                 "The coordinator sends the alerts. If it cannot, another node does.",
             ],
             isSigned ? $"Signing key for {draft.Title}" : $"Receiver {draft.Title} added. Send a test to verify it.",
-            (_, _) => ClusterCommand.AddWebhook(settings)) { TakesReason = false, Secret = isSigned ? "secret" : null };
+            (_, _) => ClusterCommand.AddWebhook(settings))
+        {
+            TakesReason = false, Secret = isSigned ? "secret" : null,
+            Evidence = new(Path, "items", new { Name = draft.Name.Trim(), draft.Format, settings.MinimumSeverity }),
+        };
     }
 
     public static CommandPlan Save(Webhook webhook, ReceiverDraft draft)
@@ -78,7 +83,12 @@ public static class AlertPlan
                     : new[] { $"Pending and future messages go to the new address at {Host(settings.Url)}." },
             ],
             $"Receiver {draft.Title} updated.",
-            (_, _) => ClusterCommand.ChangeWebhook(webhook.Id, settings)) { TakesReason = false };
+            (_, _) => ClusterCommand.ChangeWebhook(webhook.Id, settings))
+        {
+            TakesReason = false,
+            Evidence = new(
+                Path, "items", new { webhook.Id, Name = draft.Name.Trim(), draft.Content, settings.MinimumSeverity }),
+        };
     }
 
     public static CommandPlan SetEnabled(Webhook webhook, bool enabled) => new(

@@ -2,13 +2,18 @@ namespace Ha.Web.Model;
 
 public static class AlertSettingsPlan
 {
+    private const string Path = "api/v1/alert-settings";
+
     public static CommandPlan SetMailServer(MailServerSettings server) => Plan(
         $"Send email through {server.Host}?", "Save",
         [
             "All nodes use this server immediately, also for queued messages.",
             .. server.Tls == MailTlsMode.None ? ["Messages are sent without encryption."] : Array.Empty<string>(),
         ],
-        "Mail server saved. Test an email receiver to verify it.", ClusterCommand.SetMailServer(server));
+        "Mail server saved. Test an email receiver to verify it.", ClusterCommand.SetMailServer(server)) with
+    {
+        Evidence = new(Path, "mail/server", new { server.Host, server.Port, server.Tls, server.User }),
+    };
 
     public static CommandPlan RemoveMailServer() => Plan(
         "Remove the mail server?", "Remove",
@@ -20,7 +25,10 @@ public static class AlertSettingsPlan
 
     public static CommandPlan SetDashboardUrl(string url) => Plan(
         "Change the links in alerts?", "Save", [$"New alerts link to {url}."],
-        "Dashboard URL saved.", ClusterCommand.SetDashboardUrl(url));
+        "Dashboard URL saved.", ClusterCommand.SetDashboardUrl(url)) with
+    {
+        Evidence = new(Path, "dashboard", new { url }),
+    };
 
     public static CommandPlan RemoveDashboardUrl() => Plan(
         "Remove the dashboard URL?", "Remove", ["New alerts link to the dashboard of the node that sends them."],
@@ -29,7 +37,11 @@ public static class AlertSettingsPlan
     public static CommandPlan SetDeadMansSwitch(string url) => Plan(
         "Set the dead man's switch?", "Save",
         [$"One node calls {AlertPlan.Host(url)} every minute while the cluster is healthy."],
-        "Dead man's switch saved.", ClusterCommand.SetDeadMansSwitch(url));
+        "Dead man's switch saved.", ClusterCommand.SetDeadMansSwitch(url)) with
+    {
+        Evidence = Uri.TryCreate(url, UriKind.Absolute, out var address)
+            ? new(Path, "deadMansSwitch", new { Url = $"{address.GetLeftPart(UriPartial.Authority)}/***" }) : null,
+    };
 
     public static CommandPlan RemoveDeadMansSwitch() => Plan(
         "Remove the dead man's switch?", "Remove",

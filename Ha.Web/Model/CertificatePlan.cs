@@ -10,6 +10,7 @@ public static class CertificatePlan
         new(HttpMethod.Put, UrlOf(name), settings) { IsCreation = isNew })
     {
         HasForm = true,
+        Evidence = new("api/v1/certificates", "items", new { name, settings.Source }),
         Effects = settings.Source switch
         {
             CertificateSource.Upload => ["Install the certificate and its private key on all nodes."],

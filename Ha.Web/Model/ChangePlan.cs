@@ -31,6 +31,10 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
     /// <summary>The generated HAProxy configuration.</summary>
     public string? Generated { get; init; }
 
+    /// <summary>How to find the outcome after a failover, if the API's response was lost; null if nothing shows it.
+    /// </summary>
+    public Evidence? Evidence { get; init; }
+
     public bool IsDestructive { get; init; }
 
     /// <summary>Whether a form shows invalid fields and edit conflicts, so that they close the dialog.</summary>

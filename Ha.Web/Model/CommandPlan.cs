@@ -35,6 +35,10 @@ public sealed record CommandPlan(
     /// <summary>The groups whose service is interrupted. The dialog shows the estimated duration.</summary>
     public ImmutableArray<GroupSnapshot> Interrupts { get; init; } = [];
 
+    /// <summary>How to find the outcome after a failover, if the API's response was lost; null if nothing shows it.
+    /// </summary>
+    public Evidence? Evidence { get; init; }
+
     /// <summary>True if the action accepts an end time.</summary>
     public bool CanEnd { get; init; }
 

@@ -6,6 +6,9 @@ public abstract class ConfigurationDraft
     /// <summary>A noun phrase, such as "the health check uplink".</summary>
     public abstract string Subject { get; }
 
+    /// <summary>The part of the configuration that the form was filled from; null for a new item.</summary>
+    public abstract object? Basis { get; }
+
     /// <summary>Writes the input into a configuration, which may be newer than the one that the form shows.</summary>
     public abstract void ApplyTo(ConfigurationTree tree);
 
@@ -24,6 +27,8 @@ public abstract class ItemDraft(string list, JsonObject? original) : Configurati
     private readonly Dictionary<string, JsonNode?> parametersByType = [];
 
     public bool IsNew => original is null;
+
+    public override object? Basis => original;
 
     public virtual string Id => Json.TextAt("/id") ?? "";
 

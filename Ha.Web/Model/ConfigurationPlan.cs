@@ -1,4 +1,5 @@
 using System.Text;
+using Ha.Core.Masking;
 
 namespace Ha.Web.Model;
 
@@ -25,6 +26,7 @@ public static class ConfigurationPlan
         Settings = effects.Check.Differences,
         IsDestructive = effects.IsDisruptive,
         HasForm = true,
+        Evidence = new(Path, "", AsReturned(effects.After)),
     };
 
     /// <summary>Applies a removal. Without force, the cluster refuses to stop a group that is omitted.</summary>
@@ -68,6 +70,14 @@ public static class ConfigurationPlan
             ],
             $"Conflict resolved with the configuration of {kept.Node}.",
             (reason, _) => ClusterCommand.Configure(document, reason) with { Api = kept.Api });
+    }
+
+    private static JsonNode AsReturned(ConfigurationTree tree)
+    {
+        var document = tree.Root.DeepClone();
+        foreach (var value in ConfiguredValue.In(document).Where(static value => value.IsSecret))
+            value.Set(SafeValues.Mask);
+        return document;
     }
 
     private static string Changes(int count) => count == 1 ? "1 setting changes." : $"{count} settings change.";

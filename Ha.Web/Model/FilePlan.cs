@@ -1,7 +1,15 @@
+using System.Security.Cryptography;
+
 namespace Ha.Web.Model;
 
 public static class FilePlan
 {
+    public const string SetsPath = "api/v1/files";
+
+    private const string Files = "items/files";
+
+    public static string HashOf(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));
+
     public static string ContentUrl(string set, string path) =>
         Url.Of("api/v1/files/content", ("set", set), ("path", path));
 
@@ -16,18 +24,22 @@ public static class FilePlan
 
     public static ChangePlan Save(string set, string path, byte[] content, string? hash) => new(
         $"Save {Path.GetFileName(path)}?", "Save and roll out", $"{Path.GetFileName(path)} was saved",
-        new(HttpMethod.Put, ContentUrl(set, path), content) { IfMatch = hash }) { HasForm = true };
+        new(HttpMethod.Put, ContentUrl(set, path), content) { IfMatch = hash })
+    {
+        HasForm = true, Evidence = new(SetsPath, Files, new { path, Hash = HashOf(content) }),
+    };
 
     public static ChangePlan Add(string set, string path, string node, FileSetDefinition? definition = null) => new(
         $"Manage {path}?", "Manage", $"The cluster manages {path}",
         Post("files", new() { Set = set, Path = path, Node = node, Definition = definition }))
     {
         Effects = [$"Read it on {node}, and copy it to nodes that lack it.", "A differing copy stops the change."],
+        Evidence = new(SetsPath, Files, new { path }),
     };
 
     public static ChangePlan Remove(string set, string path) => new(
         $"Stop managing {path}?", "Stop managing", $"{path} is no longer managed",
-        new(HttpMethod.Delete, Url.Of("api/v1/files", ("set", set), ("path", path))))
+        new(HttpMethod.Delete, Url.Of(SetsPath, ("set", set), ("path", path))))
     {
         Effects = ["The file stays on each node's disk, but the cluster no longer keeps the copies identical."],
     };

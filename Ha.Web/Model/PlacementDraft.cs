@@ -11,6 +11,9 @@ public sealed class PlacementDraft(ConfigurationTree original) : ConfigurationDr
 
     public override string Subject => "the placement";
 
+    public override object Basis => field ??=
+        new { original.Failback, Units = Units.ConvertAll(static unit => new { unit.Id, unit.PreferredNode }) };
+
     /// <summary>The groups and resources that move between nodes.</summary>
     public List<PlacementUnit> Units { get; } = original.Units().FindAll(static unit => !unit.IsClone);
 

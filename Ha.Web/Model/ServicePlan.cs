@@ -6,11 +6,14 @@ public static class ServicePlan
 
     public static ChangePlan Add(ServiceDefinition service) => new(
         $"Add the service {service.Id}?", "Add service", $"The service {service.Id} is live",
-        new(HttpMethod.Post, "api/v1/services", service)) { HasForm = true };
+        new(HttpMethod.Post, "api/v1/services", service)) { HasForm = true, Evidence = EvidenceOf(service) };
 
     public static ChangePlan Save(ServiceDefinition service, string tag) => new(
         $"Change the service {service.Id}?", "Apply changes", $"The changes to {service.Id} are live",
-        new(HttpMethod.Put, UrlOf(service.Id), service) { IfMatch = tag }) { HasForm = true };
+        new(HttpMethod.Put, UrlOf(service.Id), service) { IfMatch = tag })
+    {
+        HasForm = true, Evidence = EvidenceOf(service),
+    };
 
     public static ChangePlan Remove(string id) => new(
         $"Remove the service {id}?", "Remove service", $"The service {id} was removed",
@@ -18,6 +21,7 @@ public static class ServicePlan
     {
         Effects = ["Clients can no longer reach it. Its virtual IPs and certificates are kept."],
         IsDestructive = true,
+        Evidence = new(UrlOf(id), "", null),
     };
 
     public static ChangePlan WithPreview(ChangePlan plan, ServicePreview preview) => plan with
@@ -29,4 +33,6 @@ public static class ServicePlan
         Differences = preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }],
         Generated = preview.Generated,
     };
+
+    private static Evidence EvidenceOf(ServiceDefinition service) => new(UrlOf(service.Id), "", new { service });
 }

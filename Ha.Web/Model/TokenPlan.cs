@@ -16,6 +16,8 @@ public static class TokenPlan
     public static readonly ImmutableArray<(int Days, string Text)> Lifetimes =
         [(0, "never"), (1, "in 1 day"), (7, "in 7 days"), (30, "in 30 days"), (90, "in 90 days"), (365, "in 1 year")];
 
+    private const string Path = "api/v1/people";
+
     /// <summary>A short list of a user's permissions.</summary>
     public static string TextOf(ImmutableArray<Right> rights) =>
         rights.All(right => right == Right.Read) ? "read-only"
@@ -33,7 +35,7 @@ public static class TokenPlan
         $"API token for {name}",
         (_, _) => ClusterCommand.AddUser(new PersonSettings { Name = name, Rights = rights, ExpiresAt = expiresAt }))
     {
-        TakesReason = false, Secret = "token",
+        TakesReason = false, Secret = "token", Evidence = new(Path, "items", new { name }),
     };
 
     public static CommandPlan Change(Person user, ImmutableArray<Right> rights) => new(
@@ -44,6 +46,7 @@ public static class TokenPlan
         (_, _) => ClusterCommand.ChangeUser(user.Id, new PersonSettings { Name = user.Name, Rights = rights }))
     {
         TakesReason = false,
+        Evidence = new(Path, "items", new { user.Id, Rights = rights.Append(Right.Read).Distinct().Order() }),
     };
 
     public static CommandPlan Renew(Person user) => new(

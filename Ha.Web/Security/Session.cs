@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
+using Ha.Web.Model;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authorization;
@@ -38,6 +39,8 @@ internal static class Session
     /// <exception cref="InvalidOperationException">No user is signed in.</exception>
     public static string Token(ClaimsPrincipal user) =>
         user.FindFirstValue(TokenClaim) ?? throw new InvalidOperationException("No user is signed in.");
+
+    public static Fingerprints FingerprintsOf(ClaimsPrincipal user) => new($"{Token(user)}\n{Id(user)}");
 
     /// <summary>The address that the user signed in from; null if unknown.</summary>
     public static string? From(ClaimsPrincipal user) =>

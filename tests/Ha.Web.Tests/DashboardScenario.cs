@@ -39,6 +39,13 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
     private protected void Answer(Func<FakeApi.ReceivedCommand, Microsoft.AspNetCore.Http.IResult> response) =>
         First.OnCommand = Second.OnCommand = response;
 
+    /// <summary>Another node's dashboard takes the address of the killed one.</summary>
+    private protected async Task TakeOverAsync()
+    {
+        await site.TakeOverAsync();
+        Dashboard = await site.DashboardAsync();
+    }
+
     /// <summary>Somebody who is signed in opens a page.</summary>
     private protected async Task<IPage> OpenAsync(string path, ColorScheme scheme = ColorScheme.Light)
     {

@@ -30,6 +30,14 @@ public sealed class DashboardSite : IAsyncLifetime
         return dashboard = await DashboardProcess.StartAsync(endpoints.Select(static api => new Uri($"https://{api}")));
     }
 
+    /// <summary>Replaces a killed ha-web with another node's at the same address, which later tests then use.</summary>
+    internal async Task TakeOverAsync()
+    {
+        await using var dead = dashboard!;
+        dashboard = null;
+        dashboard = await dead.StartTwinAsync(dead.Address.Host, withSameKeys: true);
+    }
+
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()

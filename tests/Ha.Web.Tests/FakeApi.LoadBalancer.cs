@@ -16,7 +16,9 @@ internal sealed partial class FakeApi
     {
         var api = app.MapGroup("/api/v1");
         api.MapGet("services", () => PageOf(Balancer.Services));
-        api.MapGet("services/{id}", (string id) => Json(Balancer.Services.Single(status => status.Service.Id == id)));
+        api.MapGet("services/{id}", (string id) =>
+            Balancer.Services.FirstOrDefault(status => status.Service.Id == id) is { } found
+                ? Json(found) : HttpResults.NotFound());
         api.MapGet("service-templates", () => PageOf(ServiceTemplates.All));
         api.MapGet("certificates", () => PageOf(Balancer.Certificates));
         api.MapGet("files", () => PageOf(Balancer.Sets));
@@ -25,7 +27,7 @@ internal sealed partial class FakeApi
         api.MapGet("files/diff", () => PageOf([Balancer.Difference]));
         api.MapPost("files/check", () =>
             Json(new FileValidation { Errors = Balancer.Errors, Differences = [SampleLoadBalancer.Difference] }));
-        api.MapGet("rollouts/{id}", () => Json(Balancer.Rollout));
+        api.MapGet("rollouts/{id}", () => Balancer.KnowsRollout ? Json(Balancer.Rollout) : HttpResults.NotFound());
         foreach (var route in new[] { "services", "certificates", "dashboard-certificate", "files" })
         {
             api.MapMethods(route + "/{**rest}", ["POST", "PUT", "DELETE"],

@@ -16,6 +16,7 @@ internal sealed class FakeLoadBalancer
     public FileDifference Difference { get; set; } = SampleLoadBalancer.Difference;
     public ImmutableArray<FileError> Errors { get; set; } = [];
     public Rollout Rollout { get; set; } = SampleLoadBalancer.Rollout(RolloutState.Succeeded, StepState.Succeeded);
+    public bool KnowsRollout { get; set; } = true;
 
     /// <summary>The response to changes and previews; null accepts them.</summary>
     public IResult? Rejection { get; set; }

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.JSInterop;
 
 namespace Ha.Web.Tests;
 
@@ -28,7 +29,9 @@ internal static class RenderedPage
         Func<LiveState, LiveState>? change = null, string? id = null)
         where TContent : IComponent
     {
-        await using var services = new ServiceCollection().BuildServiceProvider();
+        await using var services = new ServiceCollection()
+            .AddSingleton<IJSRuntime, NoBrowser>().AddSingleton<NavigationManager, NoNavigation>()
+            .AddSingleton(TimeProvider.System).BuildServiceProvider();
         await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
         RenderFragment<LiveState> content = live => builder =>
         {
@@ -58,4 +61,17 @@ internal static class RenderedPage
 
     /// <summary>How often something stands in it.</summary>
     public static int Count(string text, string part) => text.Split(part).Length - 1;
+
+    private sealed class NoNavigation : NavigationManager
+    {
+        public NoNavigation() => Initialize("http://localhost/", "http://localhost/");
+    }
+
+    private sealed class NoBrowser : IJSRuntime
+    {
+        public ValueTask<T> InvokeAsync<T>(string identifier, object?[]? args) => throw new NotSupportedException();
+
+        public ValueTask<T> InvokeAsync<T>(string identifier, CancellationToken cancellationToken, object?[]? args) =>
+            throw new NotSupportedException();
+    }
 }

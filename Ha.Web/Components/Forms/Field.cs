@@ -33,6 +33,7 @@ public abstract class Field : ComponentBase, IDisposable
     protected Dictionary<string, object?> Attributes => new(Extra ?? [])
     {
         ["id"] = Id,
+        ["data-public"] = Form.IsPublic(For),
         ["aria-invalid"] = Error.Length > 0 ? "true" : null,
         ["aria-describedby"] = Error.Length > 0 ? $"{Id}-error" : Hint is null ? null : $"{Id}-hint",
     };

@@ -2,8 +2,12 @@ namespace Ha.Web.Components.Forms;
 
 /// <summary>The fields of a form and their errors, which are matched by JSON pointer.</summary>
 /// <param name="name">The prefix of the fields' element ids.</param>
-public sealed class FormState(string name)
+/// <param name="isPublic">Whether the browser may store the text of the field with a pointer. By default it may not.
+/// </param>
+public sealed class FormState(string name, Func<string, bool>? isPublic = null)
 {
+    public string Name => name;
+
     public List<Field> Fields { get; } = [];
 
     public List<ProblemError> Errors { get; } = [];
@@ -17,6 +21,8 @@ public sealed class FormState(string name)
     public IEnumerable<ProblemError> OtherErrors => Errors.Where(error => OwnerOf(error) is null);
 
     public string IdOf(string pointer) => name + pointer.Replace('/', '-');
+
+    public bool IsPublic(string pointer) => isPublic?.Invoke(pointer) ?? false;
 
     public string ErrorOf(Field field) =>
         string.Join('\n', Errors.Where(error => OwnerOf(error) == field).Select(static error => error.Detail));

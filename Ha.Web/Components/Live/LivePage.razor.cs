@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Ha.Web.Components.Drafts;
 using Ha.Web.Model;
 using Ha.Web.Security;
 using Microsoft.AspNetCore.Components;
@@ -18,6 +19,8 @@ public sealed partial class LivePage
     private FeedLease lease = default!;
     private ClusterView view = default!;
     private ClaimsPrincipal user = default!;
+    private Fingerprints fingerprints = default!;
+    private SubmissionMark mark = default!;
     private TimeZoneInfo zone = TimeZoneInfo.Utc;
     private Task follow = Task.CompletedTask;
     private string? announcement;
@@ -76,6 +79,7 @@ public sealed partial class LivePage
     protected override async Task OnInitializedAsync()
     {
         user = (await SignedIn).User;
+        fingerprints = Session.FingerprintsOf(user);
         lease = Feeds.Acquire(Session.Token(user));
         view = lease.Feed.View;
         if (RendererInfo.IsInteractive)
@@ -169,12 +173,13 @@ public sealed partial class LivePage
         StateHasChanged();
     }
 
-    private void OpenDialog(CommandPlan plan)
+    private Task OpenDialogAsync(CommandPlan plan)
     {
         // The dialog opens once for each instance, and a button can pass the same plan twice.
         this.plan = plan with { };
         fault = null;
         nextFocus = null;
+        return mark.OfferAsync(new(plan.Title.TrimEnd('?')) { ReturnsSecret = plan.Secret is not null }, plan.Evidence);
     }
 
     private async Task<ChangeOutcome> ChangeAsync(ChangePlan requested)
@@ -183,18 +188,27 @@ public sealed partial class LivePage
         var closed = new TaskCompletionSource<ChangeOutcome>();
         change = (requested, closed);
         StateHasChanged();
+        var offer = mark.OfferAsync(new(requested.Title.TrimEnd('?')) { RollsOut = true }, requested.Evidence);
         var result = await closed.Task;
         change = null;
+        mark.Withdraw();
         StateHasChanged();
+        await offer;
         return result;
     }
 
-    private void CloseDialog() => (plan, secret) = (null, null);
+    private void CloseDialog()
+    {
+        // A command that is being sent has an outcome, even if its dialog is closed.
+        if (!sending) mark.Withdraw();
+        (plan, secret) = (null, null);
+    }
 
     private async Task ConfirmAsync(ConfirmDialog.Confirmation given)
     {
         if (this.plan is not { } plan || sending) return;
         sending = true;
+        mark.NoteSending();
         var until = given.For is { } span ? Now.ClusterNow + span : (DateTimeOffset?)null;
         var answered = await new CommandSequence(SendAsync, lease.Feed, Time).RunAsync(
             [.. plan.Preceding.Append(plan.Request).Select(request => request(given.Reason, until))], stop.Token);
@@ -204,6 +218,7 @@ public sealed partial class LivePage
             case CommandOutcome.Accepted { Operation: var operation }:
                 this.plan = null;
                 followed = (operation.Id, plan);
+                mark.NoteResponse(ChangeOutcome.None with { Operation = operation });
                 outcome = (ProgressAppearance.Of(CommandState.Running), $"In progress: {operation.Title}.");
                 nextFocus = "outcome"; // the steps are about to replace the pressed button
                 break;
@@ -214,6 +229,7 @@ public sealed partial class LivePage
             case CommandOutcome.Done { Response: var response }:
                 done++;
                 this.plan = null;
+                mark.Withdraw();
                 outcome = response is { } reported && plan.Failure?.Invoke(reported) is { } failure
                     ? (ProgressAppearance.Of(CommandState.Failed), failure)
                     : (ProgressAppearance.Of(CommandState.Succeeded), plan.Done);
@@ -221,8 +237,12 @@ public sealed partial class LivePage
                 break;
             case CommandOutcome.Refused { Fault: var fault }:
                 this.fault = fault;
-                break;
+                mark.NoteResponse(ChangeOutcome.None);
+                return;
         }
+
+        StateHasChanged();
+        await Script.InvokeVoidAsync("haDrafts.end");
     }
 
     private Task<CommandOutcome> SendAsync(ClusterCommand command)
@@ -244,6 +264,7 @@ public sealed partial class LivePage
         }
 
         this.followed = null;
+        if (plan is null && change is null) mark.Withdraw();
         if (operation is { Kind: CommandKind.Configure or CommandKind.RollBack, State: CommandState.Succeeded })
             reconfigurations++;
         var took = operation.FinishedAt is { } end ? $" Completed in {Moment.Span(end - operation.RequestedAt)}." : "";

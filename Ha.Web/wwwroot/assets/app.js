@@ -15,7 +15,10 @@
   addEventListener("beforeunload", event => { if (isUnsaved) { event.preventDefault(); } });
 
   window.haWeb = {
-    markSaved: () => { isUnsaved = false; },
+    markSaved: () => {
+      isUnsaved = false;
+      haDrafts.end();
+    },
     // See BrowserText.
     paddedValue: field => new TextEncoder().encode(field.value + " "),
     showErrors: () => {
@@ -68,6 +71,12 @@
   const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
   let attempt = 0;
   let isCutOff = false;
+
+  // The input comes back, so there is nothing to confirm, unless the user needs the chance to copy a secret text.
+  function reload() {
+    isUnsaved &&= !haDrafts.saveAll();
+    location.reload();
+  }
 
   // Resolves to the run of ha-web that answers.
   async function probe() {
@@ -123,7 +132,7 @@
       if (await serverAnswers()) {
         const back = await Promise.race([Blazor.reconnect().catch(() => false), pause(reconnectLimitMs)]);
         if (!back) {
-          location.reload();
+          reload();
         }
         return;
       }
@@ -191,7 +200,7 @@
         break;
       }
       if (instance && instance !== root.dataset.instance) {
-        location.reload(); // another node has taken the address over, or ha-web was restarted
+        reload(); // another node has taken the address over, or ha-web was restarted
         return;
       }
       if (!instance) {
