@@ -27,7 +27,9 @@ public static class AlertSettingsPlan
         "Change the links in alerts?", "Save", [$"New alerts link to {url}."],
         "Dashboard URL saved.", ClusterCommand.SetDashboardUrl(url)) with
     {
-        Evidence = new(Path, "dashboard", new { url }),
+        Evidence = Uri.TryCreate(url, UriKind.Absolute, out var address)
+            ? new(Path, "dashboard", new { Source = SettingSource.Cluster, Url = address.AbsoluteUri.TrimEnd('/') })
+            : null,
     };
 
     public static CommandPlan RemoveDashboardUrl() => Plan(

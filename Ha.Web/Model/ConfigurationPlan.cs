@@ -1,4 +1,5 @@
 using System.Text;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Masking;
 
 namespace Ha.Web.Model;
@@ -26,7 +27,7 @@ public static class ConfigurationPlan
         Settings = effects.Check.Differences,
         IsDestructive = effects.IsDisruptive,
         HasForm = true,
-        Evidence = new(Path, "", AsReturned(effects.After)),
+        Evidence = EvidenceOf(effects),
     };
 
     /// <summary>Applies a removal. Without force, the cluster refuses to stop a group that is omitted.</summary>
@@ -72,12 +73,25 @@ public static class ConfigurationPlan
             (reason, _) => ClusterCommand.Configure(document, reason) with { Api = kept.Api });
     }
 
-    private static JsonNode AsReturned(ConfigurationTree tree)
+    // The configuration as the API will return it, whatever its version.
+    private static Evidence? EvidenceOf(ConfigurationEffects effects)
     {
-        var document = tree.Root.DeepClone();
+        JsonObject document;
+        try
+        {
+            var edited = ConfigurationText.Read(Encoding.UTF8.GetBytes(effects.After.Root.ToJsonString()));
+            document = JsonNode.Parse(ConfigurationText.Write(edited))!.AsObject();
+        }
+        catch (JsonException)
+        {
+            return null; // it has settings of a newer release
+        }
+
+        foreach (var (section, _) in effects.Before.Root) document.TryAdd(section, null);
+        document.Remove("version");
         foreach (var value in ConfiguredValue.In(document).Where(static value => value.IsSecret))
             value.Set(SafeValues.Mask);
-        return document;
+        return new(Path, "", document);
     }
 
     private static string Changes(int count) => count == 1 ? "1 setting changes." : $"{count} settings change.";

@@ -31,7 +31,7 @@ public sealed class KeptDocument(JsonObject loaded, string loadedTag, Fingerprin
             secret.ReplaceWith(Marker + (known.ContainsKey(fingerprint) ? fingerprint : ""));
         }
 
-        // The result of a restore names the masks, and the API never stores one.
+        // A masked value is short, so the user need not be asked to copy it before a reload.
         return new($"{Tag}\n{document.ToJsonString()}", []);
     }
 

@@ -8,7 +8,7 @@ public static class SubmissionAppearance
             new(Tone.Busy, Shape.Half, "checking the outcome …", "The dashboard is waiting for the cluster to settle."),
         SubmissionState.Running => new(Tone.Busy, Shape.Half, "in progress …", "The cluster is still applying it."),
         SubmissionState.Applied when outcome.Report is { Succeeded: false } or { HasFailedSteps: true } =>
-            new(Tone.Warning, Shape.Triangle, "applied, with a failure", "Correct the failure, or roll the change back."),
+            new(Tone.Warning, Shape.Triangle, "applied, with a failure", "Correct it, or roll the change back."),
         SubmissionState.Applied => new(Tone.Good, Shape.Check, "applied", "The cluster has completed it."),
         SubmissionState.Failed => new(Tone.Bad, Shape.Square, "failed", "Correct the cause and retry."),
         SubmissionState.NotReceived => new(Tone.Warning, Shape.Triangle, "not applied",

@@ -38,6 +38,6 @@ public sealed partial class DraftMarkupTests
             .Where(static field => !field.Contains(" data-public", StringComparison.Ordinal))];
     }
 
-    [GeneratedRegex("<(textarea|input(?![^>]*type=\"(checkbox|radio)\"))[^>]*>")]
+    [GeneratedRegex("<(textarea|input(?![^>]*type=\"(checkbox|radio)\"))[^>]*>", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex TextField();
 }

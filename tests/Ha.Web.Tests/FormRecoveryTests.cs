@@ -306,7 +306,7 @@ public sealed class FormRecoveryTests(Browser browser, DashboardSite site) : Con
     private void Store(ServiceDefinition service) => Balancer.Services = [Services[0] with { Service = service }];
 
     // The page deletes the draft as it loads, so this script reads it first.
-    private Task WatchStorageAsync() => Page.AddInitScriptAsync("""
+    private async Task WatchStorageAsync() => await Page.AddInitScriptAsync("""
         window.storedAtLoad = sessionStorage.getItem("ha-drafts");
         window.allAtLoad = JSON.stringify([{ ...sessionStorage }, { ...localStorage }, document.cookie]);
         """);

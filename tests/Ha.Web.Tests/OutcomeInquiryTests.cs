@@ -1,3 +1,5 @@
+using System.Text;
+using Ha.Core.Configuration.Documents;
 using Ha.Web.Client;
 using Ha.Web.Model;
 using static Ha.Web.Tests.SampleLoadBalancer;
@@ -97,15 +99,19 @@ public sealed class OutcomeInquiryTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Configuration_IsRecognizedWithItsSecretsMaskedAndItsMembersReordered()
+    public async Task Configuration_IsRecognizedInItsCanonicalFormWithANewVersion()
     {
-        const string Sent = """{"resources":[{"parameters":{"password":"4711"},"id":"db"}],"groups":[]}""";
+        const string Sent = """
+            {"version":{"epoch":2,"update":0},"groups":[],"resourceDefaults":{"failureTimeout":"120s"},
+             "resources":[{"parameters":{"password":"4711"},"type":"ocf:heartbeat:db","id":"db"}]}
+            """;
         var (before, after) = (SampleConfigurations.Tree("{}"), SampleConfigurations.Tree(Sent));
         var check = new ConfigurationCheck { Remarks = [], Differences = [] };
         var plan = ConfigurationPlan.Apply("Add", "db", new(before, after, check, SampleCluster.AtRest()), "2.0");
         var inquiry = Inquiry(await OfferAsync(plan.Evidence));
 
-        api.Configuration = ("3.0", """{"resources":[{"id":"db","parameters":{"password":"***"}}]}""");
+        var stored = ConfigurationText.Write(SampleConfigurations.Valid(after) with { Version = new(3, 0) });
+        api.Configuration = ("3.0", Encoding.UTF8.GetString(stored).Replace("4711", "***"));
 
         Assert.Equal(SubmissionState.Applied, await SettleAsync(inquiry));
     }
