@@ -73,8 +73,9 @@ internal sealed class NodeDiagnostics
         yield return ("events.jsonl", Events);
         yield return ("config/ha.cf", () => BundleMask.HaCf(Config("ha.cf")));
         yield return ("config/haresources", () => BundleMask.HaResources(Config("haresources")));
-        if (start?.History.Current is { } current)
-            yield return ("config/cluster.json", () => Json(ConfigurationText.Write(current.Document)));
+        // No mask would find the secrets in the unused versions.
+        if (start?.History.Current?.Document is { } current)
+            yield return ("config/cluster.json", () => Json(ConfigurationText.Write(current with { Conflicts = [] })));
         foreach (var file in start?.Active is { } active ? ServiceFiles.HaproxyConfigurations(active) : [])
             yield return ("config/haproxy" + Path.GetFullPath(file), () => BundleMask.Haproxy(File.ReadAllText(file)));
 

@@ -10,10 +10,11 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
     public IEnumerable<FileEdit> Resolve(MergingFiles files)
     {
         if (layoutOf(files.Content.Name) is not { } layout) return [];
-        var (current, other) = (ByPath(files.Content), ByPath(files.Other));
+        var current = ByPath(files.Content);
         var open = files.Values.Unused(files.Content).Where(value => !FileEdits.IsOfUser(files.Content, value))
             .Select(static value => value.Path).ToHashSet();
-        var needed = files.Configuration?.Services.SelectMany(static service => service.Certificates).ToList();
+        var needed = files.Configuration?.Services.Concat(OpenConflicts.Services(files.Configuration))
+            .SelectMany(static service => service.Certificates).ToList();
         var edits = new Dictionary<string, ManagedFile?>();
         foreach (var path in open)
         {
@@ -30,13 +31,14 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
         {
             var (pem, record) = (layout.Certificate(name), Path.Join(layout.AcmeDirectory, name + ".json"));
             if (!files.Values[pem].Any(IsRemoval)) continue;
-            Restore(pem);
-            Restore(record);
+            var other = files.Earlier.Select(ByPath).FirstOrDefault(version => version.ContainsKey(pem)) ?? [];
+            Restore(pem, other);
+            Restore(record, other);
         }
 
         return edits.Select(static edit => new FileEdit(edit.Key, edit.Value));
 
-        void Restore(string path)
+        void Restore(string path, Dictionary<string, ManagedFile> other)
         {
             if ((edits.GetValueOrDefault(path) ?? current.GetValueOrDefault(path) ?? other.GetValueOrDefault(path))
                 is { } file) edits[path] = file;
@@ -45,8 +47,8 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
 
     private static bool IsRemoval(FileValue value) => value.File is null;
 
-    private static Dictionary<string, ManagedFile> ByPath(FileSetContent? content) =>
-        (content?.Files ?? []).ToDictionary(static file => file.Path);
+    private static Dictionary<string, ManagedFile> ByPath(FileSetContent content) =>
+        content.Files.ToDictionary(static file => file.Path);
 
     // A self-signed certificate is valid for years, but clients reject it.
     private (bool, bool, DateTimeOffset) Rank(ManagedFile file)

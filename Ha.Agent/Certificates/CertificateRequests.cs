@@ -55,14 +55,14 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
 
     private CertificatePreview Preview(CertificateRequestMessage message)
     {
-        Edit(message with { Action = CertificateAction.Put, Batch = [] });
+        var edits = Edit(message with { Action = CertificateAction.Put, Batch = [] });
         var warning = message.Settings switch
         {
             { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
                 when sources.FindLego() is { } lego && LegoProviders.Lacks(lego, provider) =>
                 CertificateMessages.CertificateProviderMissing(sources.Node, provider),
-            { Source: CertificateSource.Upload } upload
-                when CertificateFacts.Parse(Encoding.ASCII.GetBytes(Uploaded(upload))).LacksIssuer =>
+            { Source: CertificateSource.Upload } when CertificateFacts
+                .Parse(Encoding.ASCII.GetBytes(edits.PemOf(SettingsValidation.Name(message.Name))!)).LacksIssuer =>
                 CertificateMessages.CertificateLacksChain(),
             _ => null,
         };
@@ -76,8 +76,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         _ => throw new CertificateException("/pem", "an upload needs either PEM text or a PKCS#12 file"),
     };
 
-    private ILookup<string, string> Users() => sources.Services()
-        .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id)))
+    private ILookup<string, string> Users() => sources.Services().Concat(sources.UnusedServices())
+        .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id))).Distinct()
         .ToLookup(static use => use.Name, static use => use.Id);
 
     private CertificateEdits Edit(CertificateRequestMessage message)

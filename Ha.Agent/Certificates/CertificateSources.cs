@@ -30,6 +30,9 @@ internal sealed record CertificateSources
 
     public required Func<IEnumerable<ServiceDefinition>> Services { get; init; }
 
+    /// <summary>The versions of services that an operator may still choose in a conflict.</summary>
+    public Func<IEnumerable<ServiceDefinition>> UnusedServices { get; init; } = static () => [];
+
     public required Action<string> Warn { get; init; }
 
     /// <summary>Lets the next agent end a lego that a crash left running.</summary>

@@ -7,7 +7,7 @@ using Ha.Agent.Validation;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands below <c>config</c>, except <c>edit</c> and <c>rollback</c>.</summary>
+/// <summary>The commands below <c>config</c>, except <c>edit</c>, <c>resolve</c> and <c>rollback</c>.</summary>
 internal static class ConfigurationCommands
 {
     public static int Show(AgentPaths paths, string? version, bool json)
@@ -32,13 +32,25 @@ internal static class ConfigurationCommands
         return ReadVersion(agent, version: null).Document!.Value.ToArray();
     }
 
-    public static int Resolve(AgentPaths paths, string node, string? reason, bool force, TimeSpan? wait)
+    public static int Conflicts(AgentPaths paths, bool json)
     {
-        ConfigurationView resolved;
-        using (var agent = ControlClient.Connect(paths.RuntimeDirectory))
-            resolved = ReadVersion(agent, ConfigurationReplies.ResolvedPrefix + node);
-        return Submit(paths, resolved.Document!.Value.ToArray(), resolved.Version,
-            reason ?? $"Resolve the conflict in favour of {node}", force, wait);
+        var conflicts = ControlClient.Request(paths, new(ControlMethod.ConfigurationConflicts)).Conflicts ??
+            throw new RequestFailedException("the agent's response has no conflicts");
+        if (json)
+        {
+            Console.Out.WriteLine(JsonSerializer.Serialize(conflicts, HaJson.Default.ImmutableArrayObjectConflict));
+            return ExitCode.Done;
+        }
+
+        foreach (var conflict in conflicts)
+        {
+            Console.Out.WriteLine($"{conflict.Name}: {conflict.InUse} (in use) -> {conflict.Node}");
+            foreach (var one in conflict.Differences)
+                Console.Out.WriteLine($"  {string.Join(' ', Line(one).Split('\n', StringSplitOptions.TrimEntries))}");
+        }
+
+        if (conflicts.IsEmpty) Console.Out.WriteLine("no conflict");
+        return ExitCode.Done;
     }
 
     public static int History(AgentPaths paths, bool json)
@@ -72,8 +84,7 @@ internal static class ConfigurationCommands
             return ExitCode.Done;
         }
 
-        foreach (var one in changes)
-            Console.Out.WriteLine($"{one.Pointer}: {one.Old ?? "nothing"} -> {one.New ?? "nothing"}");
+        foreach (var one in changes) Console.Out.WriteLine(Line(one));
         if (changes.IsEmpty) Console.Out.WriteLine("no difference");
         return ExitCode.Done;
     }
@@ -111,6 +122,9 @@ internal static class ConfigurationCommands
         else if (!json) output.WriteLine($"{file} is valid");
         return wrong > 0 ? ExitCode.Configuration : ExitCode.Done;
     }
+
+    private static string Line(ConfigurationDifference one) =>
+        $"{one.Pointer}: {one.Old ?? "nothing"} -> {one.New ?? "nothing"}";
 
     private static ClusterFacts FactsOf(BootstrapConfiguration known) =>
         new(known.HaCf.Nodes, known.HaCf.Deadtime, known.HaCf.Keepalive, known.HaCf.Watchdog is not null);

@@ -1,5 +1,4 @@
 using Ha.Agent.Control;
-using Ha.Agent.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands;
@@ -18,7 +17,7 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
     {
         // Submitting this node's version would discard the other side's changes.
         if (ControlClient.Request(paths, new(ControlMethod.Snapshot)).Snapshot is { HasConfigurationConflict: true })
-            throw new CommandException(ConfigurationEditor.ConflictDetail, ExitCode.Refused);
+            throw new CommandException(MergeMessages.MergeInProgress().Text, ExitCode.Refused);
         var before = ConfigurationCommands.Present(paths);
         return new EditorSession(responses, output, errors).Run(FileName, [.. before, (byte)'\n'],
             draft => Preview(paths, before, draft),

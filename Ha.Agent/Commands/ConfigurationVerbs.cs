@@ -36,6 +36,8 @@ internal static class ConfigurationVerbs
             (paths, line) => ConfigurationCommands.Diff(
                 paths, line.GetRequiredValue(from), line.GetValue(to), line.GetValue(AsJson)),
             AsJson, from, to);
+        yield return Verb("conflicts", "Compare the versions of objects that nodes changed while out of contact",
+            static (paths, line) => ConfigurationCommands.Conflicts(paths, line.GetValue(AsJson)), AsJson);
     }
 
     private static IEnumerable<Command> ChangingConfiguration()
@@ -59,11 +61,13 @@ internal static class ConfigurationVerbs
                 paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
             force, Reason, Wait, WaitTimeout);
 
-        var kept = Required("NODE", "Node whose version wins where both have changed the same object");
-        yield return Verb("resolve", "End a conflict between two nodes' configurations",
-            (paths, line) => ConfigurationCommands.Resolve(
-                paths, line.GetRequiredValue(kept), line.GetValue(Reason), line.GetValue(force), Limit(line)),
-            force, Reason, Wait, WaitTimeout, kept);
+        var kept = Required("NODE", "Node whose version to keep");
+        var name = Optional("OBJECT", "Object to decide, for example services/shop. Default: all");
+        yield return Operation("resolve", "End conflicts by keeping one node's version", CommandKind.Configure,
+            (command, line) => command with
+            {
+                Resolves = new(line.GetRequiredValue(kept), line.GetValue(name)), Force = line.GetValue(force),
+            }, force, kept, name);
 
         var version = Required("VERSION", "Version to restore, for example 3.0");
         yield return Operation("rollback", "Restore an earlier version as a new version", CommandKind.RollBack,

@@ -5,6 +5,9 @@ namespace Ha.Agent.Commands;
 /// <summary>Submits operator commands to the cluster, and waits for them.</summary>
 internal static class OperatorCommands
 {
+    private static readonly TimeSpan DiskLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DiskPollInterval = TimeSpan.FromMilliseconds(50);
+
     /// <summary>Sends a command; with a limit, follows the operation to its end and prints its steps.</summary>
     /// <param name="command">Its id and actor are filled in here and by the agent.</param>
     /// <param name="wait">How long to wait for the end; null: not at all.</param>
@@ -26,6 +29,12 @@ internal static class OperatorCommands
             case { OperationId: { } id } when wait is { } limit:
                 var code = new FollowedOperation(id, newest, requestedAt).Run(agent, limit);
                 if (code != ExitCode.Done || before?.ConfigurationVersion is not { } version) return code;
+                if (!AwaitDisk(paths, version))
+                {
+                    Console.Error.WriteLine(StorageMessages.StorageVersionUnsaved(before.Node).Text);
+                    return ExitCode.Failed;
+                }
+
                 return ServicesRollout.Follow(
                     new(paths.RuntimeDirectory, Console.Out, Console.Error) { Wait = true, Timeout = limit },
                     version, before.Maintenance);
@@ -39,4 +48,20 @@ internal static class OperatorCommands
 
     public static OperatorCommand New(CommandKind kind) =>
         new() { Id = Guid.NewGuid().ToString("N"), Kind = kind, Actor = "cli" };
+
+    // A version that is only in memory would not survive a restart.
+    private static bool AwaitDisk(AgentPaths paths, string before)
+    {
+        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
+        var clock = Stopwatch.StartNew();
+        string? awaited = null;
+        for (; clock.Elapsed < DiskLimit; Thread.Sleep(DiskPollInterval))
+        {
+            var history = agent.Request(new(ControlMethod.ConfigurationHistory)).History ?? [];
+            awaited ??= history.Take(1).FirstOrDefault(view => view.Version != before)?.Version;
+            if (history.Any(view => view.Version == awaited && view.IsUnsaved != true)) return true;
+        }
+
+        return false;
+    }
 }

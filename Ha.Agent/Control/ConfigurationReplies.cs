@@ -5,26 +5,31 @@ namespace Ha.Agent.Control;
 /// <summary>Responds to configuration requests from this node's stored history.</summary>
 internal static class ConfigurationReplies
 {
-    /// <summary>With a node's name, the version that resolves a conflict in that node's favour.</summary>
-    public const string ResolvedPrefix = "resolved:";
-
-    public static ControlReply Of(ControlRequest request, ConfigurationHistory history, ConfigurationSides? sides)
+    public static ControlReply Of(ControlRequest request, NodeConfigurations node)
     {
+        var history = node.History;
         if (history.Current is null) return Failed(request, "this node has no cluster configuration yet");
         return request.Method switch
         {
             ControlMethod.ConfigurationHistory => new ControlReply
             {
-                Id = request.Id, History = [.. history.Records.Reverse().Select(View)],
+                Id = request.Id, History = [.. history.Records.Reverse().Select(record => View(record, node))],
             },
             ControlMethod.ConfigurationDifferences => Differences(request, history),
-            ControlMethod.Configuration when request.Version?.Split(ResolvedPrefix, 2) is ["", var node] =>
-                Resolved(request, sides, node),
+            ControlMethod.ConfigurationConflicts => new ControlReply
+            {
+                Id = request.Id,
+                Conflicts = [.. ConfigurationDiff.OfConflicts(history.Current.Document).Take(ObjectConflict.MaxListed)],
+            },
             ControlMethod.Configuration => Find(history, request.Version, history.Current) is { } record
                 ? new ControlReply
                 {
                     Id = request.Id,
-                    Configuration = View(record) with { Document = ConfigurationText.Write(record.Document) },
+                    // No mask would find the secrets in the unused versions.
+                    Configuration = View(record, node) with
+                    {
+                        Document = ConfigurationText.Write(record.Document with { Conflicts = [] }),
+                    },
                 }
                 : Unknown(request, request.Version, history),
             ControlMethod.Snapshot or ControlMethod.Events or ControlMethod.Subscribe or ControlMethod.Command
@@ -36,20 +41,6 @@ internal static class ConfigurationReplies
                 or ControlMethod.SupportBundle
                 or ControlMethod.ResourceAgents or ControlMethod.FenceAgents or ControlMethod.TestFenceDevice =>
                 throw new System.Diagnostics.UnreachableException($"{request.Method} is not a configuration method"),
-        };
-    }
-
-    private static ControlReply Resolved(ControlRequest request, ConfigurationSides? sides, string node)
-    {
-        if (sides is null)
-            return Failed(request, "this node has no conflict to resolve; 'ha-agent status' names the node that has");
-        if (node != sides.Node && node != sides.OtherNode)
-            return Failed(request, $"the conflict is between {sides.Node} and {sides.OtherNode}; name one of them");
-        var text = ConfigurationText.Write(sides.Resolve(keepsOwn: node == sides.Node));
-        return new()
-        {
-            Id = request.Id,
-            Configuration = View(sides.Own) with { Document = text, Hash = ConfigurationText.Hash(text) },
         };
     }
 
@@ -74,10 +65,10 @@ internal static class ConfigurationReplies
         return ConfigurationVersion.TryParse(version, out var wanted) ? history.Find(wanted) : null;
     }
 
-    private static ConfigurationView View(ConfigurationRecord record) => new()
+    private static ConfigurationView View(ConfigurationRecord record, NodeConfigurations node) => new()
     {
         Version = record.Version.ToString(), Hash = record.Hash, Actor = record.Actor, At = record.At,
-        Reason = record.Reason,
+        Reason = record.Reason, IsUnsaved = node.HasWritten(record.Version) ? null : true,
     };
 
     private static ControlReply Unknown(ControlRequest request, string? version, ConfigurationHistory history) =>

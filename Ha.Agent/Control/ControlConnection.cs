@@ -75,7 +75,8 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
             case ControlMethod.Configuration:
             case ControlMethod.ConfigurationHistory:
             case ControlMethod.ConfigurationDifferences:
-                return ConfigurationReplies.Of(request, sources.Node.Configurations, sources.Node.Sides);
+            case ControlMethod.ConfigurationConflicts:
+                return ConfigurationReplies.Of(request, sources.Node.Configurations);
             case ControlMethod.Haproxy:
                 return await HaproxyReplyAsync(request.Id, cancellation);
             case ControlMethod.HaproxyReload:
@@ -208,16 +209,15 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
 
     private async Task<ControlReply> CommandReplyAsync(ControlRequest request, CancellationToken cancellation)
     {
-        if (request.Command is not { } command)
-            return Failed(request.Id, "method command needs the field command");
+        if (request.Command is null) return Failed(request.Id, "method command needs the field command");
         // Parsed here and not in the engine, so that client input cannot delay heartbeats.
-        var proposed = command is { Kind: CommandKind.Configure, Document: { } text }
-            ? await sources.Documents.ReadAsync(text, cancellation) : null;
-        if (proposed?.Refusal is { } invalid) return Refused(request, invalid);
+        var (command, proposed, invalid) =
+            await sources.Documents.ReadAsync(sources.Restrict(request.Command), cancellation);
+        if (invalid is not null) return Refused(request, invalid);
         var document = proposed?.Reading.Document;
         var findings = document is null ? [] : await sources.Validate(document);
         if (!command.Force && DocumentReplies.Refusal(findings) is { } refusal) return Refused(request, refusal);
-        var guard = new ResourceStopGuard(sources.Publication, () => sources.Node.Configurations);
+        var guard = new ResourceStopGuard(sources.Publication, () => sources.Node.Configurations.History);
         if (await guard.RefuseAsync(command, document, cancellation) is { } stop) return Refused(request, stop);
         try
         {

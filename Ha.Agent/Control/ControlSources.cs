@@ -19,6 +19,9 @@ internal sealed class ControlSources
     public Func<ConfigurationDocument, Task<ImmutableArray<DocumentFinding>>> Validate { get; init; } =
         static _ => Task.FromResult<ImmutableArray<DocumentFinding>>([]);
 
+    /// <summary>Names the configuration that a command may replace.</summary>
+    public Func<OperatorCommand, OperatorCommand> Restrict { get; init; } = static command => command;
+
     public Action<Message> WarnOfDocument { get; init; } = static _ => { };
 
     public Action<string> Log { get; init; } = static _ => { };

@@ -6,18 +6,13 @@ internal sealed class DocumentReader(ClusterFacts facts, Func<ConfigurationDocum
     // Static, because it bounds the memory of the whole process.
     private static readonly SemaphoreSlim Turn = new(1, 1);
 
-    public async Task<ProposedConfiguration> ReadAsync(ReadOnlyMemory<byte> text, CancellationToken cancellation)
-    {
-        await Turn.WaitAsync(cancellation);
-        try
-        {
-            return ProposedConfiguration.Read(text, facts, present());
-        }
-        finally
-        {
-            Turn.Release();
-        }
-    }
+    public Task<ProposedConfiguration> ReadAsync(ReadOnlyMemory<byte> text, CancellationToken cancellation) =>
+        InTurnAsync(() => ProposedConfiguration.Read(text, facts, present()), cancellation);
+
+    /// <summary>Parses the configuration that a command submits, or derives the one that it chooses.</summary>
+    public async Task<ReadCommand> ReadAsync(OperatorCommand command, CancellationToken cancellation) =>
+        command.Kind != CommandKind.Configure ? new(command)
+            : await InTurnAsync(() => ReadCommand.Of(command, facts, present()), cancellation);
 
     /// <summary>Parses for the engine in the background, and posts the result.</summary>
     public static void Read(ReadDocument request, Func<ClusterInput, bool> post) => ThreadPool.QueueUserWorkItem(_ =>
@@ -32,4 +27,17 @@ internal sealed class DocumentReader(ClusterFacts facts, Func<ConfigurationDocum
             Turn.Release();
         }
     });
+
+    private static async Task<T> InTurnAsync<T>(Func<T> read, CancellationToken cancellation)
+    {
+        await Turn.WaitAsync(cancellation);
+        try
+        {
+            return read();
+        }
+        finally
+        {
+            Turn.Release();
+        }
+    }
 }

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Control;
 
@@ -8,10 +7,7 @@ internal interface INodeQueries
     /// <summary>Position of the newest journal entry.</summary>
     long NewestEvent { get; }
 
-    ConfigurationHistory Configurations { get; }
-
-    /// <summary>Set while this node runs another node's configuration instead of its own.</summary>
-    ConfigurationSides? Sides { get; }
+    NodeConfigurations Configurations { get; }
 
     /// <summary>Journal entries after a position, oldest first.</summary>
     ImmutableArray<JournalEntry> ReadEvents(long after, int max);

@@ -258,7 +258,7 @@ internal sealed class AgentDaemon : IDisposable
             SupportBundle = archives.SupportBundle,
             Incidents = () => incidents.Recent, Files = new FileRequests(managed.Files).Respond,
             Services = managed.Requests.RespondAsync, Certificates = managed.Certificates.Respond,
-            Agents = agents.RespondAsync,
+            Agents = agents.RespondAsync, Restrict = managed.Merger.Restrict,
         });
         using var signals = new AgentSignals(stops.Take);
 

@@ -17,7 +17,6 @@ internal sealed class ManagedServices : IDisposable
     private readonly LocalServices local;
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
-    private readonly ConfigurationMerger merger;
     private readonly PeerWatch peerWatch;
     private readonly ServicePlanner planner;
 
@@ -30,7 +29,7 @@ internal sealed class ManagedServices : IDisposable
         Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
             new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal)),
             () => store.Current.Current, agent.Inputs.TryPost, agent.Reports.Warn);
-        editor = new ConfigurationEditor(store, commands.SubmitAsync, local.Cluster);
+        editor = new ConfigurationEditor(() => store.State, commands.SubmitAsync, local.Cluster, TimeProvider.System);
         Certificates = new ManagedCertificates(new()
         {
             Node = agent.Node, RuntimeDirectory = agent.Paths.RuntimeDirectory, Blobs = blobs,
@@ -38,6 +37,7 @@ internal sealed class ManagedServices : IDisposable
             LayoutOf = Files.Local.LayoutOf, Submit = Files.Submit, Find = Files.Find, IsLeader = () => Files.IsLeader,
             IsCoordinator = () => Files.Overview.Cluster.Coordinator == agent.Node,
             Services = () => editor.InUse.Services.UnionBy(editor.Current.Services, static service => service.Id),
+            UnusedServices = () => OpenConflicts.Services(editor.Current),
             Warn = agent.Reports.Warn, Scripts = agent.Scripts,
         });
         addresses = new NodeAddresses(agent.Settings.Media);
@@ -55,8 +55,11 @@ internal sealed class ManagedServices : IDisposable
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));
         Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
         planner = new ServicePlanner(host, Generator, facts);
-        merger = new ConfigurationMerger(editor, planner);
-        var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument);
+        Merger = new ConfigurationMerger(editor, facts, () => Files.Overview.CanMerge);
+        var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument)
+        {
+            HasFailed = set => Files.Overview[set].HasFailedConfiguration,
+        };
         Requests = new ServiceRequests(host, Generator, planner, editor);
         peerWatch = new PeerWatch(host, Peers,
             id => local.Haproxies.Query(id, "show peers") is { Problem: null } shown ? shown.Text : null,
@@ -79,6 +82,8 @@ internal sealed class ManagedServices : IDisposable
     public ServiceGenerator Generator { get; }
 
     public PeerDirectory Peers { get; }
+
+    public ConfigurationMerger Merger { get; }
 
     /// <summary>The problems that this node reports. Only one thread may call this.</summary>
     public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings).Concat(Merge())
@@ -104,8 +109,13 @@ internal sealed class ManagedServices : IDisposable
         return table.Read().ConvertAll(static listener => listener.EndPoint);
     }
 
-    private IEnumerable<ServiceFinding> Merge() =>
-        merger.Poll(Files.Overview.CanMerge ? editor.Sides : null) is { } conflict ? [conflict] : [];
+    private IEnumerable<ServiceFinding> Merge()
+    {
+        Merger.Poll();
+        // During a divergence, the remedies would be rejected.
+        return local.Cluster() is { HasConfigurationConflict: false, View.Coordinator: var leader }
+            && leader == local.Node ? ConfigurationMerger.Findings(local.Node, editor.Current) : [];
+    }
 
     private LocalHaproxy? FindHaproxy(string resource) =>
         Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings

@@ -3,7 +3,6 @@ using Ha.Agent.Control;
 using Ha.Agent.Drills;
 using Ha.Agent.Journal;
 using Ha.Agent.Rollouts;
-using Ha.Core.Configuration.Versions;
 using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Daemon;
@@ -17,9 +16,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
 
     public long NewestEvent => journal.LastPosition;
 
-    public ConfigurationHistory Configurations => store.Current;
-
-    public ConfigurationSides? Sides => store.Sides;
+    public NodeConfigurations Configurations => store.State;
 
     public ImmutableArray<JournalEntry> ReadEvents(long after, int max) => journal.Read(after, max);
 
@@ -30,7 +27,7 @@ internal sealed class NodeQueries(EngineOptions options, NodeServices services, 
         KeepaliveMs = (long)options.Keepalive.TotalMilliseconds,
         DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
         State = published.State,
-        Configuration = Parse(ConfigurationText.Write(store.Current.Current!.Document)),
+        Configuration = Parse(ConfigurationText.Write(store.Current.Current!.Document with { Conflicts = [] })),
     };
 
     public ImmutableArray<HaproxyStatus> ReadHaproxy() => services.Haproxies.Status();

@@ -11,13 +11,10 @@ internal sealed record EditResult(ConfigurationDocument? Document, ChangeRejecti
 /// <summary>Submits partial changes of the configuration, and plans them again if another change came first.</summary>
 /// <param name="submit">Passes a command to the engine.</param>
 /// <param name="cluster">The latest snapshot.</param>
-internal sealed class ConfigurationEditor(ConfigurationStore store,
+internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
     Func<OperatorCommand, ProposedConfiguration, CancellationToken, Task<CommandAnswer>> submit,
-    Func<ClusterSnapshot?> cluster) : IDisposable
+    Func<ClusterSnapshot?> cluster, TimeProvider clock) : IDisposable
 {
-    public const string ConflictDetail = "the nodes have conflicting versions of the cluster configuration, so nothing "
-        + "was changed; 'ha-agent status' shows how to resolve that";
-
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
@@ -26,26 +23,28 @@ internal sealed class ConfigurationEditor(ConfigurationStore store,
     /// <summary>The limit of a change, which is less than the time that clients of the control socket wait.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(9);
 
-    public ConfigurationHistory History => store.Current;
+    public TimeProvider Clock => clock;
+
+    public ConfigurationHistory History => store().History;
 
     /// <summary>This node's own configuration.</summary>
     public ConfigurationDocument Current => History.Current?.Document ?? new();
 
     /// <summary>The configuration that the members run, which during a conflict may be another node's.</summary>
-    public ConfigurationDocument InUse => store.Sides?.InUse ?? Current;
+    public ConfigurationDocument InUse => store().Sides?.InUse ?? Current;
 
     /// <summary>Both sides of a conflict, if this node has them.</summary>
-    public ConfigurationSides? Sides => Conflict is null ? null : store.Sides;
+    public ConfigurationSides? Sides => Conflict is null ? null : store().Sides;
 
     /// <summary>Why no partial change is possible; null if one is.</summary>
     public ChangeRejection? Conflict => cluster() is { HasConfigurationConflict: true }
-        ? new() { Kind = ChangeRejectionKind.Conflict, Detail = ConflictDetail } : null;
+        ? new() { Kind = ChangeRejectionKind.Conflict, Detail = MergeMessages.MergeInProgress().Text } : null;
 
     /// <summary>Applies a change, and returns when this node has stored it.</summary>
     /// <param name="plan">Derives the next configuration from the current one, and keeps its version.</param>
     public async Task<EditResult> ApplyAsync(Func<ConfigurationDocument, EditPlan> plan, string actor, string reason)
     {
-        using var deadline = new CancellationTokenSource(Timeout);
+        using var deadline = new CancellationTokenSource(Timeout, clock);
         var (obstacle, hasTurn) = ("other changes are in progress", false);
         try
         {
@@ -58,7 +57,8 @@ internal sealed class ConfigurationEditor(ConfigurationStore store,
                 var (proposed, rejection) = plan(basis);
                 if (proposed is null) return new(null, rejection);
                 var hash = History.Find(basis.Version)?.Hash ?? "";
-                if (proposed.Hash == hash) return new(basis);
+                // A repeated change may be one that has timed out because of the disk.
+                if (proposed.Hash == hash) return await ConfirmAsync(basis);
                 while (Current.Version == basis.Version && Conflict is null)
                 {
                     var response =
@@ -69,15 +69,11 @@ internal sealed class ConfigurationEditor(ConfigurationStore store,
                         ?? await AwaitOutcomeAsync(response.OperationId!, basis.Version, deadline.Token);
                     if (failure is null) break;
                     obstacle = failure;
-                    await Task.Delay(RetryDelay, deadline.Token);
+                    await Task.Delay(RetryDelay, clock, deadline.Token);
                 }
 
                 deadline.Token.ThrowIfCancellationRequested();
-                if (FindAdopted(basis, proposed.Reading.Document!) is not { } adopted) continue;
-                obstacle = "this node cannot write it to its disk";
-                while (!(store.Written.Current?.Version >= adopted.Version))
-                    await Task.Delay(PollInterval, deadline.Token);
-                return new(adopted);
+                if (FindAdopted(basis.Version, proposed) is { } adopted) return await ConfirmAsync(adopted);
             }
         }
         catch (Exception e) when (e is OperationCanceledException or TimeoutException)
@@ -92,13 +88,20 @@ internal sealed class ConfigurationEditor(ConfigurationStore store,
         {
             if (hasTurn) turn.Release();
         }
+
+        async Task<EditResult> ConfirmAsync(ConfigurationDocument adopted)
+        {
+            obstacle = "this node cannot write it to its disk";
+            while (!store().HasWritten(adopted.Version)) await Task.Delay(PollInterval, clock, deadline.Token);
+            return new(adopted);
+        }
     }
 
-    /// <summary>Submits the merge of two sides once. It fails if the members have any other version.</summary>
+    /// <summary>Submits the merge of two sides once. It fails if either has changed meanwhile.</summary>
     public async Task SubmitMergeAsync(
         ProposedConfiguration merged, ConfigurationSides sides, string actor, string reason)
     {
-        using var deadline = new CancellationTokenSource(Timeout);
+        using var deadline = new CancellationTokenSource(Timeout, clock);
         var command = Command(merged, sides.Own.Version, [sides.Own.Hash, sides.Offer.Hash], actor, reason);
         if (await submit(command, merged, deadline.Token) is { Rejection: null, OperationId: { } operation })
             await AwaitOutcomeAsync(operation, sides.Own.Version, deadline.Token);
@@ -129,19 +132,16 @@ internal sealed class ConfigurationEditor(ConfigurationStore store,
         {
             if (cluster()?.Operations.FirstOrDefault(other => other.Id == operation)
                 is { State: CommandState.Failed, Detail: { } failure }) return failure;
-            await Task.Delay(PollInterval, cancellation);
+            await Task.Delay(PollInterval, clock, cancellation);
         }
 
         return null;
     }
 
-    // This node may skip the version with the change, and adopt a later one that builds on it.
-    private ConfigurationDocument? FindAdopted(ConfigurationDocument basis, ConfigurationDocument wanted)
-    {
-        var changed = basis.Services.Concat(wanted.Services).Select(static service => service.Id)
-            .Except(ServiceEquality.Unchanged(basis, wanted).Keys).ToHashSet(StringComparer.Ordinal);
-        bool IsUnrelated(ServiceDefinition service) => !changed.Contains(service.Id);
-        return History.Records.FirstOrDefault(record => record.Version > basis.Version && ServiceEquality.AreEqual(
-            record.Document.Services.RemoveAll(IsUnrelated), wanted.Services.RemoveAll(IsUnrelated)))?.Document;
-    }
+    // This node may skip the version with the change. Repeating the change would undo a later one.
+    private ConfigurationDocument? FindAdopted(ConfigurationVersion basis, ProposedConfiguration proposed) =>
+        History.Current is { } newest && newest.Lineage.Insert(0, newest.Identity).LastOrDefault(known =>
+            known.Version > basis
+            && known.Hash == ConfigurationText.Hash(ConfigurationText.WithVersion(proposed.Text.Span, known.Version)))
+            is { } adopted ? proposed.Reading.Document! with { Version = adopted.Version } : null;
 }

@@ -3,60 +3,64 @@ using Ha.Core.Configuration.Versions;
 namespace Ha.Agent.LoadBalancer;
 
 /// <summary>
-/// Merges diverged configurations, or reports why that is impossible. It acts on the node that runs the other side's
-/// configuration, which is the only one that has both. Belongs to one thread.
+/// Merges diverged configurations, and keeps operators' commands from discarding a side meanwhile. A node that runs the
+/// other side's configuration submits the merge, because only it has both.
 /// </summary>
-internal sealed class ConfigurationMerger(ConfigurationEditor editor, ServicePlanner planner)
+/// <param name="canMerge">Whether every member can take part; null while that is unknown.</param>
+internal sealed class ConfigurationMerger(ConfigurationEditor editor, ClusterFacts facts, Func<bool?> canMerge)
 {
     /// <summary>The author of a merged version.</summary>
     public const string Actor = "cluster";
 
-    private const int MaxNamed = 8;
+    /// <summary>After this time without a merge, for example because it is too large, an operator may choose.</summary>
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
     private Plan? plan;
     private Task submission = Task.CompletedTask;
+    private long? divergedAt;
+    private volatile bool hasGivenUp;
 
-    /// <summary>Submits the merge unless one is in progress.</summary>
-    /// <param name="sides">Null without a conflict.</param>
-    /// <returns>The reason for a conflict that needs an operator.</returns>
-    public ServiceFinding? Poll(ConfigurationSides? sides)
+    /// <summary>One finding for each pair of nodes that have conflicting versions of objects.</summary>
+    public static IEnumerable<ServiceFinding> Findings(string node, ConfigurationDocument document) =>
+        document.Conflicts.GroupBy(static unused => (unused.Node, unused.InUse), static unused => unused.Name)
+            .Select(names => new ServiceFinding(node, "cluster", ServiceFinding.ConfigurationConflict,
+                MergeMessages.MergeConflict(NameList.Of([.. names]), names.Key.Node, names.Key.InUse).Text,
+                MergeMessages.MergeConflictRemedy(names.Key.Node, names.Key.InUse).Text));
+
+    /// <summary>Submits a merge if one is due, and none is in progress. Only one thread may call this.</summary>
+    public void Poll()
     {
+        divergedAt = editor.Conflict is null ? null : divergedAt ?? editor.Clock.GetTimestamp();
+        hasGivenUp = divergedAt is { } since && editor.Clock.GetElapsedTime(since) > MaxWait;
+        var sides = canMerge() == true ? editor.Sides : null;
         if (!ReferenceEquals(sides, plan?.Sides)) plan = sides is null ? null : Prepare(sides);
-        if (plan is { Merged: { } merged } ready && submission.IsCompleted)
-            submission = Task.Run(() => editor.SubmitMergeAsync(merged, ready.Sides, Actor, ready.Reason));
-        return plan?.Finding;
+        if (plan is { Merged.Refusal: null } ready && submission.IsCompleted)
+            submission = editor.SubmitMergeAsync(ready.Merged, ready.Sides, Actor, ready.Reason);
     }
 
-    private static string Name(IReadOnlyList<string> objects) => objects.Count == 0 ? "no further change"
-        : string.Join(", ", objects.Take(MaxNamed))
-            + (objects.Count > MaxNamed ? $" and {objects.Count - MaxNamed} more" : "");
+    /// <summary>Lets a command replace only this node's configuration, unless no merge is possible.</summary>
+    public OperatorCommand Restrict(OperatorCommand command) =>
+        command is { Kind: CommandKind.Configure or CommandKind.RollBack, DerivesFrom: null }
+        && editor.History.Current is { } own
+        && (editor.Conflict is null || command.Resolves is not null || !(hasGivenUp || canMerge() == false))
+            ? command with
+            {
+                DerivesFrom = [own.Hash],
+                ExpectedVersion = command.ExpectedVersion ?? (command.Document is null ? $"{own.Version}" : null),
+            } : command;
 
     private Plan Prepare(ConfigurationSides sides)
     {
-        var (node, other) = (sides.Node, sides.OtherNode);
-        if (sides.Merge(prefersOwn: false) is not { } merge) return new(sides);
+        var merge = sides.Merge(document => Read(document).Refusal is null);
+        var reason = MergeMessages.MergeReason($"{sides.Offer.Version}", sides.OtherNode,
+            NameList.Of(merge.InUseChanges), $"{sides.Own.Version}", sides.Node, NameList.Of(merge.OtherChanges));
         if (merge.Conflicts.Count > 0)
-        {
-            return Conflict(MergeMessages.MergeConflict(Name(merge.Conflicts), node, other),
-                MergeMessages.MergeConflictRemedy(node, other));
-        }
+            reason = MergeMessages.MergeReasonWithConflicts(reason, NameList.Of(merge.Conflicts));
+        return new(sides, Read(merge.Document), reason.Text);
 
-        var checkedPlan = planner.Validate(merge.Document with { Version = sides.Own.Version }, sides.Own.Document);
-        if (checkedPlan.Rejection is not null)
-        {
-            // The errors can quote masked values, and every user reads findings.
-            var changed = Name([.. merge.PreferredChanges, .. merge.OtherChanges]);
-            return Conflict(MergeMessages.MergeInvalid(node, other, changed),
-                MergeMessages.MergeInvalidRemedy(node, other));
-        }
-
-        return new(sides, checkedPlan.Proposed, MergeMessages.MergeReason($"{sides.Offer.Version}", other,
-            Name(merge.PreferredChanges), $"{sides.Own.Version}", node, Name(merge.OtherChanges)).Text);
-
-        Plan Conflict(Message problem, Message remedy) =>
-            new(sides, Finding: new(node, "cluster", ServiceFinding.ConfigurationConflict, problem.Text, remedy.Text));
+        ProposedConfiguration Read(ConfigurationDocument document) => ProposedConfiguration.Read(
+            ConfigurationText.Write(document with { Version = sides.Own.Version }), facts, sides.Own.Document);
     }
 
-    private sealed record Plan(ConfigurationSides Sides, ProposedConfiguration? Merged = null, string Reason = "",
-        ServiceFinding? Finding = null);
+    private sealed record Plan(ConfigurationSides Sides, ProposedConfiguration Merged, string Reason);
 }

@@ -22,6 +22,12 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
     public EditPlan Plan(ServiceRequest request, ConfigurationDocument document)
     {
         if (IdOf(request) is not { } id) return Reject(ChangeRejectionKind.Invalid, "the request names no service");
+        if (document.Conflicts.FirstOrDefault(unused => unused.Name == $"services/{id}") is { } disputed)
+        {
+            return Reject(ChangeRejectionKind.Conflict, $"{MergeMessages.MergeObjectLocked(disputed.Name)}; "
+                + MergeMessages.MergeConflictRemedy(disputed.Node, disputed.InUse).Text);
+        }
+
         var current = document.Services.FirstOrDefault(service => service.Id == id);
         if (request.Action == ServiceAction.Remove && current is null)
             return Reject(ChangeRejectionKind.NotFound, $"there is no service {id}; see `ha-agent service list`");
@@ -105,7 +111,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
             : host.CheckNewAddress(IPAddress.Parse(address));
 
     private ProposedConfiguration Read(ConfigurationDocument next, ConfigurationDocument present) =>
-        ProposedConfiguration.Read(ConfigurationText.Write(next), facts, present);
+        ProposedConfiguration.ReadEdit(ConfigurationText.Write(next), facts, present);
 
     // An error elsewhere in the configuration is reported for the service as a whole.
     private static ImmutableArray<ProblemError> Errors(IEnumerable<DocumentFinding> findings, string service) =>

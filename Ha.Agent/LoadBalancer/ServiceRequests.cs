@@ -83,7 +83,7 @@ internal sealed class ServiceRequests(
             host.RolloutOf(resource, document.Version).State is RolloutState.Rejected or RolloutState.RolledBack))
             return;
         for (var poll = 0; poll < MaxRollbackPolls && editor.Current.Version == document.Version; poll++)
-            await Task.Delay(RollbackPollInterval);
+            await Task.Delay(RollbackPollInterval, editor.Clock);
     }
 
     private async Task<ControlReply> PreviewAsync(ServiceRequest request, ControlReply reply)

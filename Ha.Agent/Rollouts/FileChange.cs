@@ -42,8 +42,9 @@ internal sealed record Generation(ImmutableArray<GeneratedFile> Files, Immutable
 internal sealed record ConfigurationFailure(
     string Set, ConfigurationVersion Failed, ConfigurationVersion? Live, ImmutableArray<FileError> Errors);
 
-/// <summary>A set whose sides have been joined, before the other side's changes are in use.</summary>
-/// <param name="Other">The other side's files; null if they are not stored on this node.</param>
+/// <summary>A set before the other side's changes, or those of a configuration, are in use.</summary>
+/// <param name="Earlier">The versions of both sides that this node stores, newest first.</param>
 /// <param name="Configuration">The merged configuration; null until the members agree on it.</param>
 internal sealed record MergingFiles(
-    FileSetContent Content, FileValues Values, FileSetContent? Other, ConfigurationDocument? Configuration);
+    FileSetContent Content, FileValues Values, IEnumerable<FileSetContent> Earlier,
+    ConfigurationDocument? Configuration);

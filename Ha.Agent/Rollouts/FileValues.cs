@@ -70,6 +70,16 @@ internal sealed class FileValues
             written.Select(path => new FileValue(path, writer, version, files.GetValueOrDefault(path)))));
     }
 
+    /// <summary>Like <see cref="With"/>, but a value that wins stays the same change, which a later one replaces.
+    /// </summary>
+    public FileValues Choose(IEnumerable<string> paths, FileSetContent content, string writer, long version)
+    {
+        var (files, decided) = (Tracked(content), paths.ToHashSet());
+        var kept = new FileValues(
+            All.Where(value => !decided.Contains(value.Path) || value.File == files.GetValueOrDefault(value.Path)));
+        return kept.With(decided.Where(path => !kept[path].Any()), content, writer, version);
+    }
+
     /// <summary>The form that a revision stores.</summary>
     public ImmutableArray<FileValue> Pack(FileSetContent content)
     {

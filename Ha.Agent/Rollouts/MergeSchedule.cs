@@ -7,10 +7,14 @@ internal sealed record MergeAttempt(string Id, bool WithUserFiles, bool IsRepeat
 
 /// <summary>
 /// Decides when the coordinator tries a merge: once for each revision and configuration, and periodically while it
-/// fails validation. The certificates alone follow a failure, so that no service loses one.
+/// fails validation. One that was rolled back disturbs the service, so it is repeated only twice. The certificates
+/// alone follow a failure, so that no service loses one.
 /// </summary>
 internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterval)
 {
+    private const int MaxRollbacks = 3;
+
+    private int _rollbacks;
     private (string Head, ConfigurationVersion? Version) _basis;
     private MonotonicTime _retryAt = MonotonicTime.Never;
     private bool _needsCertificates;
@@ -27,6 +31,7 @@ internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterv
         if (head is not { IsMerging: true } || (HasTried && !_needsCertificates && !context.IsDue(_retryAt)))
             return null;
         _basis = (head.Hash, version);
+        if (!HasTried) _rollbacks = 0;
         return Last = new(context.NewId(), WithUserFiles: !(HasTried && _needsCertificates), IsRepeat: HasTried);
     }
 
@@ -35,7 +40,9 @@ internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterv
     {
         (HasTried, _basis.Head) = (true, head.Hash);
         _needsCertificates = Last!.WithUserFiles && state != RolloutState.Succeeded;
-        if (Last.WithUserFiles)
-            _retryAt = state == RolloutState.Rejected ? context.Now + retryInterval : MonotonicTime.Never;
+        if (!Last.WithUserFiles) return;
+        var isRepeated =
+            state == RolloutState.Rejected || (state == RolloutState.RolledBack && ++_rollbacks < MaxRollbacks);
+        _retryAt = isRepeated ? context.Now + retryInterval : MonotonicTime.Never;
     }
 }

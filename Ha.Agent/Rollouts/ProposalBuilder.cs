@@ -34,6 +34,12 @@ internal sealed class ProposalBuilder(
         return Build(rolloutId, change, configuration, new([.. decided], EndsMerge: false));
     }
 
+    /// <summary>Generates the files. A merged service may need a certificate that the other side has removed.</summary>
+    public Proposal BuildConfiguration(string rolloutId, ConfigurationDocument configuration, FileChange change) =>
+        Build(rolloutId,
+            head is { IsMerging: null } ? change with { Edits = [.. Certificates(configuration)] } : change,
+            configuration);
+
     /// <summary>Puts the other side's changes into use, except those that conflict with this side's.</summary>
     /// <param name="configuration">Without one, the merge stays open, because services may need any certificate.
     /// </param>
@@ -41,14 +47,12 @@ internal sealed class ProposalBuilder(
     public Proposal BuildMerge(string rolloutId, ConfigurationDocument? configuration, bool withUserFiles)
     {
         var content = committed!;
-        var other = context.Store.FindContent(head!.Find(head.Conflict)?.Manifest);
-        var certificates = context.Effects.MergeCertificates(new(content, values, other, configuration))
-            .Where(edit => withUserFiles || edit.File is not null).ToList();
+        var certificates = Certificates(configuration).FindAll(edit => withUserFiles || edit.File is not null);
         var replaced = values.Unused(content)
             .Where(value => withUserFiles && FileEdits.IsOfUser(content, value) && values.Replaces(content, value.Path))
             .Select(static value => new FileEdit(value.Path, value.File)).ToList();
         var change = new FileChange(content.Name, Revision.ClusterAuthor,
-            $"merged the changes of version {head.Conflict}", [.. certificates, .. replaced])
+            $"merged the changes of version {head!.Conflict}", [.. certificates, .. replaced])
         {
             // A node of the other side has kept its own copy of a file that this side lacks.
             Overwrite = [.. replaced.Select(static edit => edit.Path)
@@ -57,7 +61,7 @@ internal sealed class ProposalBuilder(
         var isComplete = withUserFiles
             && (configuration is not null || !context.Local.ImplicitSets().Any(set => set.Name == content.Name));
         return Build(rolloutId, change, withUserFiles ? configuration : null,
-            new([.. certificates.Select(static edit => edit.Path)], isComplete));
+            new([.. certificates.Select(static edit => edit.Path)], isComplete, IsAutomatic: true));
     }
 
     private Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration, Decision decision)
@@ -97,7 +101,8 @@ internal sealed class ProposalBuilder(
             before = found;
         }
 
-        var next = values.With(decision.Paths, after, context.Writer, revision.Version + 1);
+        var next = decision.IsAutomatic ? values.Choose(decision.Paths, after, context.Writer, revision.Version + 1)
+            : values.With(decision.Paths, after, context.Writer, revision.Version + 1);
         // Having no unused values is not enough: a conflict that an older release has recorded never has any.
         var isResolved = (change.EndsConflict || decision.EndsMerge) && revision.IsMerging != true
             && !next.Unused(after).Exists(value => FileEdits.IsOfUser(after, value));
@@ -107,6 +112,11 @@ internal sealed class ProposalBuilder(
     }
 
     private static Proposal Without(params ImmutableArray<FileError> errors) => new(null, "", errors);
+
+    private List<FileEdit> Certificates(ConfigurationDocument? configuration) =>
+        [.. context.Effects.MergeCertificates(new(committed!, values,
+            head!.History.Select(entry => context.Store.FindContent(entry.Manifest)).OfType<FileSetContent>(),
+            configuration))];
 
     private FileSetContent WithGenerated(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>
         FileEdits.Apply(
@@ -136,5 +146,5 @@ internal sealed class ProposalBuilder(
     }
 
     /// <param name="Paths">The paths whose values the version replaces.</param>
-    private sealed record Decision(ImmutableArray<string> Paths, bool EndsMerge);
+    private sealed record Decision(ImmutableArray<string> Paths, bool EndsMerge, bool IsAutomatic = false);
 }

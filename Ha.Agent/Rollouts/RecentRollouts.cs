@@ -11,12 +11,18 @@ internal sealed class RecentRollouts
     /// <summary>The time after which a rollout without progress is given up.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
+    /// <summary>The longest time from the failure of a configuration to the version that undoes it.</summary>
+    public static readonly TimeSpan UndoLimit = TimeSpan.FromMinutes(1);
+
     private const int MaxEntries = 512;
     private const string ConfigurationPrefix = "config";
 
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<string, (Rollout Rollout, MonotonicTime At)> _entries = [];
     private readonly List<Submission> _queue = [];
+
+    // A retry of a configuration may succeed while the version that undoes it is on its way.
+    private readonly Dictionary<string, (Rollout Rollout, MonotonicTime Until)> _failed = [];
 
     public long Ended { get; private set; }
 
@@ -81,6 +87,8 @@ internal sealed class RecentRollouts
             _entries[rollout.Id] = (rollout, now);
             if (rollout.State == RolloutState.Running) return;
             Ended++;
+            if (rollout.State != RolloutState.Succeeded && ConfigurationOf(rollout.Id) is not null)
+                _failed[rollout.Id] = (rollout, now + UndoLimit);
             _queue.RemoveAll(submission => submission.Id == rollout.Id);
             if (_entries.Count > MaxEntries)
                 _entries.Remove(_entries.First(static entry => entry.Value.Rollout.State != RolloutState.Running).Key);
@@ -99,6 +107,7 @@ internal sealed class RecentRollouts
         var id = IdOf(set, version);
         if (Where(rollout => rollout.Set == set && ConfigurationOf(rollout.Id) >= version)
                 .MinBy(static rollout => ConfigurationOf(rollout.Id)) is not { } found) return Queued(id, set);
+        lock (_lock) found = _failed.TryGetValue(found.Id, out var first) ? first.Rollout : found;
         return undoing.Any(undo => undo > version && undo <= ConfigurationOf(found.Id)) ? null : found with { Id = id };
     }
 
@@ -125,6 +134,11 @@ internal sealed class RecentRollouts
     {
         lock (_lock)
         {
+            foreach (var (id, failure) in _failed)
+            {
+                if (context.IsDue(failure.Until)) _failed.Remove(id);
+            }
+
             foreach (var rollout in Where(static rollout => rollout.State == RolloutState.Running))
             {
                 if (!context.IsDue(_entries[rollout.Id].At + Lifetime)) continue;

@@ -138,7 +138,7 @@ internal sealed class RolloutNode
         _sets.ToImmutableDictionary(static set => set.Key, set => Summarize(set.Value)),
         IsLeader: _context.IsCoordinator && _hasCaughtUp && _context.Cluster.Obstacle is null,
         IsCatchingUp: !_hasCaughtUp && _sets.Values.Any(static set => set.Replica.IsBehind),
-        CanMerge: _board.CanMerge && _context.Cluster.Members.Length == _context.Cluster.ViewSize);
+        CanMerge: _context.Cluster.Members.Length == _context.Cluster.ViewSize ? _board.CanMerge : false);
 
     private SetOverview Summarize(Roles set) => new(set.Replica.Head, set.Replica.Content,
         _context.Cluster.Members.Where(node => _board.StatusOf(node, set.Replica.Name) is not null)

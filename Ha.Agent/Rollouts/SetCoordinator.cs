@@ -11,6 +11,7 @@ internal sealed class SetCoordinator(
 
     private readonly MergeSchedule _merges = new(context, RetryInterval);
     private RolloutRun? _run;
+    private ConfigurationFailure? _failure;
 
     // The last configuration that was rolled out, and the last that succeeded.
     private ConfigurationVersion? _attempted, _live;
@@ -33,6 +34,14 @@ internal sealed class SetCoordinator(
     /// <summary>Advances the current rollout, or begins the next.</summary>
     public void Step()
     {
+        // A member that has missed the failure may confirm the change after a partition.
+        if (_failure is { } failure && board.IsDelivered)
+        {
+            _failure = null;
+            if (failure.Failed == Configuration?.Version && HasFailedConfiguration)
+                context.Effects.ConfigurationFailed(failure);
+        }
+
         if (_run is { IsOvertaken: true }) _run = null;
         if (_run is null && replica.IsCurrent) _run = NextMerge() ?? NextOfConfiguration() ?? NextSubmitted();
         if (_run is null)
@@ -58,7 +67,7 @@ internal sealed class SetCoordinator(
         var document = board.AgreesOnConfiguration ? Configuration : null;
         if (context.Cluster.Obstacle is not null || _merges.Next(replica.Head, document?.Version) is not { } attempt)
             return null;
-        var builder = new ProposalBuilder(context, replica.Head, replica.Content, context.Time.Wall);
+        var builder = NewBuilder();
         return Begin(RecentRollouts.Queued(attempt.Id, replica.Name),
             () => () => builder.BuildMerge(attempt.Id, document, attempt.WithUserFiles));
     }
@@ -78,7 +87,9 @@ internal sealed class SetCoordinator(
         var id = RecentRollouts.IdOf(replica.Name, document.Version);
         var change = new FileChange(
             replica.Name, Revision.ClusterAuthor, $"generated from configuration {document.Version}", []);
-        return Begin(RecentRollouts.Queued(id, replica.Name), () => Propose(id, change, document));
+        var builder = NewBuilder();
+        return Begin(RecentRollouts.Queued(id, replica.Name),
+            () => () => builder.BuildConfiguration(id, document, change));
     }
 
     private RolloutRun? NextSubmitted()
@@ -112,7 +123,8 @@ internal sealed class SetCoordinator(
         // A configuration that fails must not block other changes. It is tried again after each, which may repair it.
         var document = Configuration is { } active && active.Version == _live ? active : null;
         if (document is null) _retryAt = context.Now;
-        return Propose(submission.Id, context.Store.Read(submission.Change, RolloutJson.Default.FileChange), document);
+        var (builder, change) = (NewBuilder(), context.Store.Read(submission.Change, RolloutJson.Default.FileChange));
+        return () => builder.Build(submission.Id, change, document);
     }
 
     private IEnumerable<IEnumerable<string>> BlobsOf(Submission submission)
@@ -123,11 +135,7 @@ internal sealed class SetCoordinator(
             .Select(static file => file.Hash);
     }
 
-    private Func<Proposal> Propose(string id, FileChange change, ConfigurationDocument? document)
-    {
-        var builder = new ProposalBuilder(context, replica.Head, replica.Content, context.Time.Wall);
-        return () => builder.Build(id, change, document);
-    }
+    private ProposalBuilder NewBuilder() => new(context, replica.Head, replica.Content, context.Time.Wall);
 
     private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
     {
@@ -145,9 +153,8 @@ internal sealed class SetCoordinator(
         // Otherwise the cause may be that this node lacks files which an absent node has, such as a certificate.
         var isAtFault = _live is not null || context.Cluster.Members.Length == context.Cluster.Nodes.Length;
         // During a merge, the services may need files that are not in use yet.
-        if (!isAtFault || replica.Head?.IsMerging == true || version != Configuration?.Version) return;
-        context.Effects.ConfigurationFailed(
-            new(replica.Name, version, _live ?? replica.Head?.Configuration, rollout.Errors));
+        if (isAtFault && replica.Head?.IsMerging != true)
+            _failure = new(replica.Name, version, _live ?? replica.Head?.Configuration, rollout.Errors);
     }
 
     private void ReportFailure(Rollout rollout)

@@ -10,8 +10,6 @@ namespace Ha.Agent.Rollouts;
 internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
     ImmutableDictionary<string, SetStatus> Statuses, bool HasFailedConfiguration, bool HasTriedMerge = false)
 {
-    private const int MaxNamedPaths = 5;
-
     /// <summary>A set that has never been changed.</summary>
     public static SetOverview Unused { get; } = new(null, null, ImmutableDictionary<string, SetStatus>.Empty, false);
 
@@ -60,7 +58,10 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
         {
             yield return Finding(ServiceFinding.FileDrift,
                 RolloutMessages.FileDriftProblem(node, path, own.Drifted.Length - 1),
-                RolloutMessages.FileDriftRemedy(own.Name, node));
+                Content?.Files.Any(file => file.Path == path && file.Origin != FileOrigin.User) == true
+                    ? RolloutMessages.FileDriftRemedyForGenerated(path)
+                : Head?.Conflict is null ? RolloutMessages.FileDriftRemedy(own.Name, node)
+                : RolloutMessages.FileDriftRemedyForPath(path, node));
         }
 
         if (own.Problem is not null)
@@ -77,8 +78,7 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
 
         if (isCoordinator && Conflict is { Version: var version } && (Head!.IsMerging != true || HasTriedMerge))
         {
-            var paths = string.Join(", ", Conflicts.Take(MaxNamedPaths).Select(static edit => edit.Path))
-                + (Conflicts.Count > MaxNamedPaths ? $" and {Conflicts.Count - MaxNamedPaths} more" : "");
+            var paths = NameList.Of(Conflicts.ConvertAll(static edit => edit.Path));
             yield return Finding(ServiceFinding.FileConflict, Conflicts.Count == 0
                     ? RolloutMessages.FileConflictProblem(own.Name, version)
                     : MergeMessages.MergeFileConflict(own.Name, paths, version),
@@ -93,9 +93,9 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
 /// <summary>All sets after a step of the protocol, for other threads.</summary>
 /// <param name="IsLeader">Whether this node leads rollouts, has the newest versions, and may change them.</param>
 /// <param name="IsCatchingUp">Whether this node has yet to fetch what was committed while it was away.</param>
-/// <param name="CanMerge">Whether every member runs a release that merges diverged changes.</param>
+/// <param name="CanMerge">Whether every member runs a release that merges diverged changes; null if unknown.</param>
 internal sealed record StoreOverview(ClusterConditions Cluster, ImmutableDictionary<string, SetOverview> Sets,
-    bool IsLeader, bool IsCatchingUp, bool CanMerge)
+    bool IsLeader, bool IsCatchingUp, bool? CanMerge)
 {
     public SetOverview this[string set] => Sets.TryGetValue(set, out var overview) ? overview : SetOverview.Unused;
 }

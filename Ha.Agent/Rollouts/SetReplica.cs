@@ -107,7 +107,8 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     private Revision? EndDivergence(Revision own, Revision theirs)
     {
         var (other, now) = (context.Store.ReadContent(theirs.Manifest), context.Time.Wall);
-        if (own.Values is null || theirs.Values is null || !board.CanMerge || !HaveOneDefinition(Content!, other))
+        if (own.Values is null || theirs.Values is null || board.CanMerge != true
+            || !HaveOneDefinition(Content!, other))
             return context.Store.Add(Revision.Supersede(own, theirs, context.Writer, now));
         // After a split-brain, two nodes hold the virtual IP and run their own configuration for a moment.
         if ((context.Cluster.Serving.Length > 1 || !board.AgreesOnConfiguration)

@@ -2,6 +2,15 @@ using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.State;
 
+/// <summary>The configurations that this node has.</summary>
+/// <param name="Written">The history that is on disk.</param>
+/// <param name="Sides">Set while this node runs another node's configuration instead of its own.</param>
+internal readonly record struct NodeConfigurations(
+    ConfigurationHistory History, ConfigurationHistory Written, ConfigurationSides? Sides = null)
+{
+    public bool HasWritten(ConfigurationVersion version) => Written.Current?.Version >= version;
+}
+
 /// <summary>
 /// Persists the cluster configuration, operator intents and wait-for-all state on a dedicated thread, so that the loop
 /// never waits. A failed write is reported once and retried.
@@ -34,11 +43,7 @@ internal sealed class ConfigurationStore : IDisposable
 
     public ConfigurationHistory Current => current;
 
-    /// <summary>The history that is on disk.</summary>
-    public ConfigurationHistory Written => written;
-
-    /// <summary>Set while this node runs another node's configuration instead of its own.</summary>
-    public ConfigurationSides? Sides => sides;
+    public NodeConfigurations State => new(current, written, sides);
 
     /// <summary>Loop thread only.</summary>
     public void Store(ConfigurationHistory history, ConfigurationSides? diverged = null)

@@ -50,7 +50,8 @@ internal static class AuditCommands
             CommandKind.Move => [new("node", activeOn.IsEmpty ? null : string.Join(", ", activeOn), command.To)],
             CommandKind.Cleanup => [new("failures", New: "cleared")],
             CommandKind.Maintenance => [new("maintenance", New: AuditNote.Word(command.Enabled))],
-            CommandKind.Configure => [],
+            CommandKind.Configure =>
+                command.Resolves is { } choice ? [new(choice.Name ?? "conflicts", null, choice.Node)] : [],
             CommandKind.RollBack => [new("contentOfVersion", cluster?.ConfigurationVersion, command.ToVersion)],
             CommandKind.SetServer =>
             [

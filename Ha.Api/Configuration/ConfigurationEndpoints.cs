@@ -8,6 +8,8 @@ namespace Ha.Api.Configuration;
 /// <summary>The cluster configuration: read, replaced as a whole, compared, rolled back.</summary>
 internal static class ConfigurationEndpoints
 {
+    private const int MaxNameLength = 1024;
+
     private static readonly KnownParameter From =
         new("from", "The older version, as epoch.update. Default: the version before 'to'.");
     private static readonly KnownParameter To = new("to", "The newer version. Default: the current version.");
@@ -26,7 +28,7 @@ internal static class ConfigurationEndpoints
         configuration.MapGet("", Present).WithName("getConfiguration")
             .WithSummary("Get the cluster configuration")
             .WithDescription(
-                "The ETag header contains the version. During a configuration conflict, each node returns its own " +
+                "The ETag header contains the version. While versions are not merged, each node returns its own " +
                 "version, which may not be the one in use, and the ETag also names the node: \"6.0@s2\". Secrets are " +
                 "masked as ***. Without the permission 'configure', so are all arguments and parameter values that " +
                 "are not known to be safe.");
@@ -35,8 +37,9 @@ internal static class ConfigurationEndpoints
             .WithDescription(
                 "Send the edited result of getConfiguration, with its ETag in the If-Match header. If the " +
                 "configuration has changed in the meantime, the request is rejected. *** keeps the stored secret. " +
-                "All errors are reported together. To resolve a configuration conflict, read the version to keep " +
-                "from its node and send it back to the same node. Returns 202 with an operation to poll.")
+                "All errors are reported together. An object with an open conflict cannot be changed. If the nodes " +
+                "cannot merge their versions, read the one to keep from its node and send it back to the same node. " +
+                "Returns 202 with an operation to poll.")
             .Accepts<ConfigurationDocument>("application/json")
             .WithMetadata(
                 new BodyLimit(ConfigurationReader.MaxBytes), new KnownQuery([Why, Force]), TakesIdempotencyKey.Yes)
@@ -66,8 +69,41 @@ internal static class ConfigurationEndpoints
                 "the coordinator, and the operation fails if it is not retained there either.")
             .WithMetadata(TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems)
-            .WithProblems(ProblemType.UnknownVersion, ProblemType.InvalidConfiguration, ProblemType.ServiceWouldStop,
-                ProblemType.KeyReused);
+            .WithProblems(ProblemType.UnknownVersion, ProblemType.VersionConflict, ProblemType.InvalidConfiguration,
+                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
+        configuration.MapGet("/conflicts", Conflicts).WithName("listConfigurationConflicts")
+            .WithSummary("List open configuration conflicts")
+            .WithDescription(
+                "Returns up to 100 objects that nodes changed differently while they were out of contact, each with " +
+                "the differences from the version in use. Secrets are masked as ***.");
+        configuration.MapPost("/conflicts/resolve", Resolve).WithName("resolveConfigurationConflicts")
+            .WithSummary("Resolve configuration conflicts")
+            .WithDescription(
+                "Keeps one node's version of one or all objects in conflict, and changes nothing else. Returns 202 " +
+                "with an operation to poll, or 404 if no open conflict has such a version.")
+            .WithMetadata(TakesIdempotencyKey.Yes)
+            .WithProblems(CommandSender.Problems)
+            .WithProblems(ProblemType.UnknownVersion, ProblemType.VersionConflict, ProblemType.InvalidConfiguration,
+                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
+    }
+
+    private static async Task<Ok<Page<ObjectConflict>>> Conflicts(AgentClient agent, CancellationToken cancel) =>
+        TypedResults.Ok(new Page<ObjectConflict>(
+            (await agent.RequestAsync(new(ControlMethod.ConfigurationConflicts), cancel)).Conflicts ?? [], null));
+
+    private static async Task<Results<AcceptedOperation, ProblemResult>> Resolve(
+        ResolveRequest request, CommandSender commands, HttpContext context)
+    {
+        var errors = Text.Collect(Text.CheckReason(request.Reason, "/reason"),
+            request.Node is { Length: > 0 and <= MaxNameLength } ? null : new("/node", "Must be a node's name."),
+            request.Name is null or { Length: <= MaxNameLength } ? null : new("/name", "Must be an object's name."));
+        if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
+        return ToResponse(await commands.SendAsync(context,
+            CommandSender.Command(context, CommandKind.Configure, request.Reason) with
+            {
+                Resolves = new(request.Node, request.Name), Force = request.Force == true,
+            },
+            $"resolve {request.Node} {request.Name} {request.Force == true} {request.Reason}"));
     }
 
     private static async Task<DocumentResult> Present(AgentClient agent, CancellationToken cancel) =>

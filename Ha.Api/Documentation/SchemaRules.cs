@@ -16,6 +16,7 @@ internal sealed partial class SchemaRules : ISchemaFilter
         [typeof(ServerStateChange)] =
             """{"state":"drain","until":"2026-11-22T12:30:00Z","reason":"kernel update of web1"}""",
         [typeof(RollBackRequest)] = """{"version":"2.0","reason":"the new check was wrong"}""",
+        [typeof(ResolveRequest)] = """{"node":"s2","name":"services/shop"}""",
         [typeof(WebhookSettings)] = """{"url":"https://alerts.example.com/ha","minimumSeverity":"warning"}""",
         [typeof(PersonSettings)] = """{"name":"anna","rights":["operate"]}""",
         [typeof(NewAccount)] = """{"name":"anna","password":"a long passphrase","role":"operator"}""",

@@ -33,8 +33,8 @@ public static class RemedyMessages
         Message.Of($"run 'ha-agent maintenance off' when the work is done");
 
     public static Message RemedyChooseConfiguration() =>
-        Message.Of($"keep one version on the dashboard's Configuration page, or run 'ha-agent config show > FILE' and "
-            + $"'ha-agent config set FILE' on the node that has the correct one");
+        Message.Of($"if they are not merged within 30 s, keep one whole version on the dashboard's Configuration page, "
+            + $"or run 'ha-agent config show > FILE' and 'ha-agent config set FILE' on the node that has it");
 
     public static Message RemedyAlignClusterFiles() =>
         Message.Of($"correct the differences shown by 'ha-agent status --verbose', then restart ha-agent on the "

@@ -30,6 +30,14 @@ public static class RolloutMessages
         Message.Of($"keep the edit with `ha-agent files adopt --set {set} --from {node}`, or discard it with "
             + $"`ha-agent files overwrite --set {set:text}`");
 
+    /// <summary>Without a path, <c>overwrite</c> would also end a conflict.</summary>
+    public static Message FileDriftRemedyForPath(string path, string node) =>
+        Message.Of($"keep the edit with `ha-agent files adopt {path} --from {node}`, or discard it with "
+            + $"`ha-agent files overwrite {path:text}`");
+
+    public static Message FileDriftRemedyForGenerated(string path) =>
+        Message.Of($"the cluster generates this file; discard the edit with `ha-agent files overwrite {path}`");
+
     public static Message FilesOutdatedProblem(string set, string node) =>
         Message.Of($"{node} cannot install the current version of file set {set}");
 

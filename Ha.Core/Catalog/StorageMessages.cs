@@ -28,6 +28,10 @@ public static class StorageMessages
     public static Message StorageStateUnsaved(string detail) =>
         Message.Of($"Cannot save the cluster state on this node: {detail.TrimEnd('.')}. The agent keeps retrying.");
 
+    public static Message StorageVersionUnsaved(string node) =>
+        Message.Of($"The configuration is active, but {node} cannot write it to its disk, so a restart may lose it. "
+            + $"The agent keeps retrying; fix the cause that `ha-agent status` shows.");
+
     public static Message StorageDirectoryUnwritable(string path, string detail) =>
         Message.Of($"Cannot write to the state directory {path}: {detail.TrimEnd('.')}. "
             + $"The node stays in service and keeps retrying.");

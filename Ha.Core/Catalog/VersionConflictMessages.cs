@@ -2,9 +2,9 @@ namespace Ha.Core.Catalog;
 
 public static class VersionConflictMessages
 {
-    private const string Remedy = "Until the conflict is resolved, all nodes use the configuration of the node that "
+    private const string Remedy = "Until they are merged, all nodes use the configuration of the node that "
         + "runs the services, otherwise the newer one. "
-        + "Compare them and apply the correct one with ha-agent config set.";
+        + "If that takes more than 30 s, compare them and apply the correct one with ha-agent config set.";
 
     public static Message VersionConflictInContent(
         string node, string peer, string version, IReadOnlyList<Message> others) =>

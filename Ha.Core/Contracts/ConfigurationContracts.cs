@@ -20,7 +20,30 @@ public sealed record ConfigurationView
 
     /// <summary>The content, as UTF-8 JSON; null in lists.</summary>
     public ReadOnlyMemory<byte>? Document { get; init; }
+
+    /// <summary>True while the responding node has not written this version to its disk; otherwise null.</summary>
+    public bool? IsUnsaved { get; init; }
 }
+
+/// <summary>Two versions of one object, from nodes that changed the configuration while out of contact.</summary>
+/// <param name="Name">The object, such as <c>services/shop</c>. An object with three versions is listed twice.</param>
+/// <param name="InUse">The node whose version is in use.</param>
+/// <param name="Node">The node whose version is not in use.</param>
+/// <param name="Differences">The first 20; the old value is in use. Pointers give each item the index 0.</param>
+public sealed record ObjectConflict(
+    string Name, string InUse, string Node, ImmutableArray<ConfigurationDifference> Differences)
+{
+    /// <summary>The limit of <see cref="Differences"/>.</summary>
+    public const int MaxDifferences = 20;
+
+    /// <summary>The limit of a list of conflicts.</summary>
+    public const int MaxListed = 100;
+}
+
+/// <summary>An operator's decision of conflicts.</summary>
+/// <param name="Node">The node whose versions are kept.</param>
+/// <param name="Name">The only object to decide; null decides all in which the node has a version.</param>
+public sealed record ConflictChoice(string Node, string? Name = null);
 
 /// <summary>One difference between two versions.</summary>
 /// <param name="Pointer">A JSON pointer into the newer version or, for a removal, the older one.</param>

@@ -118,4 +118,7 @@ public enum ControlMethod
     /// rejection, within <see cref="FenceDeviceTest.TimeLimit"/>.
     /// </summary>
     TestFenceDevice = 26,
+
+    /// <summary>The objects that wait for an operator's choice → <see cref="ControlReply.Conflicts"/>.</summary>
+    ConfigurationConflicts = 27,
 }

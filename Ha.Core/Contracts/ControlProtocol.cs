@@ -127,6 +127,9 @@ public sealed record ControlReply
     /// <summary>Answer to configuration differences.</summary>
     public ImmutableArray<ConfigurationDifference>? Differences { get; init; }
 
+    /// <summary>The response to configurationConflicts.</summary>
+    public ImmutableArray<ObjectConflict>? Conflicts { get; init; }
+
     /// <summary>Answer to haproxy.</summary>
     public ImmutableArray<HaproxyStatus>? Haproxy { get; init; }
 

@@ -47,10 +47,15 @@ public sealed record OperatorCommand
     public string? ExpectedVersion { get; init; }
 
     /// <summary>
-    /// The hashes of the configurations from which the submitted one derives. If set, the command ends a conflict only
-    /// if it lists every side.
+    /// The hashes of the configurations from which the submitted one derives: the active one, and for a merge one
+    /// that has diverged from it. If set, the command replaces no other configuration.
     /// </summary>
     public ImmutableArray<string>? DerivesFrom { get; init; }
+
+    /// <summary>
+    /// Decides open conflicts, in place of <see cref="Document"/>. Only for <see cref="CommandKind.Configure"/>.
+    /// </summary>
+    public ConflictChoice? Resolves { get; init; }
 
     /// <summary>The version to roll back to. Only for <see cref="CommandKind.RollBack"/>.</summary>
     public string? ToVersion { get; init; }

@@ -106,6 +106,23 @@ public sealed record RollBackRequest
     public bool? Force { get; init; }
 }
 
+/// <summary>Body of <c>POST /api/v1/configuration/conflicts/resolve</c>.</summary>
+public sealed record ResolveRequest
+{
+    /// <summary>The node whose version is kept.</summary>
+    public required string Node { get; init; }
+
+    /// <summary>The object to decide, such as services/shop. Default: all in which the node has a version.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The reason, stored with the new version. Optional; at most 512 characters.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Proceed even if a resource agent rejects a parameter or running groups would stop. Default: false.
+    /// </summary>
+    public bool? Force { get; init; }
+}
+
 /// <summary>A virtual IP and the nodes that hold it.</summary>
 public sealed record VipStatus
 {

@@ -187,8 +187,12 @@ public sealed class ReadDocument : ClusterEffect
     /// <summary>The active configuration; null if it is irrelevant.</summary>
     public ConfigurationDocument? Present { get; init; }
 
+    /// <summary>Whether it is an earlier version, whose conflicts are replaced by the present ones.</summary>
+    public bool IsRollback { get; init; }
+
     /// <summary>The engine must receive exactly one result for each effect.</summary>
-    public DocumentRead Read() => new(Number, ProposedConfiguration.Read(Text, Facts, Present));
+    public DocumentRead Read() => new(Number, IsRollback
+        ? ProposedConfiguration.ReadEdit(Text, Facts, Present) : ProposedConfiguration.Read(Text, Facts, Present));
 }
 
 /// <summary>

@@ -64,6 +64,10 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
         new(HttpMethod.Post, "api/v1/configuration/rollback",
             new RollBackRequest { Version = version, Reason = reason });
 
+    public static ClusterCommand Resolve(string name, string node, string reason) =>
+        new(HttpMethod.Post, "api/v1/configuration/conflicts/resolve",
+            new ResolveRequest { Name = name, Node = node, Reason = reason });
+
     public static ClusterCommand AddWebhook(WebhookSettings settings) =>
         new(HttpMethod.Post, "api/v1/webhooks", settings);
 

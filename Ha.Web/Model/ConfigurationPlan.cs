@@ -54,7 +54,20 @@ public static class ConfigurationPlan
         $"Rolled back to version {version.Version}.",
         (reason, _) => ClusterCommand.RollBack(version.Version, reason));
 
-    /// <summary>Resolves a conflict by submitting one node's configuration through that node.</summary>
+    /// <summary>Ends the conflict of one object.</summary>
+    public static CommandPlan Resolve(ObjectConflict conflict, string node) => new(
+        $"Keep {conflict.Name} as {node} has it?",
+        "Keep this version",
+        [
+            node == conflict.InUse ? "No service is interrupted, because the cluster already uses this version."
+                : $"It replaces the version of {conflict.InUse} on all nodes. {Restarts}",
+            $"The other versions of {conflict.Name} are discarded. Nothing else changes.",
+        ],
+        $"Kept {conflict.Name} of {node}.",
+        (reason, _) => ClusterCommand.Resolve(conflict.Name, node, reason));
+
+    /// <summary>Ends a divergence that cannot be merged, by submitting one node's configuration through that node.
+    /// </summary>
     public static CommandPlan Keep(NodeConfiguration kept, ClusterSnapshot cluster)
     {
         var document = new DocumentText(Encoding.UTF8.GetBytes(kept.Document.GetRawText()), kept.Tag);

@@ -5,6 +5,7 @@ using System.Text.Json;
 using Ha.Agent.Control;
 using Ha.Agent.Interop;
 using Ha.Agent.Loop;
+using Ha.Agent.State;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
@@ -155,9 +156,7 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
 
     long INodeQueries.NewestEvent => events.Length;
 
-    ConfigurationHistory INodeQueries.Configurations => ConfigurationHistory.Empty;
-
-    ConfigurationSides? INodeQueries.Sides => null;
+    NodeConfigurations INodeQueries.Configurations => new(ConfigurationHistory.Empty, ConfigurationHistory.Empty);
 
     ImmutableArray<JournalEntry> INodeQueries.ReadEvents(long after, int max) =>
         [.. events.Skip((int)after).Take(max)];

@@ -32,6 +32,20 @@ public sealed class ConfigurationConflictTests : IAsyncLifetime
         Assert.Equal("\"6.0@s1\"", await TagAsync(Path));
     }
 
+    [Fact]
+    public async Task OpenConflicts_AreListed_AndAChoiceReachesTheAgentWithoutADocument()
+    {
+        Assert.Contains("services/shop", await api.Client.GetStringAsync($"{Path}/conflicts"));
+
+        using var response = await api.Client.PostAsync(
+            $"{Path}/conflicts/resolve", CommandTests.Json("""{"node":"s2","name":"services/shop"}"""));
+
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        var command = Assert.Single(api.Agent.Commands);
+        Assert.Equal(new("s2", "services/shop"), command.Resolves);
+        Assert.Null(command.Document);
+    }
+
     [Theory]
     [InlineData("6.0@s2")]
     [InlineData("6.0")]

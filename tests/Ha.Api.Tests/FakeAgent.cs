@@ -280,6 +280,11 @@ internal sealed class FakeAgent : IAsyncDisposable
                         Differences =
                             [new("/options/batchLimit", request.Version ?? "before", request.ToVersion ?? "now")],
                     };
+                case ControlMethod.ConfigurationConflicts:
+                    return new ControlReply
+                    {
+                        Id = request.Id, Conflicts = [new("services/shop", "s1", "s2", Differences ?? [])],
+                    };
                 case ControlMethod.Situation:
                     return new ControlReply { Id = request.Id, Situation = Situation };
                 case ControlMethod.Results:

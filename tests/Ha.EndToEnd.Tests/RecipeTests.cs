@@ -76,7 +76,6 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
 
         Disagree();
         Undisturbed("Resolve a configuration conflict");
-        WaitUntil(() => S1.Saw(EventKind.ConfigurationAgreed), "they do not agree");
         Assert.Contains("\"7min\"", S1.Cli("config", "show").Output, StringComparison.Ordinal);
     }
 
@@ -89,7 +88,7 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
         var other = WithRecheck("7min");
         S2.Node.Write("/var/lib/ha-appliance/cluster.json", other.ToJsonString(), ClusterFiles.SecretMode);
         S2.Node.Run("systemctl", "start", "ha-agent");
-        WaitUntil(() => S1.Saw(EventKind.ConfigurationConflict), "nobody notices that they differ");
+        WaitUntil(() => S1.Saw(EventKind.ConfigurationAgreed), "they do not merge their versions");
     }
 
     private JsonNode WithRecheck(string interval)

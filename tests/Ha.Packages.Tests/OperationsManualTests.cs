@@ -254,9 +254,8 @@ public sealed class OperationsManualTests : PackageScenario
         S1.Run("ha-agent", "config", "set", "/run/changed.json", "--wait");
         S2.Host.Write("/var/lib/ha-appliance/cluster.json", WithRecheckInterval("7min"), ClusterFiles.SecretMode);
         S2.Run("systemctl", "start", "ha-agent");
-        Eventually(() => Pair.All(static server => Saw(server, EventKind.ConfigurationConflict)), () => Status(S1));
-        run();
         Eventually(() => Saw(S1, EventKind.ConfigurationAgreed), () => Status(S1));
+        run();
         Assert.All(Pair, server => Assert.Equal("7min", (string?)Configuration(server)["options"]!["recheckInterval"]));
         WaitUntilReady(Pair);
 

@@ -64,6 +64,9 @@ internal sealed partial class FakeApi
             CommandAsync($"configure {request.Headers.IfMatch} {request.Query["reason"]}{request.Query["force"]}",
                 request));
         app.MapPost($"{Path}/rollback", (HttpRequest request) => CommandAsync("rollback", request));
+        app.MapGet($"{Path}/conflicts",
+            () => HttpResults.Json(new Page<ObjectConflict>([.. Conflicts], null), ApiSession.Json));
+        app.MapPost($"{Path}/conflicts/resolve", (HttpRequest request) => CommandAsync("resolve", request));
         app.MapGet($"{Path}/history", () => HttpResults.Json(new Page<ConfigurationView>(
             [Version(NodeConfiguration.VersionOf(Configuration.Version), "more servers"), Version("1.0", "")], null),
             ApiSession.Json));

@@ -96,6 +96,8 @@ internal sealed partial class FakeApi : IAsyncDisposable
     /// <summary>The cluster configuration that holds, with its version.</summary>
     public (string Version, string Document) Configuration { get; set; } = ("2.0", "{}");
 
+    public List<ObjectConflict> Conflicts { get; set; } = [];
+
     /// <summary>What a document is found to mean, by its text.</summary>
     public Func<string, ConfigurationCheck> OnCheck { get; set; } =
         _ => new ConfigurationCheck { Remarks = [], Differences = [] };

@@ -47,6 +47,9 @@ public sealed record ConfigurationDocument
     public ImmutableArray<RoleHook> RoleHooks { get; init => field = value.IsDefault ? [] : value; } = [];
 
     public ConfiguredVrrp? Vrrp { get; init; }
+
+    /// <summary>Maintained by the cluster: it is never shown, and ignored in an operator's submission.</summary>
+    public ImmutableArray<UnusedVersion> Conflicts { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
 public sealed record ConfiguredOptions

@@ -73,6 +73,23 @@ public static class ConfigurationReader
         ServiceChecks.Run(document, findings);
         new VirtualServerChecks(document, names).Run();
         new RoleChecks(document, names).Run();
+        CheckConflicts(document, findings);
+    }
+
+    private static void CheckConflicts(ConfigurationDocument document, DocumentFindings findings)
+    {
+        foreach (var (index, unused) in document.Conflicts.Index())
+        {
+            try
+            {
+                OpenConflicts.Alone(unused.Name, unused.Value);
+            }
+            catch (JsonException)
+            {
+                findings.Error(Pointer.To("/conflicts", index), "the value is not an object of the configuration",
+                    "remove this item; only the cluster writes this section");
+            }
+        }
     }
 
     // Null if the text cannot be parsed. Invalid values are dropped, so that the rest can still be checked.
@@ -97,7 +114,7 @@ public static class ConfigurationReader
         {
             if (!DocumentSize.Check(text.Span, findings)) return null;
             using var json = JsonDocument.Parse(text, new JsonDocumentOptions { MaxDepth = MaxDepth });
-            checkedText = new StructureCheck(findings).Check("", json.RootElement, DocumentShapes.Document);
+            checkedText = new StructureCheck(findings).Check("", json.RootElement, DocumentShapes.Stored);
         }
         catch (JsonException e)
         {

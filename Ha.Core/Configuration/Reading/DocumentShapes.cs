@@ -161,4 +161,17 @@ internal static class DocumentShapes
             "Role hooks, in the order of execution"),
         new("vrrp", RoleShapes.Vrrp, "VRRP bridge, written by `ha-agent setup --from-keepalived`"),
     ]);
+
+    /// <summary>The document with the section that only the cluster writes, and that the schema omits.</summary>
+    public static ObjectShape Stored { get; } = Document with
+    {
+        Members = Document.Members.Add(new("conflicts", new ListShape(
+            new ObjectShape("conflict", "A version of an object that a merge could not put into use",
+            [
+                new("name", Texts.Argument, "Name of the object", Required: true),
+                new("node", Texts.Id, "Node that had this version", Required: true),
+                new("inUse", Texts.Id, "Node whose version is in use", Required: true),
+                new("value", Texts.Argument with { MaxLength = ConfigurationReader.MaxBytes }, "The object as JSON"),
+            ]), 0, MaxResources), "Open conflicts")),
+    };
 }

@@ -52,6 +52,20 @@ public sealed class ProposedConfiguration
             : new(MaskedValues.Reject(reading, present), ConfigurationReader.MaxBytes - VersionBytes);
     }
 
+    /// <summary>Reads an operator's change. It keeps the open conflicts, and must not touch their objects.</summary>
+    public static ProposedConfiguration ReadEdit(
+        ReadOnlyMemory<byte> text, ClusterFacts facts, ConfigurationDocument? present)
+    {
+        var read = Read(text, facts, present);
+        var open = present?.Conflicts ?? [];
+        if (read.Reading.Document is not { } document || (open.IsEmpty && document.Conflicts.IsEmpty)) return read;
+        return new(present is not null && OpenConflicts.FindChanged(present, document) is { } disputed
+            ? new(null, null, [new(FindingSeverity.Error, "", MergeMessages.MergeObjectLocked(disputed.Name).Text,
+                MergeMessages.MergeConflictRemedy(disputed.Node, disputed.InUse).Text)])
+            : read.Reading with { Document = document with { Conflicts = open } },
+            ConfigurationReader.MaxBytes - VersionBytes);
+    }
+
     // The history retains many versions. Copies of thousands of servers would lengthen every garbage collection.
     private static ConfigurationDocument ShareServices(ConfigurationDocument document, ConfigurationDocument? present)
     {

@@ -2,7 +2,7 @@ namespace Ha.Core.Configuration.Versions;
 
 /// <summary>
 /// Two configurations of which neither derives from the other (S5). All members run one of them and retain their own,
-/// until an operator picks one as a version newer than both.
+/// until a merge or an operator's choice becomes a version newer than both.
 /// </summary>
 public sealed record ConfigurationConflict
 {

@@ -32,11 +32,24 @@ public static class ConfigurationDiff
         return changes.ToImmutable();
     }
 
+    /// <summary>How each unused version differs from the one in use. Pointers treat an item as its section's first.
+    /// </summary>
+    public static IEnumerable<ObjectConflict> OfConflicts(ConfigurationDocument document)
+    {
+        var inUse = ConfigurationObjects.Of(document);
+        return document.Conflicts.Select(unused => new ObjectConflict(unused.Name, unused.InUse, unused.Node,
+            [.. Between(OpenConflicts.Alone(unused.Name, inUse[unused.Name]),
+                    OpenConflicts.Alone(unused.Name, unused.Value))
+                .Take(ObjectConflict.MaxDifferences)
+                .Select(static change => new ConfigurationDifference(change.Pointer, change.Old, change.New))]));
+    }
+
     // Of an unchanged service only the position matters, which spares a tree of thousands of servers.
     private static JsonNode Tree(ConfigurationDocument document, Dictionary<string, ServiceDefinition> unchanged) =>
         JsonSerializer.SerializeToNode(document with
         {
             Version = default,
+            Conflicts = [],
             Services = [.. document.Services.Select(service =>
                 unchanged.ContainsKey(service.Id) ? new ServiceDefinition { Id = service.Id } : service)],
         }, ConfigurationText.TypeInfo)!;

@@ -25,7 +25,12 @@ public sealed record ConfigurationRecord
     /// </summary>
     public ImmutableArray<ConfigurationAncestor> Ancestors { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The versions from which it derives, newest first; at most as many as a history retains.</summary>
+    public ImmutableArray<ConfigurationAncestor> Lineage { get; init; } = [];
+
     public ConfigurationVersion Version => Document.Version;
+
+    public ConfigurationAncestor Identity => new(Version, Hash);
 }
 
 /// <summary>The configuration that a node advertises to its peers.</summary>
@@ -49,8 +54,8 @@ public enum ConfigurationRelation
     Older,
 
     /// <summary>
-    /// Equal versions differ in content, or neither derives from the other (S5). No node adopts either until an
-    /// operator picks one.
+    /// Equal versions differ in content, or neither derives from the other (S5). No node adopts either; a merge or an
+    /// operator's choice succeeds both.
     /// </summary>
     Conflict,
 }
@@ -73,6 +78,9 @@ public sealed record ConfigurationHistory
 
     public ConfigurationRecord? Current => Records.IsEmpty ? null : Records[^1];
 
+    /// <summary>The versions from which the current one derives, newest first.</summary>
+    public ImmutableArray<ConfigurationAncestor> Lineage => Current?.Lineage ?? [];
+
     public ConfigurationRecord? Find(ConfigurationVersion version) =>
         Records.FirstOrDefault(record => record.Version == version);
 
@@ -93,6 +101,13 @@ public sealed record ConfigurationHistory
             Reason = reason,
             Ancestors = ancestors,
         };
+        // Extending the previous lineage bounds the work of the heartbeat thread.
+        var earlier = Current is { } previous ? previous.Lineage.Insert(0, previous.Identity) : [];
+        record = record with
+        {
+            Lineage = [.. earlier.Union(record.Ancestors).Where(ancestor => ancestor.Hash != record.Hash)
+                .OrderByDescending(static ancestor => ancestor.Version).Take(MaxRecords)],
+        };
         return this with { Records = Bounded(Records.Add(record)) };
     }
 
@@ -111,20 +126,13 @@ public sealed record ConfigurationHistory
     public ConfigurationDocument? RollBack(ConfigurationVersion version) =>
         Find(version) is { } record ? Next(record.Document) : null;
 
-    /// <summary>The versions from which the current one derives, newest first.</summary>
-    public IEnumerable<ConfigurationAncestor> Lineage() => Records.Reverse().Skip(1)
-        .Select(static record => new ConfigurationAncestor(record.Version, record.Hash))
-        .Concat(Records.Reverse().SelectMany(static record => record.Ancestors))
-        .Where(ancestor => ancestor.Hash != Current!.Hash).Distinct()
-        .OrderByDescending(static ancestor => ancestor.Version).Take(MaxRecords);
-
     /// <param name="shared">
     /// The last version that all nodes are known to have had. The offer reaches back to it, so that a node which
     /// returns can distinguish an ancestor from its own change.
     /// </param>
     public ConfigurationOffer? Offer(ConfigurationVersion? shared = null) => Current is not { } current ? null
         : new(current.Version, current.Hash,
-            [.. Lineage().TakeWhile((ancestor, index) => index < MaxAncestors || ancestor.Version >= shared)]);
+            [.. Lineage.TakeWhile((ancestor, index) => index < MaxAncestors || ancestor.Version >= shared)]);
 
     public ConfigurationRelation Compare(ConfigurationOffer offer)
     {

@@ -1,76 +1,66 @@
-using System.Text.Json.Nodes;
-
 namespace Ha.Core.Configuration.Versions;
 
+/// <summary>The valid configuration that one node has.</summary>
+public sealed record MergeSide(string Node, ConfigurationDocument Document);
+
 /// <summary>
-/// Combines two configurations that derive from one. The unit is an object: an item of a section, such as a service or
-/// a constraint, one option, or a section without items.
+/// Combines two configurations object by object. It adds each side's changes to the other side, as far as that is
+/// possible. The objects in which the two results differ are conflicts, so either choice of a side is valid.
 /// </summary>
 public sealed class ConfigurationMerge
 {
-    private const string Options = "options";
-
-    private readonly List<string> preferredChanges = [], otherChanges = [], conflicts = [];
-
-    /// <param name="preferred">Its objects win where both have changed one differently.</param>
-    public ConfigurationMerge(ConfigurationDocument basis, ConfigurationDocument preferred, ConfigurationDocument other)
+    /// <param name="basis">The last version that both had. Without it, every difference is a conflict.</param>
+    /// <param name="inUse">The side whose objects stay in use if they conflict.</param>
+    public ConfigurationMerge(
+        ConfigurationDocument? basis, MergeSide inUse, MergeSide other, Func<ConfigurationDocument, bool> isValid)
     {
-        var merged = MergeFields(Parse(basis), Parse(preferred), Parse(other), prefix: "");
-        Document = ConfigurationText.Read(Encoding.UTF8.GetBytes(merged.ToJsonString()));
+        var old = basis is null ? null : ConfigurationObjects.Of(basis);
+        var (first, second) = (ConfigurationObjects.Of(inUse.Document), ConfigurationObjects.Of(other.Document));
+        var merged = new ChangeSelection(old, first, second, isValid).Apply();
+        var alternative = new ChangeSelection(old, second, first, isValid).Apply();
+        var differing = first.Names.Union(second.Names).Where(name => first[name] != second[name]).ToList();
+        Conflicts = differing.FindAll(name => merged[name] != alternative[name]);
+        InUseChanges = [.. differing.Except(Conflicts).Where(name => merged[name] == first[name])];
+        OtherChanges = [.. differing.Except(Conflicts).Except(InUseChanges)];
+
+        // An earlier conflict ends if either side has resolved it.
+        var (own, theirs) = (inUse.Document.Conflicts, other.Document.Conflicts);
+        var resolved = (basis?.Conflicts ?? []).Select(Identity)
+            .Except(own.Select(Identity).Intersect(theirs.Select(Identity)));
+        var unused = Conflicts
+            .Select(name =>
+                new UnusedVersion { Name = name, Node = other.Node, InUse = inUse.Node, Value = alternative[name] })
+            .Concat(own.Concat(theirs).ExceptBy(resolved, Identity)).DistinctBy(Identity)
+            .Where(version => version.Value != merged[version.Name]);
+        Document = merged.ToDocument() with
+        {
+            Conflicts = [.. unused.GroupBy(static version => version.Name).SelectMany(Distinguish)],
+        };
     }
 
-    /// <summary>The result, which has no version and may be invalid.</summary>
+    /// <summary>The result, which has no version. It is valid unless the conflicts make it too large.</summary>
     public ConfigurationDocument Document { get; }
 
-    /// <summary>The objects that only the preferred configuration has changed, such as <c>services/shop</c>.</summary>
-    public IReadOnlyList<string> PreferredChanges => preferredChanges;
+    /// <summary>The objects that only the side in use has changed, such as <c>services/shop</c>.</summary>
+    public IReadOnlyList<string> InUseChanges { get; }
 
-    public IReadOnlyList<string> OtherChanges => otherChanges;
+    public IReadOnlyList<string> OtherChanges { get; }
 
-    public IReadOnlyList<string> Conflicts => conflicts;
+    /// <summary>The objects for which this merge opens a conflict.</summary>
+    public IReadOnlyList<string> Conflicts { get; }
 
-    private static JsonObject Parse(ConfigurationDocument document) =>
-        JsonNode.Parse(ConfigurationText.Write(document with { Version = default }))!.AsObject();
+    private static (string, string?) Identity(UnusedVersion version) => (version.Name, version.Value);
 
-    // Validation has made the ids of a section unique.
-    private static JsonObject ByKey(JsonNode? section) => new((section?.AsArray() ?? []).Select(static item =>
-        KeyValuePair.Create<string, JsonNode?>((string)(item!["id"] ?? item["name"])!, item.DeepClone())));
-
-    private static List<string> Keys(JsonObject fields) => [.. fields.Select(static field => field.Key)];
-
-    // The order of resources and services matters. A side that has changed it provides it.
-    private static IEnumerable<string> Order(List<string> basis, List<string> preferred, List<string> other) =>
-        preferred.Intersect(basis).SequenceEqual(basis.Intersect(preferred))
-        && !other.Intersect(basis).SequenceEqual(basis.Intersect(other))
-            ? other.Union(preferred) : preferred.Union(other);
-
-    private JsonObject MergeFields(JsonObject basis, JsonObject preferred, JsonObject other, string prefix)
+    // After several merges one node may have had several versions, and an operator must be able to name each.
+    private static IEnumerable<UnusedVersion> Distinguish(IEnumerable<UnusedVersion> versions)
     {
-        JsonObject merged = [];
-        foreach (var key in Order(Keys(basis), Keys(preferred), Keys(other)))
+        var inUse = versions.First().InUse;
+        HashSet<string> taken = [inUse];
+        foreach (var version in versions)
         {
-            var (old, own, theirs) = (basis[key], preferred[key], other[key]);
-            var value = prefix.Length > 0 ? Choose(old, own, theirs, prefix + key)
-                : (own ?? theirs) is JsonArray ? MergeItems(old, own, theirs, key)
-                : key == Options ? MergeFields(Fields(old), Fields(own), Fields(theirs), $"{key}/")
-                : Choose(old, own, theirs, key);
-            if (value is not null) merged[key] = value;
+            var node = version.Node;
+            for (var number = 2; !taken.Add(node); number++) node = $"{version.Node.Split(':')[0]}:{number}";
+            yield return version with { Node = node, InUse = inUse };
         }
-
-        return merged;
-
-        static JsonObject Fields(JsonNode? section) => section?.AsObject() ?? [];
-    }
-
-    private JsonArray MergeItems(JsonNode? basis, JsonNode? preferred, JsonNode? other, string section) =>
-        new([.. MergeFields(ByKey(basis), ByKey(preferred), ByKey(other), $"{section}/")
-            .Select(static item => item.Value!.DeepClone())]);
-
-    private JsonNode? Choose(JsonNode? basis, JsonNode? preferred, JsonNode? other, string name)
-    {
-        if (JsonNode.DeepEquals(preferred, other)) return preferred?.DeepClone();
-        var takesOther = JsonNode.DeepEquals(preferred, basis);
-        (takesOther ? otherChanges : JsonNode.DeepEquals(other, basis) ? preferredChanges : conflicts).Add(name);
-        return (takesOther ? other : preferred)?.DeepClone();
     }
 }

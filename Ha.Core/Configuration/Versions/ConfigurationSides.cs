@@ -8,20 +8,18 @@ public sealed record ConfigurationSides(
 {
     public ConfigurationRecord Own => History.Current!;
 
-    /// <summary>Null if this node lacks the last version that both sides had.</summary>
-    public ConfigurationMerge? Merge(bool prefersOwn)
-    {
-        var common = History.Lineage().Intersect(Offer.Ancestors).FirstOrDefault();
-        // With an earlier version as the basis, a later removal on one side would look like no change.
-        return common is null || History.Find(common.Version) is not { } basis || basis.Hash != common.Hash ? null
-            : prefersOwn ? new(basis.Document, Own.Document, InUse) : new(basis.Document, InUse, Own.Document);
-    }
+    public ConfigurationMerge Merge(Func<ConfigurationDocument, bool> isValid) =>
+        new(FindBasis(), new(OtherNode, InUse), new(Node, Own.Document), isValid);
 
-    /// <summary>
-    /// What an operator gets by choosing a node: its version of the objects that both have changed, and all other
-    /// changes of both. If no such object explains the conflict, it is that node's whole configuration.
-    /// </summary>
-    public ConfigurationDocument Resolve(bool keepsOwn) =>
-        (Merge(keepsOwn) is { Conflicts.Count: > 0 } merge ? merge.Document : keepsOwn ? Own.Document : InUse)
-        with { Version = Own.Version };
+    // It must contain everything that both sides have had. Otherwise a later removal on one side would look like an
+    // addition on the other.
+    private ConfigurationDocument? FindBasis()
+    {
+        var common = History.Lineage.Insert(0, Own.Identity)
+            .Intersect(Offer.Ancestors.Add(new(Offer.Version, Offer.Hash))).ToList();
+        if (common is not [var newest, ..]) return null;
+        if (newest.Hash == Offer.Hash) return InUse;
+        return History.Find(newest.Version) is { } basis && basis.Hash == newest.Hash
+            && !common.Skip(1).Except(basis.Lineage).Any() ? basis.Document : null;
+    }
 }

@@ -14,6 +14,9 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
     public static readonly TimeSpan FetchTimeout = TimeSpan.FromSeconds(10);
 
     private ConfigurationFetch? fetch;
+
+    // What the peer said of the fetched version. By the end of the transfer, its report may describe a later one.
+    private (ConfigurationOffer Offer, ConfigurationOrigin? Origin) announced;
     private ReadOnlyMemory<byte> documentText;
     private ConfigurationOffer? ownOffer;
     private ConfigurationVersion shared = ConfigurationVersion.None;
@@ -158,7 +161,8 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
 
         if (fetch is not null && fetch.Version == offer.Version && fetch.Hash == offer.Hash
             && FindPeer(nodes.AgreedView, fetch.Peer) is not null) return;
-        if (FindPeer(nodes.AgreedView, wanted.Node) is null) return;
+        if (FindPeer(nodes.AgreedView, wanted.Node) is not { } holder) return;
+        announced = (offer, holder.Report?.Origin);
         fetch = new ConfigurationFetch(wanted.Node, offer.Version, offer.Hash, step.At);
         documents.SendRequest(fetch);
     }
@@ -190,21 +194,21 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
             return;
         }
 
-        if (conflicts.Current is not null || version <= OwnOffer.Version)
+        // A merge of two sides is adopted by both, even while a third one differs.
+        var isSuccessor = announced.Offer.Ancestors.Contains(new(OwnOffer.Version, OwnOffer.Hash));
+        if ((conflicts.Current is not null && !isSuccessor) || version <= OwnOffer.Version)
         {
             Borrow(from, reading, proposed.Text);
             return;
         }
 
-        var origin = from.Report?.Origin ?? new ConfigurationOrigin(from.Name, step.Now.Wall, "");
-        Adopt(reading.Document!, proposed, origin, from.Report?.Configuration?.Ancestors ?? []);
+        var origin = announced.Origin ?? new ConfigurationOrigin(from.Name, step.Now.Wall, "");
+        Adopt(reading.Document!, proposed, origin, announced.Offer.Ancestors);
     }
 
     private void Borrow(Peer from, ConfigurationReading reading, ReadOnlyMemory<byte> text)
     {
-        var (document, active) = (reading.Document!, reading.Active!);
-        var offer = from.Report?.Configuration is { } sent && ConfigurationChoice.IsSame(sent, OfferOf(active))
-            ? sent : OfferOf(active);
+        var (document, active, offer) = (reading.Document!, reading.Active!, announced.Offer);
         var difference = History.Current is { } own
             ? BorrowedConfiguration.Describe(nodes.LocalName, own.Document, from.Name, document, conflicts.IsOfFiles)
             : ReplicationMessages.ReplicationBorrowed(nodes.LocalName, from.Name, document.Version.ToString());

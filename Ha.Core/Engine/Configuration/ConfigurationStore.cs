@@ -47,7 +47,7 @@ internal sealed class ConfigurationStore
         var activation = new ConfigurationActivation(step, running, executor, fencing);
         replication = new ConfigurationReplication(options, step, nodes, events, running, documents, conflicts,
             activation);
-        Submissions = new Submissions(step, nodes, running, commands, replication, documents, conflicts);
+        Submissions = new Submissions(step, nodes, running, commands, replication, documents, conflicts, choice);
         warnings = new ConfigurationWarnings(nodes, transport, executor, conflicts, directives, replication);
     }
 

@@ -14,6 +14,9 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
 
     public void Forget() => Current = null;
 
+    /// <summary>The coordinator's merge succeeds its choice, while further sides wait for theirs.</summary>
+    public void Hold(ConfigurationOffer merged) => Current = new HeldContent(nodes.LocalName, merged);
+
     /// <summary>The coordinator chooses once it has all reports, and again only if no member runs its choice.</summary>
     public HeldContent? Find(ConfigurationOffer own)
     {

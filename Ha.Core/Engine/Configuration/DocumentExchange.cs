@@ -61,13 +61,14 @@ internal sealed class DocumentExchange(EngineOptions options, EngineStep step, N
 
     /// <summary>Has the driver parse a document. A <see cref="DocumentRead"/> returns the result.</summary>
     /// <param name="heldBefore">A document that has been active may name a node that has been removed.</param>
-    public void Read(
-        ConfigurationFetch document, ReadOnlyMemory<byte> text, bool heldBefore, ConfigurationDocument? present)
+    public void Read(ConfigurationFetch document, ReadOnlyMemory<byte> text, bool heldBefore,
+        ConfigurationDocument? present, bool isRollback = false)
     {
         document.BeginReading(++lastReading);
         step.Effects.Add(new ReadDocument
         {
             Number = lastReading, Text = text, Facts = Facts with { HeldBefore = heldBefore }, Present = present,
+            IsRollback = isRollback,
         });
     }
 }

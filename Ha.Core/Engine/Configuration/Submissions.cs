@@ -13,7 +13,8 @@ namespace Ha.Core.Engine.Configuration;
 /// </summary>
 internal sealed class Submissions(
     EngineStep step, NodeTable nodes, RunningConfiguration running, CommandTracker commands,
-    ConfigurationReplication replication, DocumentExchange documents, ConfigurationConflicts conflicts)
+    ConfigurationReplication replication, DocumentExchange documents, ConfigurationConflicts conflicts,
+    ContentChoice choice)
 {
     private const string ChangeInProgress = "another configuration change is in progress; retry when it has finished";
 
@@ -99,8 +100,8 @@ internal sealed class Submissions(
         if (commands.Awaited is not var (message, wanted) || !wanted.Awaits(from.Name, chunk)
             || documents.Take(wanted, chunk) is not { } text)
             return;
-        var heldBefore = message.Command.Kind == CommandKind.RollBack;
-        documents.Read(wanted, text, heldBefore, replication.History.Current?.Document);
+        var isRollback = message.Command.Kind == CommandKind.RollBack;
+        documents.Read(wanted, text, heldBefore: isRollback, replication.History.Current?.Document, isRollback);
     }
 
     /// <summary>Ties the document that was just accepted to its command.</summary>
@@ -148,23 +149,37 @@ internal sealed class Submissions(
     {
         if (!ConfigurationVersion.TryParse(command.ExpectedVersion!, out var expected))
             return new(RejectionCode.Malformed, $"invalid version '{command.ExpectedVersion}'; use the form 3.0");
-        if (command.DerivesFrom is { } sources && !AreAllSides(sources))
-        {
-            return new(RejectionCode.VersionConflict, "the cluster configuration has changed, or the nodes have "
-                + "conflicting versions of it; see 'ha-agent status'");
-        }
-
         var known = nodes.View is null || conflicts.Current is null
             ? [running.Active.Version] : replication.MemberOffers().Select(one => one.Offer.Version).ToImmutableArray();
-        return known.Contains(expected) ? null
+        return known.Contains(expected) ? RefuseSources(command)
             : new(RejectionCode.VersionConflict, "the cluster configuration has changed: the current version is "
                 + $"{running.Active.Version}, not {expected}; review the differences and reapply your change");
     }
 
     // Any submitted version supersedes those that were imported from differing files.
-    private bool AreAllSides(ImmutableArray<string> hashes) => conflicts is { Current: { } conflict, IsOfFiles: false }
-        ? conflict.Further.IsEmpty && hashes.Contains(conflict.Own.Hash) && hashes.Contains(conflict.Other.Hash)
-        : hashes.Length == 1;
+    private CommandRejection? RefuseSources(OperatorCommand command)
+    {
+        if (command.DerivesFrom is not { } hashes || conflicts.IsOfFiles || nodes.View is null) return null;
+        var (own, offers) = (replication.OwnOffer, KnownOffers());
+        if (conflicts.Current is not null)
+        {
+            // The new version follows this node's in the history, and so replaces it.
+            return hashes.Length == 2 && hashes.Contains(own.Hash) && hashes.Contains(running.Active.Hash)
+                && hashes.All(hash => offers.Exists(offer => offer.Hash == hash)) ? null
+                : new(RejectionCode.VersionConflict, MergeMessages.MergeInProgress().Text);
+        }
+
+        // A coordinator that has just returned may still be fetching a newer version.
+        return hashes is [var only] && only == own.Hash
+            && !offers.Exists(offer => offer.Version > own.Version && !IsRefused(offer)) ? null
+            : new(RejectionCode.VersionConflict, MergeMessages.MergeChangedMeanwhile().Text);
+    }
+
+    private bool IsRefused(ConfigurationOffer offer) => offer.Hash == replication.Refusal?.Hash;
+
+    private List<ConfigurationOffer> KnownOffers() =>
+        [.. replication.MemberOffers().Select(static one => one.Offer).Append(replication.Borrowed?.Offer)
+            .OfType<ConfigurationOffer>()];
 
     private void Configure(string id, OperatorCommand command, SubmittedDocument document)
     {
@@ -177,7 +192,8 @@ internal sealed class Submissions(
     {
         if (replication.Given is { Proposed: { } proposed } given && given.Operation == id)
         {
-            AdoptNext(id, proposed, command);
+            if (RefuseSources(command) is { } conflicting) commands.End(id, CommandState.Failed, conflicting.Detail);
+            else AdoptNext(id, proposed, command);
             return;
         }
 
@@ -202,10 +218,10 @@ internal sealed class Submissions(
         var request = new CommandMessage(id, command, commands.All.First(operation => operation.Id == id).RequestedAt);
         commands.Awaited = new AwaitedDocument(request, kept);
         commands.Remember(CommandTracker.Describe(request, CommandState.Queued));
-        documents.Read(kept, text, heldBefore: true, replication.History.Current?.Document);
+        documents.Read(kept, text, heldBefore: true, replication.History.Current?.Document, isRollback: true);
     }
 
-    // Newer than what any member has: that ends a conflict as well.
+    // Newer than what any member has. A command that names no sources replaces all of that.
     private void AdoptNext(string id, ProposedConfiguration proposed, OperatorCommand command)
     {
         if (proposed.Refusal is { } invalid)
@@ -214,13 +230,15 @@ internal sealed class Submissions(
             return;
         }
 
-        var known = replication.MemberOffers();
-        var next = replication.History.Next(proposed.Reading.Document!, known.Max(one => one.Offer.Version));
+        var known = KnownOffers();
+        var next = replication.History.Next(proposed.Reading.Document!, known.Max(static offer => offer.Version));
+        if (command.DerivesFrom is { } sources && !conflicts.IsOfFiles)
+            known.RemoveAll(offer => !sources.Contains(offer.Hash) && !IsRefused(offer));
         // A node that is absent may have an earlier version of either side of a conflict.
-        var earlier = conflicts.Current is null ? [] : known.SelectMany(static one => one.Offer.Ancestors).Distinct();
-        replication.Adopt(next, proposed,
-            new ConfigurationOrigin(command.Actor, step.Now.Wall, command.Reason),
-            [.. known.Select(one => new ConfigurationAncestor(one.Offer.Version, one.Offer.Hash)), .. earlier]);
+        var earlier = conflicts.Current is null ? [] : known.SelectMany(static offer => offer.Ancestors);
+        replication.Adopt(next, proposed, new ConfigurationOrigin(command.Actor, step.Now.Wall, command.Reason),
+            [.. known.Select(static offer => new ConfigurationAncestor(offer.Version, offer.Hash)).Union(earlier)]);
+        if (command.DerivesFrom is { Length: > 1 }) choice.Hold(replication.OwnOffer);
     }
 
     private static ConfigurationVersion VersionOf(string? text) =>

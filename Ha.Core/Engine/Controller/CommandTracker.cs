@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Transport;
@@ -68,10 +69,11 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         }
     }
 
-    /// <summary>On a new coordinator, fails the commands that were still queued on the old one.</summary>
+    /// <summary>On a new coordinator, fails the commands that were still queued on the old one, or lost with it.
+    /// </summary>
     public void TakeOver()
     {
-        foreach (var operation in All.Where(other => other.State == CommandState.Queued
+        foreach (var operation in All.Where(other => (other.State == CommandState.Queued || IsLost(other))
             && other.Id != Awaited?.Message.OperationId
             && Forwarded.All(command => command.OperationId != other.Id)).ToList())
         {
@@ -159,6 +161,11 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public bool IsReported(CommandSnapshot operation) =>
         operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone)
         && (!IsFinal(operation) || All.IndexOf(operation) < MaxReportedOperations);
+
+    // Only the old coordinator may have had the new configuration.
+    private bool IsLost(CommandSnapshot operation) =>
+        operation is { State: CommandState.Running, Command.ExpectedVersion: { } basis }
+        && ConfigurationVersion.TryParse(basis, out var version) && running.Active.Version <= version;
 
     private static Command? CommandOf(CommandSnapshot operation) =>
         operation.Command is { } wire ? Command.Of(wire) : null;

@@ -64,6 +64,6 @@ public sealed class CertificateMergeTests : IDisposable
                 [.. values.Select(static (file, side) => new FileValue(Layout.Certificate("shop"), "w", side, file))],
         };
         return new CertificateMerge(cluster.Blobs, static _ => Layout)
-            .Resolve(new(With(inUse), FileValues.Of(head, With(inUse)), With(other), configuration));
+            .Resolve(new(With(inUse), FileValues.Of(head, With(inUse)), [With(other)], configuration));
     }
 }

@@ -1,5 +1,9 @@
+using Ha.Agent.Control;
 using Ha.Agent.LoadBalancer;
 using Ha.Agent.Tests.Hosts;
+using Ha.Agent.Tests.Merges;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
@@ -9,13 +13,15 @@ namespace Ha.Agent.Tests.LoadBalancer;
 /// <summary>The node s1 has changed services while s2, whose configuration is in use, has changed others.</summary>
 public sealed class ConfigurationMergerTests : IDisposable
 {
+    private static readonly OperatorCommand Command = new() { Id = "1", Kind = CommandKind.Configure, Actor = "anna" };
+
     private readonly ServiceCluster cluster = new();
     private readonly ConfigurationMerger merger;
     private readonly ConfigurationRecord basis;
 
     public ConfigurationMergerTests()
     {
-        merger = new(cluster.Editor, cluster.Planner);
+        merger = new(cluster.Editor, Facts, static () => true);
         cluster.Put(Site("web"));
         basis = cluster.Editor.History.Current!;
     }
@@ -27,37 +33,121 @@ public sealed class ConfigurationMergerTests : IDisposable
     {
         cluster.Put(Site("x", 81));
 
-        Assert.Null(merger.Poll(Diverge(Site("web"), Site("y", 82))));
+        Merge(Site("web"), Site("y", 82));
 
-        Wait.Until(() => cluster.Document.Services.Length == 3, "the merged version");
+        Assert.Equal(["web 9001", "x 9001", "y 9001"], Services(cluster.Document));
+        Assert.Empty(ConfigurationMerger.Findings("s1", cluster.Document));
         Assert.All(["s1", "services/x", "s2", "services/y"],
             word => Assert.Contains(word, cluster.Editor.History.Current!.Reason));
     }
 
     [Fact]
-    public void SameService_IsAConflict_DuringWhichListsShowWhatIsInUse_AndChangesAreRejected()
+    public void BeforeTheMerge_ListsShowWhatIsInUse_AndChangesAreRejected()
     {
-        cluster.Put(Site("web", 80, 9002), Site("x", 81));
-        var sides = Diverge(Site("web", 80, 9003), Site("y", 82));
+        cluster.Put(Site("x", 81));
 
-        Assert.Contains("services/web", merger.Poll(sides)!.Sentence);
+        Diverge(Site("web"), Site("y", 82));
 
         Assert.Equal(["web", "y"],
             cluster.Send(new() { Action = ServiceAction.List }).Services!.Value.Select(status => status.Service.Id));
         Assert.Equal(ChangeRejectionKind.Conflict, cluster.TryPut(Site("z", 83))?.Kind);
-        Assert.Equal(["web 9002", "x 9001", "y 9001"], sides.Resolve(keepsOwn: true).Services
-            .Select(static service => $"{service.Id} {service.Servers[0].Address[^4..]}"));
     }
 
     [Fact]
-    public void ServicesThatAreInvalidTogether_AreAConflict_WhichOneWholeSideResolves()
+    public void SameService_IsTheOnlyConflict_WhichOtherChangesNeitherWaitForNorEnd()
+    {
+        cluster.Put(Site("web", 80, 9002), Site("x", 81));
+
+        Merge(Site("web", 80, 9003), Site("y", 82));
+        cluster.Put(Site("z", 83));
+
+        Assert.Equal(["web 9003", "x 9001", "y 9001", "z 9001"], Services(cluster.Document));
+        Assert.Contains("services/web", Assert.Single(ConfigurationMerger.Findings("s1", cluster.Document)).Sentence);
+        Assert.Equal(ChangeRejectionKind.Conflict, cluster.TryPut(Site("web", 80, 9004))?.Kind);
+        Assert.Equal(["web 9002", "x 9001", "y 9001", "z 9001"], Services(Resolve("s1")));
+        Assert.Equal(["web 9003", "x 9001", "y 9001", "z 9001"], Services(Resolve("s2")));
+        Assert.Empty(Resolve("s2").Conflicts);
+        Assert.Equal(RejectionCode.UnknownVersion, Read(Command with { Resolves = new("s3") }).Rejection?.Code);
+    }
+
+    [Fact]
+    public void WholeConfiguration_KeepsAnOpenConflict_AndMustNotChangeItsObject()
+    {
+        cluster.Put(Site("web", 80, 9002));
+        Merge(Site("web", 80, 9003));
+        ReadCommand Set(params ServiceDefinition[] services) => Read(Command with
+        {
+            Document = ConfigurationText.Write(basis.Document with { Services = [.. services] }),
+        });
+
+        Assert.Single(Set(Site("web", 80, 9003), Site("x", 81)).Proposed!.Reading.Document!.Conflicts);
+        Assert.Equal(RejectionCode.InvalidConfiguration, Set(Site("web", 80, 9002)).Rejection?.Code);
+        Assert.Equal(RejectionCode.InvalidConfiguration, Set().Rejection?.Code);
+    }
+
+    [Fact]
+    public void ServicesThatAreInvalidTogether_AreTheOnlyConflicts_AndEitherChoiceIsValid()
+    {
+        cluster.Put(Site("x", 81), Site("z", 83));
+
+        Merge(Site("web"), Site("y", 81));
+
+        Assert.Equal(["web 9001", "y 9001", "z 9001"], Services(cluster.Document));
+        Assert.Equal(["web 9001", "x 9001", "z 9001"], Services(Resolve("s1")));
+    }
+
+    [Fact]
+    public void UnusedVersions_AreListedWithMasks_AndAreInNoDocumentOrDifference()
+    {
+        const string secret = "http-request set-header Authorization hunter2";
+        cluster.Put(Site("web") with { BackendLines = [secret] });
+        var history = cluster.Editor.History;
+        Merge(Site("web", 80, 9003));
+        ControlReply Ask(ControlMethod method) => ConfigurationReplies.Of(
+            new(method) { Version = method == ControlMethod.ConfigurationDifferences ? $"{basis.Version}" : null },
+            new(cluster.Editor.History, history));
+
+        var conflict = Assert.Single(Ask(ControlMethod.ConfigurationConflicts).Conflicts!.Value);
+        var shown = Ask(ControlMethod.Configuration).Configuration!;
+
+        Assert.Equal(("services/web", "s2", "s1"), (conflict.Name, conflict.InUse, conflict.Node));
+        Assert.All(conflict.Differences.AddRange(Ask(ControlMethod.ConfigurationDifferences).Differences!.Value),
+            static difference => Assert.DoesNotContain("hunter2", $"{difference}"));
+        Assert.Empty(ConfigurationText.Read(shown.Document!.Value.Span).Conflicts);
+        Assert.True(shown.IsUnsaved);
+    }
+
+    [Fact]
+    public async Task FailedChange_AfterAMergeThatNeverWentLive_IsUndoneWithoutTheMerge()
     {
         cluster.Put(Site("x", 81));
-        var sides = Diverge(Site("web"), Site("y", 81));
+        var live = cluster.Document.Version;
+        Merge(Site("web"), Site("y", 82));
+        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static why => Assert.Fail(why.Text));
 
-        Assert.Equal(ServiceFinding.ConfigurationConflict, merger.Poll(sides)?.Kind);
+        await rollback.RestoreAsync(new(ServiceCluster.Set, cluster.Document.Version, live, []));
+        cluster.Put(Site("z", 83));
+        await rollback.RestoreAsync(new(ServiceCluster.Set, cluster.Document.Version, live, []));
 
-        Assert.Equal(["web", "y"], sides.Resolve(keepsOwn: false).Services.Select(static service => service.Id));
+        Assert.Equal(["web 9001", "x 9001", "y 9001"], Services(cluster.Document));
+    }
+
+    [Theory]
+    [InlineData(null, 1, false)]
+    [InlineData(null, 31, true)]
+    [InlineData(false, 1, true)]
+    public void Command_ReplacesBothSides_OnlyIfNoMergeIsPossible(bool? canMerge, int seconds, bool replaces)
+    {
+        var time = new VirtualTime();
+        using var diverged = new ServiceCluster(time);
+        var waiting = new ConfigurationMerger(diverged.Editor, Facts, () => canMerge);
+        diverged.Diverge(basis, basis.Document);
+
+        waiting.Poll();
+        time.Run(TimeSpan.FromSeconds(seconds));
+        waiting.Poll();
+
+        Assert.Equal(replaces, waiting.Restrict(Command).DerivesFrom is null);
     }
 
     [Fact]
@@ -75,6 +165,20 @@ public sealed class ConfigurationMergerTests : IDisposable
         Assert.Null(await change);
     }
 
-    private ConfigurationSides Diverge(params ServiceDefinition[] services) =>
+    private static IEnumerable<string> Services(ConfigurationDocument document) =>
+        document.Services.Select(static service => $"{service.Id} {service.Servers[0].Address[^4..]}").Order();
+
+    private ReadCommand Read(OperatorCommand command) => ReadCommand.Of(command, Facts, cluster.Document);
+
+    private ConfigurationDocument Resolve(string node) =>
+        Read(Command with { Resolves = new(node) }).Proposed!.Reading.Document!;
+
+    private void Diverge(params ServiceDefinition[] services) =>
         cluster.Diverge(basis, basis.Document with { Version = new(9, 0), Services = [.. services] });
+
+    private void Merge(params ServiceDefinition[] services)
+    {
+        Diverge(services);
+        merger.Poll();
+    }
 }

@@ -34,7 +34,7 @@ internal sealed class ServiceCluster : IDisposable
     private readonly ServiceRequests requests;
     private readonly ConfigurationStore store;
 
-    public ServiceCluster()
+    public ServiceCluster(TimeProvider? clock = null)
     {
         store = new(Directory.CreateDirectory(StateDirectory).FullName, ConfigurationHistory.Empty, static _ => { })
         {
@@ -56,13 +56,16 @@ internal sealed class ServiceCluster : IDisposable
         };
         generator = new(Host,
             static (_, _) => [new("s1", "s1", "127.0.0.1:10694"), new("s2", "s2", "127.0.0.2:10694")]);
-        Planner = new(Host, generator, new(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(0.5)));
-        Editor = new(store, (command, proposed, _) => Task.FromResult(Submit(command, proposed)), () => Snapshot)
+        Planner = new(Host, generator, Facts);
+        Editor = new(() => store.State, (command, proposed, _) => Task.FromResult(Submit(command, proposed)),
+            () => Snapshot, clock ?? TimeProvider.System)
         {
             Timeout = TimeSpan.FromMinutes(2),
         };
         requests = new(Host, generator, Planner, Editor);
     }
+
+    public static ClusterFacts Facts { get; } = new(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(0.5));
 
     public TemporaryFolder Folder { get; } = new();
 
@@ -103,17 +106,16 @@ internal sealed class ServiceCluster : IDisposable
             .Select(static to => new ServiceServer { Address = $"127.0.0.1:{to}" })],
     };
 
-    public void Adopt(ConfigurationDocument document, string reason = "") =>
-        store.Store(store.Current.Adopt(store.Current.Next(document), "test", DateTimeOffset.UnixEpoch, reason));
+    public void Adopt(ConfigurationDocument document, string reason = "", string actor = "test") =>
+        store.Store(store.Current.Adopt(store.Current.Next(document), actor, DateTimeOffset.UnixEpoch, reason));
 
     /// <summary>Makes this node run the configuration of s2, which derives from an own version.</summary>
-    public ConfigurationSides Diverge(ConfigurationRecord basis, ConfigurationDocument other)
+    public void Diverge(ConfigurationRecord basis, ConfigurationDocument other)
     {
         var sides = new ConfigurationSides("s1", store.Current, "s2", other,
             new(other.Version, ConfigurationText.Hash(other), [new(basis.Version, basis.Hash)]));
         store.Store(store.Current, sides);
         Snapshot = ExampleCluster.Pair() with { HasConfigurationConflict = true };
-        return sides;
     }
 
     public ControlReply Send(ServiceRequest request) => Task.Run(() =>
@@ -179,7 +181,8 @@ internal sealed class ServiceCluster : IDisposable
         Assert.Equal(Document.Version.ToString(), command.ExpectedVersion);
         Adopt(Rivals.TryDequeue(out var rival)
             ? Document with { Services = Document.Services.Add(rival) } : proposed.Reading.Document!,
-            command.Reason);
+            command.Reason, command.Actor);
+        Snapshot = null;
         return new(command.Id, null);
     }
 }

@@ -163,9 +163,11 @@ public class SchemaTests
     {
         if (!compared.Add(type.Type)) return;
         var members = schema.GetProperty("properties");
-        Assert.Equal(type.Properties.Select(property => property.Name).Order(StringComparer.Ordinal),
+        // Only the cluster writes this section.
+        var properties = type.Properties.Where(static property => property.Name != "conflicts").ToList();
+        Assert.Equal(properties.Select(property => property.Name).Order(StringComparer.Ordinal),
             members.EnumerateObject().Select(member => member.Name).Order(StringComparer.Ordinal));
-        foreach (var property in type.Properties)
+        foreach (var property in properties)
         {
             var member = members.GetProperty(property.Name);
             var required = schema.TryGetProperty("required", out var names)

@@ -1,6 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Engine.Configuration;
 using static Ha.Core.Tests.Engine.ConfiguredCluster;
@@ -64,6 +65,7 @@ public sealed class ConfigurationConflictScenarios
         Edit(cluster, "s2", "blue");
         cluster.StartAll();
         cluster.RunUntil(() => cluster.Names.All(name => cluster[name].Snapshot.HasConfigurationConflict), Long);
+        cluster.RunUntil(() => cluster["s1"].Snapshot.OverriddenNodes.Length == 1, Long);
         var (own, other) = (cluster["s2"].History.Current!, cluster["s1"].History.Current!);
         CommandRejection? Submit(params string[] sources)
         {
@@ -94,6 +96,29 @@ public sealed class ConfigurationConflictScenarios
         var third = VersionConflictMessages.VersionConflictOtherNode("s3", "2.0");
         Assert.Equal(VersionConflictMessages.VersionConflictInContent("s1", "s2", "2.0", [third]).Text,
             cluster["s1"].Events.Last(one => one.Kind == EventKind.ConfigurationConflict).Sentence);
+    }
+
+    [Fact]
+    public void MergeOfTwoOfThreeSides_IsAdoptedByThoseTwo_AndTheThirdKeepsItsOwn()
+    {
+        var cluster = new ScenarioCluster(AutoFailback.On, "s1", "s2", "s3");
+        foreach (var name in cluster.Names) Edit(cluster, name, $"of-{name}");
+        cluster.StartAll();
+        cluster.RunUntil(() => cluster["s1"].Snapshot.OverriddenNodes.Length == 2, Long);
+        ConfigurationRecord Own(string name) => cluster[name].History.Current!;
+        var third = Own("s3");
+
+        cluster["s2"].Ask(Ask(CommandKind.Configure) with
+        {
+            Document = ConfigurationText.Write(WithResource(Own("s1").Document, "of-s2")), ExpectedVersion = "2.0",
+            DerivesFrom = [Own("s2").Hash, Own("s1").Hash],
+        });
+        cluster.RunUntil(() => cluster.Names.All(name => cluster[name].Snapshot.ConfigurationVersion == "3.0"), Long);
+        cluster.Run(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(Own("s1").Hash, Own("s2").Hash);
+        Assert.Same(third, Own("s3"));
+        Assert.Equal("s3", Assert.Single(cluster["s3"].Snapshot.OverriddenNodes));
     }
 
     [Fact]
