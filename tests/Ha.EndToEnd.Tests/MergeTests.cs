@@ -1,4 +1,4 @@
-using System.Text.RegularExpressions;
+using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Hosts;
@@ -28,7 +28,7 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
         cluster.S1.Put(WebServers.Service("web", 80, servers: 1));
         var renewed = "";
 
-        Partitioned(() =>
+        Partitioned(cluster, () =>
         {
             renewed = cluster.S2.Renew("shop");
             Lab.S1.Run("ha-agent", "certificate", "remove", "spare", "--wait");
@@ -42,8 +42,9 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
         foreach (var port in (int[])[8001, 8002, 8003]) WaitFor($"https://{Vip}:{port}/", static _ => true);
         WaitFor($"https://{Vip}/", response => response.Fingerprint == renewed);
         WaitUntilNoConflict();
+        var common = cluster.Cluster.Nodes[0].Snapshot!.ConfigurationVersion!;
 
-        Partitioned(() =>
+        Partitioned(cluster, () =>
         {
             var web = WebServers.Service("web", 80);
             cluster.S1.Put(web with { Servers = [new() { Address = WebServers.Address(3) }] });
@@ -54,20 +55,30 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
             cluster.S2.Put(WebServers.Service("right", 82, servers: 1));
         });
 
-        var remedy = Match.Empty;
-        var printed = new Regex("`ha-agent config resolve (?<kept>s.)` on (?<on>s.)", RegexOptions.NonBacktracking);
-        LabClock.WaitUntil(() => (remedy = printed.Match(Status())).Success, LoadBalancerClient.Timeout, Status);
-        var node = Lab.Nodes.Single(one => one.Name == remedy.Groups["on"].Value);
-        var (served, overridden) = node == Lab.S2 ? ("web3", "web4") : ("web4", "web3");
+        LabClock.WaitUntil(
+            () => RemedyTests.Find(Status(), "config resolve") is not null, LoadBalancerClient.Timeout, Status);
+        var conflict = Assert.Single(JsonSerializer.Deserialize(
+            Lab.S1.Run("ha-agent", "config", "conflicts", "--json"), HaJson.Default.ImmutableArrayObjectConflict));
+        var remedy = RemedyTests.Find(Status(), $"config resolve {conflict.Node}");
+        var (served, unused) = conflict.InUse == "s1" ? ("web3", "web4") : ("web4", "web3");
+        foreach (var port in (int[])[81, 82]) WaitFor($"http://{Vip}:{port}/", static _ => true);
+        var conflicts = Lab.S2.Run("sh", "-c", RemedyTests.Find(Status(), "config conflicts")!);
+        output.WriteLine(Status() + conflicts);
+        Assert.All(["services/web", WebServers.Address(3), WebServers.Address(4)],
+            word => Assert.Contains(word, conflicts));
         WaitFor($"http://{Vip}/", response => response.Body == served);
-        Assert.Contains("services/web", Status());
-        Assert.Equal(
-            cluster.S1.Services.Select(static one => one.Tag), cluster.S2.Services.Select(static one => one.Tag));
-        Assert.NotEqual(0, node.Try("ha-agent", "service", "set", "shop", "--balance", "random").ExitCode);
+        Assert.Equal(4, Lab.S2.Try("ha-agent", "service", "set", "web", "--balance", "random").ExitCode);
+        Assert.NotEqual(0, Lab.S2.Try("ha-agent", "config", "rollback", common, "--wait").ExitCode);
 
-        node.Run("ha-agent", "config", "resolve", remedy.Groups["kept"].Value, "--wait");
+        // None of these ends the conflict.
+        var merged = cluster.Cluster.Nodes[0].Snapshot!.ConfigurationVersion!;
+        Lab.S2.Run("ha-agent", "service", "set", "shop", "--balance", "random", "--wait");
+        Lab.S2.Run("ha-agent", "config", "rollback", merged, "--wait");
+        Lab.S1.Run("sh", "-c", "ha-agent config show > /root/same.json && ha-agent config set /root/same.json --wait");
 
-        WaitFor($"http://{Vip}/", response => response.Body == overridden);
+        Lab.S1.Run("sh", "-c", remedy!);
+
+        WaitFor($"http://{Vip}/", response => response.Body == unused);
         foreach (var port in (int[])[81, 82]) WaitFor($"http://{Vip}:{port}/", static _ => true);
         WaitUntilNoConflict();
     }
@@ -94,6 +105,17 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
         cluster.Dispose();
     }
 
+    internal static void Partitioned(LoadBalancerCluster cluster, Action changes)
+    {
+        void WaitForViews(int members) => LabClock.WaitUntil(() => cluster.Cluster.Nodes
+            .All(node => node.Snapshot?.View?.Members.Length == members), LoadBalancerClient.Timeout, cluster.Describe);
+        cluster.Lab.Switch.Cut(cluster.Lab.S2);
+        WaitForViews(1);
+        changes();
+        cluster.Lab.Switch.Heal();
+        WaitForViews(2);
+    }
+
     private string Status() => Lab.S1.Try("ha-agent", "status").Output;
 
     private void WaitFor(string url, Func<SiteResponse, bool> fits) =>
@@ -104,16 +126,5 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
         cluster.WaitUntilStable();
         LabClock.WaitUntil(() => cluster.Cluster.Nodes[0].Snapshot is
             { HasConfigurationConflict: false, ServiceFindings.IsEmpty: true }, LoadBalancerClient.Timeout, Status);
-    }
-
-    private void Partitioned(Action changes)
-    {
-        void WaitForViews(int members) => LabClock.WaitUntil(() => cluster.Cluster.Nodes
-            .All(node => node.Snapshot?.View?.Members.Length == members), LoadBalancerClient.Timeout, Status);
-        Lab.Switch.Cut(Lab.S2);
-        WaitForViews(1);
-        changes();
-        Lab.Switch.Heal();
-        WaitForViews(2);
     }
 }
