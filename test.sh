@@ -13,6 +13,8 @@
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/simulation.md)
 #   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
+#   ./test.sh merges [20000] [--from N]
+#                                  that many seeds of changes during partitions, crashes and full disks
 #   ./test.sh golden               rewrites the golden files of the messages and the generated reference pages
 # Exit codes: 0 all tests passed, 1 a test or the build failed, 2 usage.
 set -euo pipefail
@@ -64,6 +66,28 @@ run_model() {
     exit $((bad > 0))
 }
 
+# run_merges [COUNT] [--from SEED] : the seeded test of acknowledged changes, on all processors.
+run_merges() {
+    local count=20000 from=1
+    if [[ "${1:-}" =~ ^[1-9][0-9]*$ ]]; then
+        count=$1
+        shift
+    fi
+    if [ $# -eq 2 ] && [ "$1" = --from ] && [[ "$2" =~ ^[0-9]+$ ]]; then from=$2
+    elif [ $# -gt 0 ]; then usage >&2 && exit 2; fi
+    need_dotnet
+    step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
+    # As for the simulator, these two settings save processor time.
+    if HA_MERGE_FROM=$from HA_MERGE_SEEDS=$count DOTNET_GCgen0size=0x4000000 DOTNET_TieredPGO=1 \
+        timeout $((count + 300)) dotnet test artifacts/bin/Ha.Agent.Tests/release/Ha.Agent.Tests.dll --nologo \
+        --filter MergeFaultTests; then
+        echo "1 passed, 0 failed"
+        exit 0
+    fi
+    echo "0 passed, 1 failed"
+    exit 1
+}
+
 run_troubles() {
     need_dotnet
     if [ "${1:-}" = --list ]; then
@@ -93,6 +117,7 @@ golden)
     exit
     ;;
 faults | troubles) run_troubles "${@:2}" ;;
+merges) run_merges "${@:2}" ;;
 model) run_model "${@:2}" ;;
 seeds) run_seeds "${@:2}" ;;
 -h | --help) usage && exit ;;

@@ -27,6 +27,9 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
     /// <summary>Content that is valid, but fails the reload.</summary>
     public string Unloadable { get; set; } = "unloadable";
 
+    /// <summary>The files that a file's text refers to. Validation fails without them.</summary>
+    public Func<string, IEnumerable<string>> Needs { get; set; } = static _ => [];
+
     /// <summary>Precedes each change of the files.</summary>
     public Action Changing { get; set; } = static () => { };
 
@@ -42,7 +45,9 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
     public string TextOf(ManagedFile file) => Encoding.UTF8.GetString(read(file.Hash));
 
     public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) =>
-        Find(proposed, Invalid);
+        [.. Find(proposed, Invalid), .. proposed.Files.Select(TextOf).SelectMany(Needs)
+            .Except(proposed.Files.Select(static file => file.Path)).Except(Files.Keys)
+            .Select(path => new FileError { Node = node, Path = path, Message = "missing" })];
 
     public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target)
     {

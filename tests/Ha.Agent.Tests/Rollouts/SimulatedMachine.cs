@@ -56,6 +56,13 @@ internal sealed class SimulatedMachine : IStoreDisk
         Service.Files.Clear();
     }
 
+    public void CopyDiskOf(SimulatedMachine other)
+    {
+        foreach (var (hash, content) in other.Blobs) Blobs[hash] = content;
+        foreach (var (key, content) in other._records) _records[key] = content;
+        foreach (var (path, text) in other.Service.Files) Service.Files[path] = text;
+    }
+
     public string AddBlob(byte[] content)
     {
         if (IsFull || Agent is null) throw new IOException("no space left on device");
