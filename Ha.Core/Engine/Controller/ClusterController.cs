@@ -255,6 +255,9 @@ internal sealed class ClusterController
             var plan = decided with { Graph = handover.WithoutWhatServes(decided.Graph) };
             driver.Run(plan, scheduler.Placements, state, guard.Without);
             pace.Trust(driver.IsPlain);
+            // A command that is still running either reaches its node, or is rolled back.
+            if (!Commands.All.Exists(static command => command.State == CommandState.Running))
+                intents.DropOverriddenPins(scheduler.Placements);
         }
     }
 

@@ -115,6 +115,17 @@ internal sealed class IntentStore(EngineStep step, NodeTable nodes, EventLog eve
         Change(Current with { Pins = Current.Pins.RemoveRange(obsolete) });
     }
 
+    /// <summary>A failover ends an operator's placement, or the group would return whatever its settings say.</summary>
+    public void DropOverriddenPins(ImmutableArray<GroupPlacement> placements)
+    {
+        if (Current.Pins.IsEmpty) return;
+        var overridden = placements.Where(placement => placement is { Blocked: false, Nodes: [var node] }
+                && Current.Pins.GetValueOrDefault(placement.Group, node) != node
+                && running.Active.GroupNamed(placement.Group) is { IsClone: false })
+            .Select(static placement => placement.Group).ToList();
+        if (overridden.Count > 0) Change(Current with { Pins = Current.Pins.RemoveRange(overridden) });
+    }
+
     private void ReportEnd(string resource, ServerIntent intent)
     {
         var stateEnds = intent.Until <= step.Now.Wall;
