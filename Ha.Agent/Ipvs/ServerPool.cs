@@ -54,6 +54,8 @@ internal sealed class ServerPool
         {
             yield return $"{(present is null ? "-A" : "-E")} {Selector} -s {Scheduler}"
                 + (Definition.Persistence is { } time ? $" -p {(long)time.TotalSeconds}" : "")
+                // Otherwise the clients that hash to a server with weight 0 are refused.
+                + (Scheduler is "sh" or "mh" ? $" -b {Scheduler}-fallback" : "")
                 + (Definition.OnePacket == true ? " -o" : "");
         }
 
@@ -114,7 +116,7 @@ internal sealed class ServerPool
     {
         var usesBackups = !HasQuorum && servers.Exists(static server => server is { IsBackup: true, IsUp: true });
         bool IsUsed(Server server) => server.IsUp && server.IsBackup == usesBackups;
-        return servers.Where(server => IsUsed(server) || Definition.Quiesce == true).ToDictionary(
+        return servers.Where(server => IsUsed(server) || (Definition.Quiesce == true && !server.IsBackup)).ToDictionary(
             static server => server.Address, server =>
                 new IpvsDestination(ForwardingOf(server), IsUsed(server) ? server.Weight : 0));
     }
