@@ -114,7 +114,8 @@ public sealed class VirtualRouter(VrrpInstance instance, bool holds, MonotonicTi
         if (match != VrrpMatch.Equal)
         {
             NoteMismatch(received, envelope.Source, match, now);
-            return false;
+            // keepalived 2.3.3 accepts another address list, and would preempt a node that does not yield.
+            if (match != VrrpMatch.Addresses) return false;
         }
 
         (own, master) = (own with { Checksum = received.Checksum }, envelope.Source);

@@ -2,7 +2,8 @@ using System.Net;
 
 namespace Ha.Core.Compatibility.Vrrp;
 
-/// <summary>How an advertisement relates to a virtual router. keepalived drops one that differs in a setting.</summary>
+/// <summary>How an advertisement relates to a virtual router. keepalived drops one that differs in a setting,
+/// except that later versions accept other addresses.</summary>
 public enum VrrpMatch
 {
     Equal,

@@ -119,7 +119,7 @@ public sealed class VrrpTests
     [InlineData(VrrpMatch.Version)]
     [InlineData(VrrpMatch.Addresses)]
     [InlineData(VrrpMatch.Destination)]
-    public void DifferentSetting_KeepsABackupFromStarting_AndDoesNotDeposeAMaster(VrrpMatch difference)
+    public void DifferentSetting_KeepsABackupFromStarting_AndOnlyOtherAddressesDeposeAMaster(VrrpMatch difference)
     {
         var other = difference switch
         {
@@ -140,7 +140,7 @@ public sealed class VrrpTests
         Assert.Equal(difference, router.Mismatch?.Difference);
         BecomeMaster();
         router.Receive(other with { Priority = 255 }, envelope, Local, now);
-        Assert.Equal(RouterState.Master, After(10));
+        Assert.Equal(difference == VrrpMatch.Addresses ? RouterState.Yielding : RouterState.Master, After(10));
     }
 
     [Fact]
