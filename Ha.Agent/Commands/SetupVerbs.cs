@@ -25,7 +25,7 @@ internal static class SetupVerbs
         var print = Flag("--print", "Print the cluster configuration that setup would write; change nothing");
         var convert = Flag("--convert", "Convert a running cluster with systemd:haproxy to HAProxy on all nodes");
         var dryRun =
-            Flag("--dry-run", "With --convert or --from-keepalived: check and print the result; change nothing");
+            Flag("--dry-run", "With --convert, --from-keepalived or --to-keepalived: print the plan; change nothing");
         var fromKeepalived =
             Flag("--from-keepalived", "Import this node's keepalived.conf, and take over from keepalived");
         var toKeepalived = Flag("--to-keepalived", "Return this node to the keepalived that it took over from");
@@ -60,7 +60,7 @@ internal static class SetupVerbs
             foreach (var option in new[] { fromKeepalived, toKeepalived })
                 Excludes(result, option, address, service, allNodes, oneNode, checkPort, print, invite, convert);
             Excludes(result, toKeepalived, fromKeepalived, peer, fast, join);
-            Requires(result, dryRun, convert, fromKeepalived);
+            Requires(result, dryRun, convert, fromKeepalived, toKeepalived);
             Requires(result, force, fromKeepalived, toKeepalived);
             Requires(result, keepFiles, join);
         });

@@ -77,7 +77,7 @@ internal sealed class NodeServices : IDisposable
         void Warn(string resource, Message message) => reports.OfResource(resource, message);
         var virtualIps = new VirtualIps(new VirtualIpResource(agent.Routes, announcer), Addresses)
         {
-            IsShared = Bridge.Shares, HandOver = Bridge.HandOver,
+            Node = agent.Node, IsShared = Bridge.Shares, HandOver = Bridge.HandOver,
         };
         Operations = new LocalResources(virtualIps,
             new AgentClasses(environment, programs, Haproxies, new HeartbeatService(

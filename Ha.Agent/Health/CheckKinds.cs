@@ -13,6 +13,7 @@ internal sealed class CheckKinds(ScriptEnvironment environment, ProgramRun progr
     private readonly BusyServiceCheck tcp = new(new TcpCheck(), findBusy);
     private readonly BusyServiceCheck http = new(new HttpCheck(environment, programs, agent), findBusy);
     private readonly InterfaceCheck link = new();
+    private readonly UdpCheck udp = new();
     private readonly DnsCheck dns = new();
     private readonly ProcessCheck process = new();
     private readonly SystemdCheck systemd = new(new SystemdUnit(environment, programs));
@@ -31,5 +32,6 @@ internal sealed class CheckKinds(ScriptEnvironment environment, ProgramRun progr
         CheckKind.Exec => exec,
         CheckKind.Service => service,
         CheckKind.Interface => link,
+        CheckKind.Udp => udp,
     };
 }

@@ -81,6 +81,18 @@ internal sealed class CheckSocket : IDisposable
         return left > TimeSpan.Zero && socket.Poll(left, SelectMode.SelectRead);
     }
 
+    /// <summary>Whether a datagram or an ICMP error arrives within the given time.</summary>
+    public bool Reacts(TimeSpan within)
+    {
+        List<Socket> readable = [socket], failed = [socket];
+        Socket.Select(readable, checkWrite: null, failed, within);
+        return readable.Count + failed.Count > 0;
+    }
+
+    /// <summary>Takes what <see cref="Reacts"/> has found.</summary>
+    /// <exception cref="SocketException">It is an ICMP error.</exception>
+    public int ReceiveNow(Span<byte> buffer) => socket.Receive(buffer);
+
     public void Dispose() => socket.Dispose();
 
     private static void Bind(Socket opened, string name)

@@ -29,20 +29,38 @@ internal sealed class ProcessCheck : ICheckKind
 
     private static CheckFinding ByName(CheckAttempt attempt)
     {
-        var name = attempt.Parameter(CheckParameters.Name);
+        var (name, command) = (attempt.Check.Target, CommandSyntax.Split(attempt.Parameter(CheckParameters.Command)));
         var min = int.Parse(attempt.Parameter(CheckParameters.MinProcesses, "1"), CultureInfo.InvariantCulture);
         var found = 0;
         var zombies = 0;
         foreach (var process in ProcessTable.Ids())
         {
             if (attempt.Left == TimeSpan.Zero) throw new TimeoutException();
-            if (StateOf(process) is not { } state || !IsNamed(process, state.Name, name)) continue;
+            if (StateOf(process) is not { } state || !(command.IsEmpty ? IsNamed(process, state.Name, name)
+                : Runs(process, command, attempt.Parameter(CheckParameters.Match)))) continue;
             if (state.State is 'Z' or 'X') zombies++;
             else found++;
         }
 
         return found >= min ? CheckFinding.Good(CheckResultMessages.ProcessCheckRunning(found))
             : CheckFinding.Bad(CheckResultMessages.ProcessCheckTooFew(name, found, min, zombies));
+    }
+
+    private static bool Runs(int process, ImmutableArray<string> command, string match)
+    {
+        try
+        {
+            // Each argument ends with a zero byte.
+            var (line, wanted) = (File.ReadAllText($"/proc/{process}/cmdline"), string.Join('\0', command));
+            return match == CheckParameters.Initial && command.Length > 1
+                ? line.StartsWith(wanted, StringComparison.Ordinal)
+                : match is CheckParameters.Partial or CheckParameters.Initial
+                    ? line.StartsWith(wanted + '\0', StringComparison.Ordinal) : line == wanted + '\0';
+        }
+        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException && Shortage.Of(gone) is null)
+        {
+            return false;
+        }
     }
 
     private static bool IsNamed(int process, string known, string wanted)

@@ -14,6 +14,9 @@ internal sealed record NetworkInterface(
     public bool IsShared => this is
         { IsUp: true, HasCarrier: true, IsLoopback: false, ResolvesNeighbours: true, HardwareAddress.IsEmpty: false };
 
+    /// <summary>The index of the interface below a macvlan or VLAN; 0 if there is none.</summary>
+    public int Parent { get; init; }
+
     /// <summary>Hardware address as <c>02:00:00:00:00:01</c>.</summary>
     public string HardwareText => NeighbourFrames.Text(HardwareAddress.Span);
 }

@@ -3,6 +3,7 @@ namespace Ha.Agent.Netlink;
 /// <summary>The macvlan interfaces of virtual MAC addresses. Each change returns 0 or the error number.</summary>
 internal sealed partial class RouteSocket
 {
+    private const ushort DeleteLink = 17;
     private const ushort LinkParent = 5;
     private const ushort LinkData = 2;
     private const ushort MacvlanMode = 1;
@@ -25,15 +26,17 @@ internal sealed partial class RouteSocket
 
     public int SetLink(int index, bool isUp) => socket.Exchange(BeginLinkChange(index, 0, isUp));
 
+    public int RemoveLink(int index) => socket.Exchange(BeginLinkChange(index, 0, type: DeleteLink));
+
     // The value's length must be a multiple of four.
     private static byte[] Nested(ushort type, ReadOnlySpan<byte> value) =>
         [.. BitConverter.GetBytes((ushort)(value.Length + 4)), .. BitConverter.GetBytes(type), .. value];
 
-    private NetlinkMessage BeginLinkChange(int index, int flags, bool? isUp = null)
+    private NetlinkMessage BeginLinkChange(int index, int flags, bool? isUp = null, ushort type = NewLink)
     {
         // struct ifinfomsg: family, index, flags, and the mask of the flags to change.
         ReadOnlySpan<uint> fixedPart = [0, (uint)index, isUp == true ? LinkUp : 0, isUp is null ? 0 : LinkUp];
-        return new(new byte[RequestBytes], NewLink, (ushort)(Request | Acknowledge | flags), socket.NextSequence(),
+        return new(new byte[RequestBytes], type, (ushort)(Request | Acknowledge | flags), socket.NextSequence(),
             MemoryMarshal.AsBytes(fixedPart));
     }
 

@@ -228,7 +228,11 @@ internal sealed partial class RouteSocket : IDisposable
             MemoryMarshal.Read<int>(body[4..]), Text(NetlinkMessage.Find(attributes, LinkName)),
             (flags & LinkUp) != 0, (flags & LinkLowerUp) != 0, (flags & LinkLoopback) != 0,
             hardware.Length == 6 ? hardware.ToArray() : default(ReadOnlyMemory<byte>), Text(kind),
-            (flags & LinkNoArp) == 0, !NetlinkMessage.Find(attributes, LinkMaster).IsEmpty);
+            (flags & LinkNoArp) == 0, !NetlinkMessage.Find(attributes, LinkMaster).IsEmpty)
+        {
+            Parent = NetlinkMessage.Find(attributes, LinkParent) is { Length: 4 } parent
+                ? MemoryMarshal.Read<int>(parent) : 0,
+        };
     }
 
     private List<byte[]> List(ushort type, int fixedBytes, string purpose) =>

@@ -1,4 +1,5 @@
 using Ha.Agent.Configuration;
+using Ha.Core.Compatibility.Keepalived;
 
 namespace Ha.Agent.Provisioning;
 
@@ -16,6 +17,9 @@ internal sealed record NewCluster
 
     /// <summary>Whether a dead node is detected after 20 ms.</summary>
     public bool Fast { get; init; }
+
+    /// <summary>The timers that a migrated pair needs; null for a new cluster.</summary>
+    public MigrationTimers? Timers { get; init; }
 }
 
 /// <summary>The texts of ha.cf, authkeys and haresources of a new cluster.</summary>
@@ -29,6 +33,10 @@ internal static class ClusterTexts
 
     /// <summary>The shortest deadtime that is at least the lease and one second (docs/virtual-ips.md).</summary>
     public static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(Lease + 1);
+
+    /// <summary>The keepalive and the deadtime of <c>--fast</c>.</summary>
+    public static readonly (TimeSpan Keepalive, TimeSpan Deadtime) FastTimers =
+        (TimeSpan.FromMilliseconds(5), TimeSpan.FromMilliseconds(20));
 
     /// <summary>haresources, which the agent requires. The resources are in the cluster configuration.</summary>
     public const string HaResources = $"""
@@ -58,14 +66,21 @@ internal static class ClusterTexts
         node {cluster.Node} {string.Join(' ', cluster.Peers)}
         {string.Join('\n', cluster.Paths.Select(static path => new PeerLine(path.Interface, path.Address)))}
 
-        {(cluster.Fast ? FastTimes : Times)}
+        {(cluster.Fast ? FastTimes : cluster.Timers is { } timers && timers.Deadtime != Deadtime ? Of(timers) : Times)}
         # At startup, wait this long for the other nodes before taking over their services.
-        initdead 12
+        initdead {cluster.Timers?.Initdead.TotalSeconds ?? 12}
 
         # Keep this equal to the option `failback` of the cluster configuration, which overrides it.
         auto_failback {(cluster.Failback ? "on" : "off")}
         logfacility daemon
 
+        """;
+
+    private static string Of(MigrationTimers timers) => $"""
+        # Three times keepalived's advert_int.
+        keepalive {timers.Keepalive.TotalMilliseconds:0}ms
+        warntime {0.75 * timers.Deadtime.TotalMilliseconds:0}ms
+        deadtime {timers.Deadtime.TotalMilliseconds:0}ms
         """;
 
     public static string AuthKeys() => $"""

@@ -20,6 +20,13 @@ internal static class HostServices
     public static int? MainProcess(string unit) =>
         int.TryParse(Show(unit, "MainPID"), CultureInfo.InvariantCulture, out var id) && id > 0 ? id : null;
 
+    /// <summary>The names of the services that a listing command of systemctl prints.</summary>
+    public static ImmutableArray<string> List(string command, string filter) =>
+    [
+        .. Run("/usr/bin/systemctl", ["--no-pager", "--no-legend", "--plain", "--type=service", filter, command])
+            .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => line.Split(' ')[0]),
+    ];
+
     public static void Control(params string[] words)
     {
         var (code, output) = Run("/usr/bin/systemctl", ["--no-pager", "--no-ask-password", .. words]);

@@ -17,7 +17,7 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
         "lsb" => LsbScript.Locate(environment, resource.Type) is null
             ? Error(LsbScript.Absent(environment, resource.Type)) : [],
         "exec" => ProgramFile.Diagnose(resource.Type) is { } problem ? Error(problem) : [],
-        "builtin" => CheckBuiltin(resource),
+        "builtin" => CheckBuiltin(resource.On(environment.Node)),
         "systemd" => CheckUnit(resource),
         _ => Error(UnknownResourceType.Diagnose(resource)),
     };
@@ -27,7 +27,7 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
         if (resource.Vip is { Interface: { } name } && !HostFactsReader.HasInterface(name))
         {
             return [new(FindingSeverity.Warning, "interface", $"interface {name} does not exist on this node",
-                "use an interface that every node has, or omit it to select the interface by the address's subnet")];
+                "name this node's interface with `interface.NODE`, or omit it to select it by the address's subnet")];
         }
 
         var config = resource.Parameters.GetValueOrDefault(HaproxyParameters.Config) ?? HaproxyParameters.DefaultConfig;

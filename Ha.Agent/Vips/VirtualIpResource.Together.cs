@@ -131,6 +131,9 @@ internal sealed partial class VirtualIpResource
 
     private OperationResult[] Stop(ManagedAddress[] vips)
     {
+        var held = vips.Where(static vip => vip.Settings.Mac is not null)
+            .Select(static vip => (Mac: vip.Settings.Mac!, vip.Link)).DistinctBy(static on => (on.Mac, on.Link?.Index))
+            .ToList();
         foreach (var vip in vips)
         {
             // Before the address goes: an announcement after it would draw traffic to a node that refuses it.
@@ -139,8 +142,7 @@ internal sealed partial class VirtualIpResource
         }
 
         var results = Remove(vips);
-        foreach (var mac in vips.Select(static vip => vip.Settings.Mac).OfType<VirtualMac>().Distinct())
-            macs.Release(mac);
+        foreach (var (mac, link) in held) macs.Release(mac, link);
         return results;
     }
 

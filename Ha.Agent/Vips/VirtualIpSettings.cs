@@ -89,6 +89,7 @@ internal sealed record VirtualIpSettings
             ConflictInterval = TimeSpan.FromMilliseconds(read.Number(VirtualIpNumbers.ConflictInterval)),
             CarrierDebounce = resource.Parameters.ContainsKey(VirtualIpNumbers.CarrierDebounce.Name)
                 ? TimeSpan.FromMilliseconds(read.Number(VirtualIpNumbers.CarrierDebounce)) : null,
+            NeedsCarrier = read.Number(VirtualIpNumbers.TrackCarrier) == 1,
             TickleCount = read.Number(VirtualIpNumbers.TickleCount),
             // A drain needs the address on two nodes, but a switch sends a MAC address to one port.
             Drain = TimeSpan.FromSeconds(read.Text("mac") is null ? read.Number(VirtualIpNumbers.Drain) : 0),

@@ -11,6 +11,9 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     private readonly Dictionary<string, ManagedAddress> known = [];
     private readonly List<(RunOperation Operation, ManagedAddress Vip)> batch = [];
 
+    /// <summary>The local node, which may have an interface of its own for an address.</summary>
+    public string Node { get; init; } = "";
+
     /// <summary>Whether keepalived may hold a virtual IP until this node has claimed it.</summary>
     public Func<string, bool> IsShared { get; init; } = static _ => false;
 
@@ -34,7 +37,7 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
 
     private void Take(RunOperation operation, Action<RunOperation, OperationResult> done)
     {
-        if (VirtualIpSettings.Read(operation.Resource, out var problem) is not { } settings)
+        if (VirtualIpSettings.Read(operation.Resource.On(Node), out var problem) is not { } settings)
         {
             done(operation, new(OperationOutcome.NotConfigured, $"{problem}."));
             return;

@@ -28,7 +28,15 @@ internal sealed class VirtualMacs(RouteSocket routes)
         Set("ipv4", link, "rp_filter", "2");
         Set("ipv6", link, "addr_gen_mode", "1");
         Set("ipv6", link, "accept_ra", "0");
-        Errno.Check(routes.SetLink(link.Index, isUp: true));
+        var error = routes.SetLink(link.Index, isUp: true);
+        // keepalived has left one under another name, and only one with this MAC address can be up on the parent.
+        if (error != Errno.None && Twins(link) is [_, ..] twins)
+        {
+            foreach (var twin in twins.Where(IsUnused)) routes.SetLink(twin.Index, isUp: false);
+            error = routes.SetLink(link.Index, isUp: true);
+        }
+
+        Errno.Check(error);
         return Find(mac) ?? link;
     }
 
@@ -38,11 +46,19 @@ internal sealed class VirtualMacs(RouteSocket routes)
     }
 
     /// <summary>Takes the interface down after its last virtual IP. Deleting it would delay a switchover.</summary>
-    public void Release(VirtualMac mac)
+    /// <param name="held">Where the address was; an adopted one may be on a macvlan of another name.</param>
+    public void Release(VirtualMac mac, NetworkInterface? held = null)
+    {
+        var link = held is { Kind: "macvlan" } && held.HardwareText == mac.Address ? held : Find(mac);
+        if (link is not null && IsUnused(link)) routes.SetLink(link.Index, isUp: false);
+    }
+
+    /// <summary>Deletes the interface, and unused ones with the same MAC address on its parent.</summary>
+    /// <exception cref="IOException">The kernel refuses it.</exception>
+    public void Remove(VirtualMac mac)
     {
         if (Find(mac) is not { } link) return;
-        if (!routes.ListAddresses().Exists(left => left.InterfaceIndex == link.Index && !left.Address.IsIPv6LinkLocal))
-            routes.SetLink(link.Index, isUp: false);
+        foreach (var unused in Twins(link).Where(IsUnused).Append(link)) Errno.Check(routes.RemoveLink(unused.Index));
     }
 
     private static void Set(string family, NetworkInterface link, string name, string value, bool onlyIfZero = false)
@@ -52,6 +68,13 @@ internal sealed class VirtualMacs(RouteSocket routes)
             && (!onlyIfZero || current == "0"))
             File.WriteAllText(path, value);
     }
+
+    private bool IsUnused(NetworkInterface link) =>
+        !routes.ListAddresses().Exists(left => left.InterfaceIndex == link.Index && !left.Address.IsIPv6LinkLocal);
+
+    private List<NetworkInterface> Twins(NetworkInterface link) => routes.ListInterfaces().FindAll(other =>
+        other.Index != link.Index
+        && (other.Kind, other.Parent, other.HardwareText) == (link.Kind, link.Parent, link.HardwareText));
 
     // Any other interface with that name is left alone.
     private NetworkInterface? Find(VirtualMac mac) =>

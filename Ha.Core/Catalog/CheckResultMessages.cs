@@ -19,6 +19,12 @@ public static class CheckResultMessages
 
     public static Message TcpCheckConnected() => Message.Of($"connected");
 
+    public static Message UdpCheckNotRejected() => Message.Of($"the datagram was not rejected");
+
+    public static Message UdpCheckReplied() => Message.Of($"the server replied");
+
+    public static Message UdpCheckWrongReply() => Message.Of($"the reply does not begin with the expected bytes");
+
     public static Message HttpCheckStatus(int status, string phrase) =>
         Message.Of($"HTTP {status}{(phrase.Length == 0 ? "" : " ")}{phrase:text}");
 

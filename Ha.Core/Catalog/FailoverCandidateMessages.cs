@@ -5,6 +5,9 @@ public static class FailoverCandidateMessages
 {
     public static Message CandidateInStandby(string node) => Message.Of($"{node} is in standby");
 
+    public static Message CandidateDisabled(string node, string setting) =>
+        Message.Of($"the cluster configuration keeps {node} in {setting}");
+
     public static Message CandidateUnreachable(string node) =>
         Message.Of($"{node} is unreachable and may still be running resources");
 

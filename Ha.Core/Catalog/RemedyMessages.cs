@@ -29,6 +29,9 @@ public static class RemedyMessages
 
     public static Message RemedyBringOnline(string node) => Message.Of($"run 'ha-agent online {node}'");
 
+    public static Message RemedyRemoveNodeSetting(string node, string setting) =>
+        Message.Of($"run 'ha-agent config edit', and remove {setting} from the node {node}");
+
     public static Message RemedyEndMaintenance() =>
         Message.Of($"run 'ha-agent maintenance off' when the work is done");
 

@@ -95,6 +95,9 @@ public sealed record ActiveConfiguration
     /// <summary>Nodes with <c>maintenance</c> set in the configuration.</summary>
     public ImmutableArray<string> NodesInMaintenance { get; init; } = [];
 
+    /// <summary>The nodes that the configuration, and not a command, keeps in standby.</summary>
+    public ImmutableArray<string> NodesInStandby { get; init; } = [];
+
     /// <summary>The maximum number of concurrent actions in the cluster.</summary>
     public int BatchLimit { get; init; } = 30;
 

@@ -47,6 +47,7 @@ public static class DocumentCompiler
                 ? [.. nodes.Select(name => document.Nodes.FirstOrDefault(other => other.Name == name)?.Votes ?? 1)]
                 : [],
             NodesInMaintenance = [.. document.Nodes.Where(node => node.Maintenance == true).Select(node => node.Name)],
+            NodesInStandby = [.. document.Nodes.Where(node => node.Standby == true).Select(node => node.Name)],
             BatchLimit = options.BatchLimit ?? 30,
             RecheckInterval = options.RecheckInterval ?? TimeSpan.FromMinutes(15),
         };

@@ -15,10 +15,11 @@ public static class RealServerChecks
     {
         var values = check.Parameters.ToBuilder();
         var port = server.Port ?? service.Port ?? 0;
-        if (check.Type is CheckKind.Tcp or CheckKind.Http or CheckKind.Ping)
+        if (check.Type is CheckKind.Tcp or CheckKind.Http or CheckKind.Ping or CheckKind.Udp)
             values.TryAdd(CheckParameters.Address, server.Address);
         if (check.Type == CheckKind.Dns) values.TryAdd(CheckParameters.Server, server.Address);
-        if (check.Type is CheckKind.Tcp or CheckKind.Dns && port > 0) values.TryAdd(CheckParameters.Port, $"{port}");
+        if (check.Type is CheckKind.Tcp or CheckKind.Dns or CheckKind.Udp && port > 0)
+            values.TryAdd(CheckParameters.Port, $"{port}");
         if (check.Type == CheckKind.Http && values.GetValueOrDefault(CheckParameters.Url, "/") is ['/', ..] path)
             values[CheckParameters.Url] = $"http://{new HostPort(server.Address, port)}{path}";
         return new()

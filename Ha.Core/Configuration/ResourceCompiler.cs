@@ -209,6 +209,12 @@ internal static class VipParameters
     public const string Mac = "mac";
     public const string MacInterface = "mac_interface";
 
+    /// <summary>The parameter that names the interface of one node.</summary>
+    public static string InterfaceOf(string node) => VirtualIp.NodeInterfacePrefix + node;
+
+    public static bool IsNodeInterface(string name) =>
+        name.StartsWith(VirtualIp.NodeInterfacePrefix, StringComparison.Ordinal);
+
     public static VirtualIp Read(ImmutableSortedDictionary<string, string> values) => new(
         values[Address],
         values.GetValueOrDefault(Prefix) is { } prefix ? int.Parse(prefix, CultureInfo.InvariantCulture) : null,
@@ -218,7 +224,8 @@ internal static class VipParameters
     public static ImmutableSortedDictionary<string, string> Settings(
         ImmutableSortedDictionary<string, string> values) =>
         SortedText.Empty.AddRange(values.Where(pair =>
-            pair.Key is Mac or MacInterface || VirtualIpNumbers.All.Any(number => number.Name == pair.Key)));
+            pair.Key is Mac or MacInterface || IsNodeInterface(pair.Key)
+            || VirtualIpNumbers.All.Any(number => number.Name == pair.Key)));
 
     public static ImmutableSortedDictionary<string, string> Write(VirtualIp vip)
     {

@@ -8,7 +8,7 @@ public sealed record CheckSnapshot
 
     /// <summary>
     /// The check type: <c>ping</c>, <c>tcp</c>, <c>http</c>, <c>dns</c>, <c>process</c>, <c>systemd</c>, <c>file</c>,
-    /// <c>exec</c>, <c>interface</c> or <c>service</c>.
+    /// <c>exec</c>, <c>interface</c>, <c>service</c> or <c>udp</c>.
     /// </summary>
     public required string Type { get; init; }
 

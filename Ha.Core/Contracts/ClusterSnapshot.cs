@@ -129,6 +129,12 @@ public sealed record NodeSnapshot
     /// <summary>Whether the node may run resources or is in standby.</summary>
     public required NodeMode Mode { get; init; }
 
+    /// <summary>
+    /// The setting of the node in the cluster configuration that keeps groups from starting there, <c>standby</c> or
+    /// <c>maintenance</c>; null if there is none.
+    /// </summary>
+    public string? DisabledBy { get; init; }
+
     /// <summary>When standby ends automatically; null if it has no end time.</summary>
     public DateTimeOffset? StandbyUntil { get; init; }
 

@@ -28,6 +28,9 @@ public enum CheckKind
 
     /// <summary>Whether a network interface is up and has a carrier.</summary>
     Interface,
+
+    /// <summary>Whether a UDP port accepts a datagram, and optionally replies.</summary>
+    Udp,
 }
 
 /// <summary>The state of a check before its first probe.</summary>
@@ -115,9 +118,12 @@ public sealed record CheckDefinition
     public string Target => Kind switch
     {
         CheckKind.Ping => Parameter(CheckParameters.Address),
-        CheckKind.Tcp => $"{Parameter(CheckParameters.Address)} port {Parameter(CheckParameters.Port)}",
+        CheckKind.Tcp or CheckKind.Udp =>
+            $"{Parameter(CheckParameters.Address)} port {Parameter(CheckParameters.Port)}",
         CheckKind.Http => Parameter(CheckParameters.Url),
         CheckKind.Dns => $"{Parameter(CheckParameters.Name)} at {Parameter(CheckParameters.Server)}",
+        CheckKind.Process when Parameters.TryGetValue(CheckParameters.Command, out var line) =>
+            CommandSyntax.ExecutableOf(line),
         CheckKind.Process => Parameters.GetValueOrDefault(CheckParameters.Name) ?? Parameter(CheckParameters.PidFile),
         CheckKind.Systemd => Parameter(CheckParameters.Unit),
         CheckKind.Interface => Parameter(CheckParameters.Name),

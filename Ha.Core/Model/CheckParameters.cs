@@ -26,6 +26,12 @@ public enum CheckValue
 
     /// <summary>A user, or <c>USER:GROUP</c>.</summary>
     User,
+
+    /// <summary>Bytes as pairs of hexadecimal digits.</summary>
+    Bytes,
+
+    /// <summary><c>any</c>, or bytes in which <c>x</c> stands for any digit.</summary>
+    BytePattern,
 }
 
 /// <param name="Example">A valid value, for messages.</param>
@@ -96,6 +102,22 @@ public static class CheckParameters
 
     public const string User = "user";
 
+    /// <summary>How the arguments of a process are compared with those of <see cref="Command"/>.</summary>
+    public const string Match = "match";
+
+    /// <summary>The process may have further arguments.</summary>
+    public const string Partial = "partial";
+
+    /// <summary>As <see cref="Partial"/>, and the last argument may be longer.</summary>
+    public const string Initial = "initial";
+
+    public const string Payload = "payload";
+
+    /// <summary>The beginning of the required reply.</summary>
+    public const string Reply = "reply";
+
+    public const string AnyReply = "any";
+
     public const string DefaultStatus = "200-399";
 
     private static readonly CheckParameter InterfaceOut = new(Interface, CheckValue.Interface, "eth0");
@@ -135,6 +157,8 @@ public static class CheckParameters
             new(Name, CheckValue.Text, "haproxy"),
             new(PidFile, CheckValue.Path, "/run/haproxy.pid"),
             new(MinProcesses, CheckValue.Number, "1") { Min = 1, Max = 1000 },
+            new(Command, CheckValue.Text, "/usr/bin/java -jar app.jar"),
+            new(Match, CheckValue.Word, Partial) { Choices = ["exact", Partial, Initial] },
         ],
         [new(Unit, CheckValue.Text, "nginx", Required: true)],
         [
@@ -149,6 +173,12 @@ public static class CheckParameters
         ],
         [],
         [new(Name, CheckValue.Interface, "eth1", Required: true)],
+        [
+            new(Address, CheckValue.Address, "192.168.1.11", Required: true),
+            new(Port, CheckValue.Number, "514", Required: true) { Min = 1, Max = 65535 },
+            new(Payload, CheckValue.Bytes, "0a0b"), new(Reply, CheckValue.BytePattern, AnyReply),
+            InterfaceOut, SourceAddress,
+        ],
     ];
 
     /// <summary>The parameters of a kind, in the order of the documentation.</summary>

@@ -74,6 +74,19 @@ public sealed record ResourceDefinition
 
     public bool IsVip => Vip is not null;
 
+    /// <summary>A virtual IP with the interface, and the label, that it has on one node.</summary>
+    public ResourceDefinition On(string node)
+    {
+        if (Vip is not { } vip) return this;
+        var overrides = Parameters.Keys
+            .Where(static name => name.StartsWith(VirtualIp.NodeInterfacePrefix, StringComparison.Ordinal)).ToList();
+        return overrides.Count == 0 ? this : this with
+        {
+            Parameters = Parameters.RemoveRange(overrides),
+            Vip = Parameters.TryGetValue(VirtualIp.NodeInterfacePrefix + node, out var name) ? vip.On(name) : vip,
+        };
+    }
+
     public bool IsHaproxy => Class == "builtin" && Type == "haproxy";
 
     /// <summary>The systemd service through which an HAProxy is controlled; null if there is none.</summary>
@@ -128,6 +141,19 @@ public sealed record MonitorDefinition(TimeSpan Interval, TimeSpan Timeout, int 
 /// <param name="Broadcast">Broadcast address; null: the highest address of the subnet.</param>
 public sealed record VirtualIp(string Address, int? PrefixLength, string? Interface, string? Label, string? Broadcast)
 {
+    /// <summary>Followed by a node's name, the parameter that names the interface on that node.</summary>
+    public const string NodeInterfacePrefix = "interface.";
+
+    private const int MaxLabelLength = 15;
+
+    /// <summary>On another interface. A label must begin with its name, and is dropped if that is too long.</summary>
+    public VirtualIp On(string name) => this with
+    {
+        Interface = name,
+        Label = Label?.Split(':', 2) is [_, var suffix] && name.Length + suffix.Length < MaxLabelLength
+            ? $"{name}:{suffix}" : null,
+    };
+
     /// <summary>Whether this address matches every field that the other one specifies.</summary>
     public bool Satisfies(VirtualIp wanted) => Address == wanted.Address
         && (wanted.PrefixLength is null || wanted.PrefixLength == PrefixLength)

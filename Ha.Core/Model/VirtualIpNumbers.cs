@@ -1,7 +1,10 @@
 namespace Ha.Core.Model;
 
-/// <param name="Unit">For messages.</param>
-public sealed record WholeNumber(string Name, int Preset, int Min, int Max, string Unit);
+/// <param name="Unit">For messages; empty for a switch.</param>
+public sealed record WholeNumber(string Name, int Preset, int Min, int Max, string Unit)
+{
+    public string Range => Unit.Length == 0 ? $"{Min} or {Max}" : $"a whole number of {Unit} from {Min} to {Max}";
+}
 
 public static class VirtualIpNumbers
 {
@@ -37,10 +40,13 @@ public static class VirtualIpNumbers
     /// <summary>How long connections may stay on a node that hands the address over; 0 drops them.</summary>
     public static readonly WholeNumber Drain = new("drain", 300, 0, 86_400, "seconds");
 
+    /// <summary>0 keeps the address on a node whose interface has lost its carrier.</summary>
+    public static readonly WholeNumber TrackCarrier = new("track_carrier", 1, 0, 1, Unit: "");
+
     public static readonly ImmutableArray<WholeNumber> All =
     [
         Lease, AnnounceCount, AnnounceInterval, AnnounceRefresh, ConflictProbes, ConflictInterval, CarrierDebounce,
-        TickleCount, Drain,
+        TickleCount, Drain, TrackCarrier,
     ];
 
     /// <summary>The lease in the parameters of a virtual IP, in seconds.</summary>

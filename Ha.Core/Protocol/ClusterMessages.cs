@@ -60,7 +60,10 @@ internal static class ClusterProtocol
     /// <summary>Managed files, and the <c>services</c> section of the configuration.</summary>
     public const int ManagedFiles = 4;
 
-    public const int Present = ManagedFiles;
+    /// <summary>An interface for each node, and the further settings that <c>ReleaseSupport</c> lists.</summary>
+    public const int NodeInterfaces = 5;
+
+    public const int Present = NodeInterfaces;
 }
 
 /// <summary>HaAppliance's fields within Heartbeat's frame format.</summary>

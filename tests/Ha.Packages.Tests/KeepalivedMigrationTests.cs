@@ -26,7 +26,7 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
             server.Run("systemctl", "enable", "--now", "--quiet", "keepalived");
         using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(10), TimeSpan.FromMinutes(10));
         probe.WaitUntilServedBy(master.Host, Soon);
-        var (from, notified) = (LabClock.Now, Notified());
+        var (from, notified, network) = (LabClock.Now, Notified(), Network());
 
         Parallel.Invoke(() => Follow(S1, "1."), () => Follow(S2, "1."));
         AssertEditedFileIsRefused();
@@ -54,6 +54,8 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         from = LabClock.Now;
         foreach (var server in (Server[])[S1, S2])
         {
+            output.WriteLine(server.Shell(Commands("Going back")[0] + " --dry-run"));
+            Assert.NotEmpty(server.Processes("ha-agent"));
             Follow(server, "Going back");
             Eventually(() => Lab.Vip.IsOnlyOn(master.Host), S2.StatusText);
             Assert.Empty(server.Processes("ha-agent"));
@@ -61,6 +63,7 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         }
 
         Report(probe, from, "going back");
+        Assert.Equal(network, Network());
         AssertFailsOver(master, backup, service);
     }
 
@@ -131,6 +134,10 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
     }
 
     private string Notified() => $"{S1.Run("cat", "/run/notified")}|{S2.Run("cat", "/run/notified")}";
+
+    /// <summary>The interfaces of both hosts, and their ARP settings.</summary>
+    private string Network() => string.Concat(new[] { S1, S2 }.Select(static server =>
+        server.Shell("grep . /proc/sys/net/ipv4/conf/*/{arp_ignore,arp_announce,promote_secondaries}")));
 
     private void Follow(Server server, string heading)
     {

@@ -42,8 +42,10 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         Console.Out.WriteLine(
             $"The other node is {peer.Name} ({peer.Addresses[0]}). `uname -n` must print that name there.");
         var document = plan.MergeInto(KeepalivedImport.For([files.Node, peer.Name])) with { Version = new(1, 0) };
+        peer = peer with { Addresses = [.. peer.Addresses, .. plan.FindClientLink(peer.Name, peer.Addresses)] };
+        plan.Compare(request.Fast, peer.Addresses);
         if (!plan.Confirm(request.DryRun)) return ExitCode.Done;
-        Write(document, [peer], request.Fast);
+        Write(document, [peer], request.Fast, plan.Timers);
         new KeepalivedSwitch(paths, files).TakeOver(document, plan.Mail);
         if (plan.Mail is { } mail && new DashboardFiles().Read() is { } keys) MailReceivers.Create(mail, keys);
         return new Inviting(paths, files).Run(request.Port);
@@ -59,8 +61,8 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         _ => throw new SetupException("name the one other node of the pair with --peer NAME or --peer NAME=ADDRESS"),
     };
 
-    private BootstrapReading Write(
-        ConfigurationDocument document, List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, bool fast)
+    private BootstrapReading Write(ConfigurationDocument document,
+        List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, bool fast, MigrationTimers? timers = null)
     {
         var ways = peers.SelectMany(static peer => peer.Addresses)
             .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
@@ -69,7 +71,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             Node = files.Node,
             Peers = [.. peers.Select(static peer => peer.Name)],
             Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
-            Fast = fast,
+            Fast = fast, Timers = timers,
             Failback = document.Options?.Failback != false,
         };
         var reading = files.Write(ClusterTexts.HaCf(cluster), ClusterTexts.AuthKeys(), ClusterTexts.HaResources,

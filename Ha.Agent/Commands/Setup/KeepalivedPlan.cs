@@ -16,6 +16,7 @@ internal sealed class KeepalivedPlan
     private readonly string node;
     private readonly KeepalivedFile file;
     private readonly KeepalivedImport alone;
+    private readonly List<string> differences = [];
 
     /// <exception cref="SetupException">The node cannot be migrated.</exception>
     public KeepalivedPlan(AgentPaths paths, string node, bool force)
@@ -36,6 +37,12 @@ internal sealed class KeepalivedPlan
             throw Refusal(
                 $"{obstacle}, which the VRRP bridge does not support. Use `ha-agent import --keepalived` instead");
 
+        using (var routes = new RouteSocket())
+        {
+            if (ClientInterfaces.Find(name => routes.FindInterface(name) is null) is { } missing)
+                throw Refusal($"{node} has no interface {missing}, so it could not hold the virtual IPs");
+        }
+
         var risks = FindMissing(paths).ToList();
         if (lost.Count > 0) risks.Add("the lines that are not supported would lose their effect");
         if (alone.Warnings.Any(static warning => warning.Kind == ImportWarningKind.StopsKeepalived))
@@ -52,6 +59,13 @@ internal sealed class KeepalivedPlan
 
     public KeepalivedMail? Mail => alone.Mail;
 
+    public MigrationTimers Timers => alone.Timers!;
+
+    /// <summary>The interfaces of the virtual IPs.</summary>
+    private List<string> ClientInterfaces => [.. alone.Document.Resources
+        .Where(static resource => resource.Type == ClusterLayout.VipType)
+        .Select(static vip => vip.Parameters.GetValueOrDefault("interface")).OfType<string>().Distinct()];
+
     private ImmutableArray<VrrpInstance> Routers => alone.Document.Vrrp!.Instances;
 
     public static bool IsMasterOf(VrrpInstance router) => HostNetwork.IsOwn(IPAddress.Parse(router.Addresses[0]));
@@ -67,6 +81,28 @@ internal sealed class KeepalivedPlan
         return WithBridge(merged.Document) with { Resources = [.. merged.Document.Resources.Select(WithLease)] };
     }
 
+    /// <summary>The other node's address in a network of the virtual IPs that has no heartbeat link yet.</summary>
+    public IEnumerable<IPAddress> FindClientLink(string peer, ImmutableArray<IPAddress> known) =>
+        HostNetwork.Resolve(peer) is { } address && !HostNetwork.IsOwn(address) && HostNetwork.IsOnLink(address)
+        && ClientInterfaces.Except(InterfacesTo(known)).Contains(HostNetwork.RouteTo(address).Interface)
+            ? [address] : [];
+
+    /// <summary>Adds to the plan how the timers and the links of the pair change.</summary>
+    public void Compare(bool isFast, ImmutableArray<IPAddress> peer)
+    {
+        var (keepalive, deadtime) = isFast ? ClusterTexts.FastTimers : (Timers.Keepalive, Timers.Deadtime);
+        var (priority, links) = (Routers.Min(static router => router.Priority), InterfacesTo(peer));
+        differences.Add($"a node failure is detected after {ElapsedText.Of(deadtime)}; keepalived takes "
+            + ElapsedText.Of(Timers.FailoverBefore(priority)));
+        differences.Add($"a pause of up to {ElapsedText.Of(deadtime - keepalive)} moves nothing; keepalived tolerates "
+            + ElapsedText.Of(Timers.PauseBefore(priority)));
+        differences.Add($"heartbeats use {string.Join(" and ", links)}; VRRP uses "
+            + string.Join(" and ", Routers.Select(static router => router.Interface).Distinct()));
+        differences.AddRange(ClientInterfaces.Except(links).Select(name =>
+            $"no heartbeat uses {name}, which has virtual IPs; to add that link, append the other node's address "
+            + $"there: --peer NAME={peer[0]},ADDRESS"));
+    }
+
     /// <summary>Prints the plan; true if it is to be carried out.</summary>
     public bool Confirm(bool dryRun)
     {
@@ -78,6 +114,7 @@ internal sealed class KeepalivedPlan
             .Concat(document.RoleHooks.Select(static hook => $"role hook {hook.Id}, as {hook.User ?? "root"}"))
             .Concat(document.VirtualServers.Select(static service => $"virtual server {service.Id}"))
             .Concat(Mail?.To.Select(static address => $"alerts to {address}") ?? [])
+            .Concat(differences)
             .Append("ha-agent replaces keepalived, and speaks VRRP until both nodes run it")
             .Append(
                 "other services and keepalived's files stay as they are; `ha-agent setup --to-keepalived` goes back");
@@ -85,6 +122,9 @@ internal sealed class KeepalivedPlan
         if (!dryRun && !SetupQuestions.Confirm()) throw new SetupException("nothing was changed");
         return !dryRun;
     }
+
+    private static List<string> InterfacesTo(ImmutableArray<IPAddress> peer) =>
+        [.. peer.Select(static address => HostNetwork.RouteTo(address).Interface).Distinct()];
 
     private static ConfigurationDocument WithBridge(ConfigurationDocument document) =>
         document with { Vrrp = document.Vrrp! with { Enabled = true } };

@@ -1,3 +1,4 @@
+using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Hooks;
 using Ha.Agent.Provisioning;
@@ -21,6 +22,7 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
         var routers = document.Vrrp!.Instances.Where(router => router.Node == files.Node).ToList();
         try
         {
+            HostBeforeMigration.OfThisHost().Write(paths);
             KeepalivedUnit.Suspend(paths);
             // keepalived has already run the notify scripts of these roles.
             ControlAccess.OfThisMachine().CreateDirectory(paths.RuntimeDirectory);
@@ -34,7 +36,8 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
         }
         catch (Exception e) when (e is SetupException or IOException or UnauthorizedAccessException)
         {
-            Restore();
+            StopAgent();
+            KeepalivedUnit.Resume();
             throw new SetupException($"keepalived keeps running, because the agent did not start: {e.Message}");
         }
 
@@ -46,19 +49,31 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
     }
 
     /// <summary><c>setup --to-keepalived</c>.</summary>
-    public int GoBack(bool force)
+    public int GoBack(bool force, bool dryRun)
     {
         if (!KeepalivedUnit.IsSuspended || !HostServices.Exists(KeepalivedUnit.Name))
             throw new SetupException("this node was not set up with --from-keepalived, or keepalived has been removed");
-        if (!force) PreparePeer();
-        Restore();
+        var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
+        var restoration = new HostRestoration(
+            paths, reading.Configuration is null ? [] : NodeStart.Resources(reading, paths));
+        if (!force) PreparePeer(dryRun);
+        Console.Out.WriteLine(new StringBuilder("\n").AppendSection($"Plan for {files.Node}",
+        [
+            "the node hands its groups to its peer, and HaAppliance stops", .. restoration.Steps,
+            "keepalived starts, and may preempt",
+        ]).ToString()[1..]);
+        if (dryRun) return ExitCode.Done;
+        StopAgent();
+        var failures = restoration.Run();
+        KeepalivedUnit.Resume();
         Console.Out.WriteLine(
             $"keepalived runs on {files.Node} again. The cluster's files are in {files.BackupDirectory}.");
-        return ExitCode.Done;
+        return failures.Count == 0 ? ExitCode.Done : throw new SetupException(
+            $"the host is not fully restored; complete these steps by hand:\n  {string.Join("\n  ", failures)}");
     }
 
     // A peer without the bridge and a keepalived here would both take the addresses.
-    private void PreparePeer()
+    private void PreparePeer(bool dryRun)
     {
         const string alternative = "If the other node runs keepalived or stays off, use --force";
         var cluster = NodeStart.Await(
@@ -72,6 +87,7 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
             node is { IsLocal: false } and not { State: NodeState.Online, Mode: NodeMode.Active }))
             throw new SetupException(
                 $"the other node must be online and not in standby, and the section vrrp must exist. {alternative}");
+        if (dryRun) return;
         var bridged = ConfigurationText.Write(document with { Vrrp = vrrp with { Enabled = true } });
         var exitCode = ConfigurationCommands.Submit(
             paths, bridged, $"{document.Version}", $"{files.Node} goes back to keepalived", force: false, Timeout);
@@ -79,12 +95,11 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
             throw new SetupException("the VRRP bridge could not be turned on, so this node stays as it is");
     }
 
-    private void Restore()
+    private void StopAgent()
     {
         // The agent must leave before the bridge turns itself off again, and a stop job would wait for ha-api.
         if (HostServices.MainProcess(Agent) is { } process) _ = Libc.Kill(process, Libc.SignalTerminate);
         HostServices.Control(["disable", "--quiet", "--now", .. HostServices.Own.Where(HostServices.Exists)]);
         files.MoveToBackup();
-        KeepalivedUnit.Resume();
     }
 }

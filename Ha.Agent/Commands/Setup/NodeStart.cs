@@ -113,7 +113,7 @@ internal static class NodeStart
         .FirstOrDefault("VIRTUAL-IP");
 
     // An HAProxy that the agent starts itself with the default files takes the place of the distribution's unit.
-    private static string? UnitOf(ResourceDefinition resource) => BootUnits.UnitOf(resource)
+    public static string? UnitOf(ResourceDefinition resource) => BootUnits.UnitOf(resource)
         ?? (resource.IsHaproxy && HaproxyParameters.ConfigPaths(resource.Parameters.GetValueOrDefault(
             HaproxyParameters.Config, HaproxyParameters.DefaultConfig))[0] == HaproxyParameters.DefaultConfig
             ? HaproxyParameters.DistributionUnit : null);

@@ -15,7 +15,7 @@ internal static class SetupCommand
             if (Environment.UserName != "root")
                 throw new SetupException("setup needs root: sudo ha-agent setup …");
             var files = new NodeFiles(paths);
-            if (request.ToKeepalived) return new KeepalivedSwitch(paths, files).GoBack(request.Force);
+            if (request.ToKeepalived) return new KeepalivedSwitch(paths, files).GoBack(request.Force, request.DryRun);
             if (request.Invite) return new Inviting(paths, files).Run(request.Port);
             if (!files.Existing.IsEmpty) return Explain(paths, files);
             if (request.Join is { } host) return new SecondServer(paths, files).Run(host, request);

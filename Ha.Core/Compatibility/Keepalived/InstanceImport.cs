@@ -5,7 +5,7 @@ namespace Ha.Core.Compatibility.Keepalived;
 /// <summary>Reads one <c>vrrp_instance</c>: its election, addresses and routes.</summary>
 internal sealed class InstanceImport
 {
-    private const string Bridge = "a setting of the VRRP bridge";
+    private const string Bridge = "a setting of the VRRP bridge", Mac = "the parameter mac";
 
     private static readonly string[] AddressOptions = ["dev", "label", "brd", "broadcast", "scope"];
     private static readonly string[] RouteOptions = ["to", "via", "gw", "dev", "src", "table"];
@@ -14,11 +14,14 @@ internal sealed class InstanceImport
     private readonly string? link;
     private readonly int? routerId;
     private readonly List<string> advertised = [];
+    private bool hasAddressOnLink;
 
     public InstanceImport(Statement block, Statement globals)
     {
         (Block, this.globals) = (block, globals);
-        link = block.Take("interface", "the interface of the virtual IPs")?.Text();
+        InterfaceLine = block.Take("interface", "the interface of the virtual IPs");
+        link = InterfaceLine?.Text();
+        TracksInterface = block.Take("dont_track_primary", "the parameter track_carrier")?.IsOn != true;
         routerId = block.Take("virtual_router_id", Bridge)?.Number(1, 255);
         IsMaster = block.Take("state", "only priorities and preemption choose the owner")
             ?.Choice("MASTER", "BACKUP") == "MASTER";
@@ -48,29 +51,55 @@ internal sealed class InstanceImport
 
     public ImmutableArray<string> Peers { get; private set; }
 
+    public Statement? InterfaceLine { get; }
+
+    /// <summary>Whether the loss of its interface's carrier is a fault.</summary>
+    public bool TracksInterface { get; }
+
+    /// <summary>After <see cref="Addresses"/>: the tracked interface, unless a virtual IP on it watches its carrier.
+    /// </summary>
+    public string? UnwatchedInterface => TracksInterface && !hasAddressOnLink && advertised.Count > 0 ? link : null;
+
     private bool IsV6 => advertised is [var first, ..] && IpText.IsV6(first);
 
     /// <summary>The parameters of each virtual IP, with its line.</summary>
-    public IEnumerable<(Statement Line, ImmutableSortedDictionary<string, string> Parameters)> Addresses()
+    public IEnumerable<(Statement Line, ImmutableSortedDictionary<string, string> Parameters)> Addresses(
+        MacvlanNames macvlans)
     {
         var count = Setting("garp_master_repeat", "arp_count")?.Number(1, 60);
         var refresh = Setting("garp_master_refresh", "arp_refresh")?.Number(0, 3600);
-        var vmac = Block.Take("use_vmac", "the parameter mac");
+        var (vmac, others) = (Block.Take("use_vmac", Mac), Block.Take("use_vmac_addr", Mac));
+        HashSet<Statement> effective = [];
         foreach (var list in (string[])["virtual_ipaddress", "virtual_ipaddress_excluded"])
         {
             foreach (var line in Block.Items(list, "virtual IPs"))
             {
                 if (ReadAddress(line) is not { } vip) continue;
                 if (list == "virtual_ipaddress") advertised.Add(vip.Address);
-                var (mac, name) = vmac is null ? default : VirtualMac(vmac);
+                var (mac, name) = vmac is null ? default : VirtualMac(vmac, macvlans);
                 if (name is not null && vip.Interface == name) vip = vip with { Interface = link, Label = null };
-                else if (line.After("dev") is not null) (mac, name) = (null, null);
+                var isOnLink = vip.Interface == link;
+                var own = others ?? (line.Tokens.Contains("use_vmac") ? line : null);
+                if (own is not null && vip.Interface is { } parent && (!isOnLink || IpText.IsV6(vip.Address) != IsV6))
+                {
+                    (mac, name) = AddressMac(IpText.IsV6(vip.Address), parent, macvlans);
+                    effective.Add(own);
+                }
+                else if (!isOnLink) (mac, name) = (null, null);
+                else if (vmac is not null) effective.Add(vmac);
+                hasAddressOnLink |= isOnLink;
                 yield return (line, VipParameters.Write(vip).AddRange(NodeImport.Parameters(
                     (VirtualIpNumbers.AnnounceCount.Name, $"{count}"),
                     (VirtualIpNumbers.AnnounceRefresh.Name, $"{refresh}"),
+                    (VirtualIpNumbers.TrackCarrier.Name, isOnLink && !TracksInterface ? "0" : null),
                     (VipParameters.Mac, mac), (VipParameters.MacInterface, name))));
             }
         }
+
+        foreach (var unused in new[] { vmac, others }.OfType<Statement>().Except(effective))
+            unused.Default("no virtual IP is on an interface that it concerns");
+        if (!hasAddressOnLink)
+            foreach (var line in Block.All("dont_track_primary")) line.Default("no virtual IP is on that interface");
     }
 
     /// <summary>The parameters of <c>ocf:heartbeat:Route</c> for each route, with its line.</summary>
@@ -95,7 +124,7 @@ internal sealed class InstanceImport
     }
 
     /// <summary>The settings of the bridge, after <see cref="Addresses"/>; null if some are missing.</summary>
-    public VrrpInstance? ToRouter(string id, string node, string group, int bonus)
+    public VrrpInstance? ToRouter(string id, string node, string group, int priority)
     {
         var version = Setting("version", Bridge)?.Number(2, 3) is var given && IsV6 ? 3 : given ?? 2;
         var password = Password(version);
@@ -109,7 +138,7 @@ internal sealed class InstanceImport
         return new()
         {
             Id = id, Node = node, Group = group, Interface = link, RouterId = routerId.Value, Version = version,
-            Priority = Priority == 255 ? 255 : Math.Clamp(Priority + bonus, 1, 254),
+            Priority = Priority == 255 ? 255 : Math.Clamp(priority, 1, 254),
             Interval = version == 2 ? TimeSpan.FromSeconds(Math.Max(1, Math.Floor(Interval.TotalSeconds + 0.5)))
                 : TimeSpan.FromMilliseconds(Math.Min(4095, Math.Round(Interval.TotalSeconds * 100)) * 10),
             Addresses = [.. advertised.Where(address => IpText.IsV6(address) == IsV6).Distinct().Take(255)],
@@ -125,7 +154,7 @@ internal sealed class InstanceImport
         for (var i = 0; i < tokens.Length; i++)
         {
             if (options.Contains(tokens[i])) i++;
-            else if (tokens[i] is not ("no_track" or "nodad" or "noprefixroute")) rest.Add(tokens[i]);
+            else if (tokens[i] is not ("no_track" or "nodad" or "noprefixroute" or "use_vmac")) rest.Add(tokens[i]);
         }
 
         return rest;
@@ -157,13 +186,20 @@ internal sealed class InstanceImport
         return null;
     }
 
-    private (string? Mac, string? Name) VirtualMac(Statement line)
+    private (string? Mac, string? Name) VirtualMac(Statement line, MacvlanNames macvlans)
     {
         var (names, prefix) =
             (line.Tokens[1..].ToLookup(IpText.IsV6), globals.Take("vmac_prefix", "mac_interface")?.Text());
         var mac = names[true].FirstOrDefault()?.ToLowerInvariant().TrimEnd(':') ?? $"00:00:5e:00:0{(IsV6 ? 2 : 1)}";
-        return (mac.Length < 17 ? $"{mac}:{routerId ?? 0:x2}" : mac,
-            names[false].FirstOrDefault() ?? $"{prefix ?? "vrrp"}.{routerId}");
+        if (mac.Length < 17) mac += $":{routerId ?? 0:x2}";
+        return (mac, names[false].FirstOrDefault() ?? macvlans.Of(link ?? "", mac, prefix, routerId ?? 0));
+    }
+
+    private (string Mac, string Name) AddressMac(bool isV6, string parent, MacvlanNames macvlans)
+    {
+        var prefix = globals.Take("vmac_addr_prefix", "mac_interface") ?? globals.Take("vmac_prefix", "mac_interface");
+        var mac = $"00:00:5e:00:0{(isV6 ? 2 : 1)}:{routerId ?? 0:x2}";
+        return (mac, macvlans.Of(parent, mac, prefix?.Text(), routerId ?? 0));
     }
 
     private VirtualIp? ReadAddress(Statement line)

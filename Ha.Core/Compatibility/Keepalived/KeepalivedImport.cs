@@ -17,6 +17,9 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
 
     public KeepalivedMail? Mail { get; private init; }
 
+    /// <summary>The timers that the last node's file calls for; null if it has no instance.</summary>
+    public MigrationTimers? Timers { get; private init; }
+
     /// <summary>Why the bridge cannot stand in for the last node's keepalived; null if it can.</summary>
     public string? BridgeObstacle { get; private init; }
 
@@ -72,7 +75,7 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
             return this with { Warnings = [.. Warnings, .. report.Warnings] };
 
         var import = new NodeImport(node, root, host, report);
-        var (own, mail) = (import.ToDocument(isAssumed), import.ReadMail());
+        var (own, mail, timers) = (import.ToDocument(isAssumed), import.ReadMail(), import.ReadTimers());
         if (own is { Groups.IsEmpty: true, VirtualServers.IsEmpty: true }
             || own.Resources.Length > DocumentShapes.MaxResources)
             root.Warn(
@@ -85,7 +88,7 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
             .Select(text => new ImportWarning(file.Path, 0, ImportWarningKind.WeightNeverCrosses, text));
         return this with
         {
-            Document = merged, Lines = [.. Lines, .. lines], Mail = Mail ?? mail,
+            Document = merged, Lines = [.. Lines, .. lines], Mail = Mail ?? mail, Timers = timers,
             BridgeObstacle = FindBridgeObstacle(import, own),
             Warnings = [.. Warnings, .. report.Warnings, .. weights],
         };

@@ -10,6 +10,8 @@ namespace Ha.Core.Compatibility.Keepalived;
 /// </summary>
 internal sealed class NodeImport
 {
+    private const int MaxDifferences = 3;
+
     private static readonly (string Keyword, NodeRole? Role)[] Notifications =
     [
         ("notify_master", NodeRole.Active), ("notify_backup", NodeRole.Standby), ("notify_fault", NodeRole.Fault),
@@ -22,6 +24,7 @@ internal sealed class NodeImport
     private readonly ScriptImport scripts;
     private readonly TrackImport tracks;
     private readonly UniqueIds ids = new();
+    private readonly MacvlanNames macvlans = new();
     private readonly List<ConfiguredResource> resources = [];
     private readonly List<ConfiguredGroup> groups = [];
     private readonly List<ConfiguredLocation> locations = [];
@@ -79,6 +82,23 @@ internal sealed class NodeImport
                 .Select(check => check with { Nodes = [node] })],
             Vrrp = routers.Count == 0 ? null : new() { Instances = [.. routers] },
         };
+    }
+
+    /// <summary>Null without an instance.</summary>
+    public MigrationTimers? ReadTimers()
+    {
+        var line = globals.Take("vrrp_startup_delay", "initdead");
+        if (Instances.Count == 0) return null;
+        var timers = new MigrationTimers(Instances.Max(static one => one.Interval), line?.Seconds(0, 1000) ?? default);
+        if (line is null) return timers;
+        line.Default($"a starting node waits for initdead, which setup sets to {timers.Initdead.TotalSeconds} s");
+        if (timers.Initdead > (timers with { StartupDelay = default }).Initdead)
+        {
+            line.Warn(ImportWarningKind.Approximated, $"ha.cf needs `initdead {timers.Initdead.TotalSeconds}`, which "
+                + "only `setup --from-keepalived` writes for you");
+        }
+
+        return timers;
     }
 
     public KeepalivedMail? ReadMail()
@@ -139,7 +159,7 @@ internal sealed class NodeImport
                 MultipleActive = MultipleActivePolicy.StopUnexpected,
             },
         });
-        var bonus = AddRules(id, first.Priority, EffectiveTracks(sync, members))
+        var bonus = AddRules(id, first, EffectiveTracks(sync, members)) - first.Priority
             + (!isAssumed ? 0 : first.IsMaster || first.Priority >= 254 ? -1 : 1);
         locations.Add(new()
         {
@@ -148,7 +168,8 @@ internal sealed class NodeImport
         });
         foreach (var member in members)
         {
-            if (member.ToRouter(ids.Next($"{member.Name}-{node}"), node, id, bonus) is { } router && !isAssumed)
+            if (member.ToRouter(ids.Next($"{member.Name}-{node}"), node, id, member.Priority + bonus) is { } router
+                && !isAssumed)
                 routers.Add(router);
             AddHooks(member.Block, id);
         }
@@ -159,7 +180,7 @@ internal sealed class NodeImport
     private ImmutableArray<string> AddResources(string group, List<InstanceImport> members)
     {
         var before = resources.Count;
-        foreach (var (line, parameters) in members.SelectMany(static member => member.Addresses()))
+        foreach (var (line, parameters) in members.SelectMany(member => member.Addresses(macvlans)))
         {
             var address = parameters[VipParameters.Address];
             var scope = address.StartsWith("fe80:", StringComparison.Ordinal)
@@ -204,38 +225,51 @@ internal sealed class NodeImport
                 + "and in a member of a sync group. Remove its weight to use it");
         }
 
-        return [.. all.Except(ignored)];
+        return [.. all.Except(ignored), .. members.Where(static member => member.UnwatchedInterface is not null)
+            .Select(member => tracks.OfInterface(member.InterfaceLine!, member.UnwatchedInterface!))];
     }
 
     /// <summary>
     /// Adds every bonus to the node's score in advance, and takes it away again by a rule. A check without a result
     /// then costs nothing, so a restart of the agent moves no group.
     /// </summary>
-    /// <returns>The sum of the bonuses.</returns>
-    private int AddRules(string group, int priority, List<Track> all)
+    /// <returns>The node's score.</returns>
+    private int AddRules(string group, InstanceImport first, List<Track> all)
     {
+        // A ban outranks a weight of the same check.
+        var distinct = all.GroupBy(static track => track.Check)
+            .Select(static same => same.FirstOrDefault(static track => track.Weight == 0) ?? same.First()).ToList();
+        var rules = new PriorityRules(first.Priority, distinct);
         foreach (var track in all)
         {
-            track.Line.Translated($"{track.Check} "
-                + (track.Weight == 0 ? "can ban the node" : $"can cost the node {Math.Abs(track.Weight)} points"));
+            if (track.Weight == 0) track.Line.Translated($"{track.Check} can ban the node");
+            else if (rules.CostOf(track) is > 0 and var cost)
+                track.Line.Translated($"{track.Check} can cost the node {cost} points");
+            else track.Line.Default("the priority stays at its limit of 254 while only this check fails");
         }
 
-        var (bonus, penalty) = (0, 0);
-        foreach (var track in all.DistinctBy(static track => track.Check))
+        foreach (var track in distinct.Where(track => track.Weight == 0 || rules.CostOf(track) > 0))
         {
             weighed.Add(track.Check);
-            var change = track.IsReversed ? -track.Weight : track.Weight;
-            (bonus, penalty) = (bonus + Math.Max(0, change), penalty + Math.Max(0, -change));
             locations.Add(new()
             {
                 Id = ids.Next($"{group}-tracks-{track.Check}"), Resource = group,
                 Rule = new() { Attribute = $"track-{track.Check}", Value = track.IsReversed ? "1" : "0" },
-                Score = track.Weight == 0 ? -Score.Infinity : -Math.Abs(track.Weight),
+                Score = track.Weight == 0 ? -Score.Infinity : -rules.CostOf(track),
             });
         }
 
+        foreach (var (failed, priority, score) in rules.Differences().Take(MaxDifferences))
+        {
+            var checks = string.Join(" and ", failed.Select(static track => track.Check));
+            first.Block.Warn(ImportWarningKind.Approximated, $"if {checks} count against {node}, keepalived gives it "
+                + $"the priority {priority}, but the cluster {score}. Lower the priorities until their sums with all "
+                + "weights stay below 255");
+        }
+
+        var penalty = rules.TotalCost;
         // A negative score would ban the node, while keepalived's priority stops at 1.
-        if (penalty >= priority)
+        if (penalty >= rules.Score)
         {
             locations.Add(new()
             {
@@ -244,7 +278,7 @@ internal sealed class NodeImport
             });
         }
 
-        return bonus;
+        return rules.Score;
     }
 
     private void AddHooks(Statement block, string group)

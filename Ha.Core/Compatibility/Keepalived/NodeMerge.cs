@@ -85,12 +85,12 @@ internal sealed class NodeMerge(
     {
         if (document.Resources.FirstOrDefault(other => other.Id == resource.Id) is not { } known) return false;
         var differing = resource.Parameters.Except(known.Parameters).Select(static pair => pair.Key).ToList();
-        if (differing.Remove(VipParameters.Interface))
+        if (resource.Parameters.GetValueOrDefault(VipParameters.Interface) is { } name)
         {
-            differing.Remove(VipParameters.Label);
-            warn(
-                $"the nodes name different interfaces for {resource.Id}, so each uses the one in the address's subnet");
-            var parameters = known.Parameters.RemoveRange([VipParameters.Interface, VipParameters.Label]);
+            var (own, isOther) = (VipParameters.InterfaceOf(node), differing.Remove(VipParameters.Interface));
+            // The label follows the interface.
+            if (isOther) differing.Remove(VipParameters.Label);
+            var parameters = isOther ? known.Parameters.SetItem(own, name) : known.Parameters.Remove(own);
             document =
                 document with { Resources = document.Resources.Replace(known, known with { Parameters = parameters }) };
         }

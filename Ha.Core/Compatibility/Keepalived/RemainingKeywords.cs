@@ -13,7 +13,7 @@ internal static class RemainingKeywords
             + "vrrp_rx_bufs* kernel_rx_buf_size umask random_seed reload_* include_check tmp_config_directory "
             + "config_save_dir data_use_instance instance use_pid_dir child_wait_time log_* nftables* vrrp_iptables "
             + "vrrp_ipsets disable_local_igmp snmp_name namespace_with_ipsets use_symlink_paths json_version "
-            + "bfd_no_swap default_interface fifo_write* vmac_addr_prefix vmac_xmit_base timer_expired_backup"),
+            + "bfd_no_swap default_interface fifo_write* vmac_xmit_base timer_expired_backup"),
         Default("signed heartbeats replace advertisements",
             "vrrp_skip_check_adv_addr skip_check_adv_addr vrrp_check_unicast_src check_unicast_src unicast_ttl "
             + "unicast_fault_no_peer track_src_ip vrrp_lower_prio* lower_prio_no_advert vrrp_higher_prio* "
@@ -22,12 +22,12 @@ internal static class RemainingKeywords
             "garp_* vrrp_garp_* gna_interval vrrp_gna_interval vrrp_min_garp"),
         Default("the agent always does this",
             "enable_script_security accept promote_secondaries dynamic_interfaces linkbeat* enable_sni"),
-        Default("a starting node waits for initdead in ha.cf", "vrrp_startup_delay"),
         Default("alerts have their own retries and filters",
             "smtp_connect_timeout smtp_helo_name no_email_faults no_checker_emails"),
         Default("every node checks its real servers from the start, and removes only its own services",
             "alpha omega warmup ha_suspend rs_init_notifies lvs_flush* ip_family fast_recovery http_protocol "
             + "helo_name sorry_server_inhibit"),
+        Default("no virtual MAC address uses it", "vmac_prefix vmac_addr_prefix"),
         Default("keepalived ignores this obsolete keyword", "nat_mask"),
         Lost("use Prometheus metrics, the REST API or a webhook",
             "enable_snmp* snmp_socket enable_traps enable_dbus dbus*"),
@@ -42,15 +42,16 @@ internal static class RemainingKeywords
         Lost("use a check of type ping; 'setup --fast' detects a failed node in 20 ms",
             "bfd_instance track_bfd BFD_CHECK"),
         Lost("drop packets to the virtual IP in the host's firewall", "no_accept"),
-        Lost("set the parameter carrier_debounce of the virtual IP", "dont_track_primary interface_up_down_delays"),
+        Lost("set the parameter carrier_debounce of the virtual IP", "interface_up_down_delays"),
         Lost("create that interface or namespace on the host, and put the virtual IP or the agent there",
-            "use_ipvlan use_vmac_addr vrf net_namespace*"),
+            "use_ipvlan vrf net_namespace*"),
         Lost("remove it on both nodes before the migration; heartbeats are signed", "auth_hmac"),
         Lost("use the parameter contains of the http check, or a check of type exec", "digest regex*"),
         Lost("use a check of type exec",
-            "SSL host UDP_CHECK bind_port fwmark param_match full_command quorum_max misc_dynamic dynamic"),
+            "SSL host bind_port fwmark quorum_max misc_dynamic dynamic min_reply_length max_reply_length"),
         Lost("manage this service with ldirectord or ipvsadm; the agent leaves other IPVS services alone",
-            "persistence_granularity persistence_engine flag-* sh-* mh-* uthreshold lthreshold"),
+            "persistence_granularity persistence_engine flag-* sh-port mh-port uthreshold lthreshold"),
+        Default("the agent always sets it", "sh-fallback mh-fallback"),
         Lost("raise rise and fall of the checks", "hysteresis"),
     ];
 

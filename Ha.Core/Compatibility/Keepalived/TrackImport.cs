@@ -43,6 +43,10 @@ internal sealed class TrackImport
         where track is not null
         select track;
 
+    /// <summary>The carrier of an instance's own interface, whose loss puts keepalived into FAULT.</summary>
+    public Track OfInterface(Statement line, string name) =>
+        new(line, Use(DefineLink(name, line)), 0, IsReversed: false);
+
     /// <summary>The checks in use. keepalived does not run the others, and they may have side effects.</summary>
     public IEnumerable<ConfiguredCheck> Finish()
     {
@@ -68,11 +72,9 @@ internal sealed class TrackImport
         if (scripts.Check(block, "script") is not { } parameters) return null;
         var interval = block.Take("interval", "interval")?.Seconds(0.2, 86_400) ?? OneSecond;
         var timeout = block.Take("timeout", "timeout")?.Seconds(0.05, 600);
-        if (timeout > interval)
-            block.Warn(ImportWarningKind.Approximated, "the interval is raised to the timeout, which cannot exceed it");
         var check = new ConfiguredCheck
         {
-            Id = "", Type = CheckKind.Exec, Parameters = parameters, Interval = timeout > interval ? timeout : interval,
+            Id = "", Type = CheckKind.Exec, Parameters = parameters, Interval = interval,
             Timeout = timeout ?? TimeSpan.FromSeconds(Math.Min(interval.TotalSeconds, 600)),
             Rise = block.Take("rise", "rise")?.Number(1, 100) ?? 1, Fall = block.Take("fall", "fall")?.Number(1, 100)
             ?? 1,
@@ -93,13 +95,22 @@ internal sealed class TrackImport
     {
         var line = block.Take("process", "a check of type process");
         if (line?.Text() is not { } name) return null;
-        if (line.Tokens.Length > 2) line.NotSupported("only the name is compared; use a check with 'pgrep -f'");
+        var (isFull, match) = (block.Take("full_command", "the parameter command"),
+            block.Take("param_match", "the parameter match"));
+        (string, string?)[] process = isFull is null && match is null && line.Tokens.Length == 2
+            ? [(CheckParameters.Name, name.Split('/')[^1])]
+            :
+            [
+                (CheckParameters.Command, CommandSyntax.Join([.. line.Tokens[1..]])),
+                (CheckParameters.Match, match is { Value: not null }
+                    ? match.Choice(CheckParameters.Partial, CheckParameters.Initial)
+                    : match is null && line.Tokens.Length == 2 ? CheckParameters.Partial : null),
+            ];
         var min = block.Take("quorum", "the parameter least")?.Number(1, 1000);
         var delay = block.Take("delay", "rise and fall")?.Seconds(0, 49);
         int Probes(string keyword, string target) =>
             1 + (int)Math.Ceiling((block.Take(keyword, target)?.Seconds(0, 49) ?? delay ?? default) / PollInterval);
-        return Polled(
-            CheckKind.Process, (CheckParameters.Name, name.Split('/')[^1]), (CheckParameters.MinProcesses, $"{min}"))
+        return Polled(CheckKind.Process, [.. process, (CheckParameters.MinProcesses, $"{min}")])
             with { Rise = Probes("fork_delay", "rise"), Fall = Probes("terminate_delay", "fall") };
     }
 
@@ -142,15 +153,23 @@ internal sealed class TrackImport
             weight?.Number(-254, 254) ?? defaultWeight, weight?.Tokens.Contains("reverse") == true);
     }
 
+    private Definition DefineLink(string name, Statement line) =>
+        definitions.GetValueOrDefault(("track_interface", name)) ?? (definitions[("track_interface", name)] = new(line,
+            Polled(CheckKind.Interface, (CheckParameters.Name, name)) with { Id = ids.Next($"link-{name}") }, 0,
+            IsReversed: false));
+
+    private string Use(Definition definition)
+    {
+        var id = definition.Check.Id;
+        definition.IsReferenced = true;
+        used[id] = definition.Check with { HoldDown = TimeSpan.Zero, Effect = new() { Attribute = $"track-{id}" } };
+        return id;
+    }
+
     private Track? Resolve(string list, Statement line, Statement owner)
     {
         var key = (list, line.Keyword);
-        if (list == "track_interface" && VipChecks.IsInterface(line.Keyword) && !definitions.ContainsKey(key))
-        {
-            var link = Polled(CheckKind.Interface, (CheckParameters.Name, line.Keyword));
-            definitions[key] = new(line, link with { Id = ids.Next($"link-{line.Keyword}") }, 0, IsReversed: false);
-        }
-
+        if (list == "track_interface" && VipChecks.IsInterface(line.Keyword)) DefineLink(line.Keyword, line);
         if (!definitions.TryGetValue(key, out var definition)
             || root.Children.IndexOf(definition.Block) > root.Children.IndexOf(owner))
         {
@@ -158,9 +177,7 @@ internal sealed class TrackImport
             return null;
         }
 
-        var id = definition.Check.Id;
-        definition.IsReferenced = true;
-        used[id] = definition.Check with { HoldDown = TimeSpan.Zero, Effect = new() { Attribute = $"track-{id}" } };
+        var id = Use(definition);
         var weight = Statement.ParseNumber(line.After("weight") ?? line.Value) ?? definition.Weight;
         var track = new Track(line, id, Math.Clamp(weight, -254, 254),
             line.Tokens.Contains("reverse") || (definition.IsReversed && !line.Tokens.Contains("noreverse")));

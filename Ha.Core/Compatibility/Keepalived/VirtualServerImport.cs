@@ -9,7 +9,10 @@ namespace Ha.Core.Compatibility.Keepalived;
 internal sealed class VirtualServerImport(Statement root, ScriptImport scripts, TrackImport tracks)
 {
     private static readonly string[] Checkers =
-        ["TCP_CHECK", "HTTP_GET", "SSL_GET", "MISC_CHECK", "DNS_CHECK", "PING_CHECK", "SMTP_CHECK", "FILE_CHECK"];
+    [
+        "TCP_CHECK", "HTTP_GET", "SSL_GET", "MISC_CHECK", "DNS_CHECK", "PING_CHECK", "SMTP_CHECK", "FILE_CHECK",
+        "UDP_CHECK",
+    ];
 
     private readonly UniqueIds ids = new();
 
@@ -150,6 +153,12 @@ internal sealed class VirtualServerImport(Statement root, ScriptImport scripts, 
             case "DNS_CHECK" when port > 0:
                 return Dns(checker, settings,
                     network.Add(CheckParameters.Server, address).Add(CheckParameters.Port, $"{port}"));
+            case "UDP_CHECK" when port > 0:
+                return [settings.For(CheckKind.Udp, network.AddRange(NodeImport.Parameters(
+                    (CheckParameters.Address, address), (CheckParameters.Port, $"{port}"),
+                    (CheckParameters.Payload, Bytes(checker.Take("payload", "the parameter payload"))),
+                    (CheckParameters.Reply, checker.Take("require_reply", "the parameter reply") is not { } reply ? null
+                        : Bytes(reply) is { Length: > 0 } bytes ? bytes : CheckParameters.AnyReply))))];
             case "TCP_CHECK" or "SMTP_CHECK" when port > 0:
                 if (checker.Keyword == "SMTP_CHECK")
                     checker.Warn(ImportWarningKind.Approximated, "the check only connects, and sends no SMTP greeting");
@@ -163,6 +172,16 @@ internal sealed class VirtualServerImport(Statement root, ScriptImport scripts, 
                 checker.Invalid("it lacks its port, url or file, so keepalived does not run it either");
                 return [];
         }
+    }
+
+    // A single digit at the end of a word is a byte of its own.
+    private static string? Bytes(Statement? line)
+    {
+        var text = string.Concat((line?.Tokens[1..] ?? []).Select(static word =>
+            word.Length % 2 == 0 ? word : word.Insert(word.Length - 1, "0"))).ToLowerInvariant();
+        if (text.All(digit => char.IsAsciiHexDigit(digit) || (digit == 'x' && line!.Keyword != "payload"))) return text;
+        line!.Invalid("it is not a hexadecimal string");
+        return null;
     }
 
     private static List<RealServerCheck> Dns(
@@ -214,8 +233,7 @@ internal sealed class VirtualServerImport(Statement root, ScriptImport scripts, 
             var timeout = Timeout ?? TimeSpan.FromTicks(Math.Min(interval.Ticks, 5 * TimeSpan.TicksPerSecond));
             return new()
             {
-                Type = kind, Parameters = parameters, Interval = timeout > interval ? timeout : interval,
-                Timeout = timeout,
+                Type = kind, Parameters = parameters, Interval = interval, Timeout = timeout,
                 Rise = 1, Fall = retries + 1,
             };
         }

@@ -20,7 +20,7 @@ internal sealed class BuiltinParameters(string type, ImmutableArray<string> know
             if (!values.TryGetValue(number.Name, out var text)) continue;
             if (Unsigned.TryParse(text, out int value) && value >= number.Min && value <= number.Max) continue;
             findings.Error(Pointer.To(pointer, number.Name),
-                $"{Quote(text)} is not a whole number of {number.Unit} from {number.Min} to {number.Max}",
+                $"{Quote(text)} is not {number.Range}",
                 $"use a value such as `\"{number.Preset}\"`");
         }
     }

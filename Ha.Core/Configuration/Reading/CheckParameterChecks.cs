@@ -94,6 +94,9 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
             CheckValue.Status => (StatusRanges.TryParse(value) is not null, "a list of status codes from 100 to 599"),
             CheckValue.HostName => (IsHostName(value), "a valid host name"),
             CheckValue.User => (Texts.User.IsGood(value), Texts.User.What),
+            CheckValue.Bytes => (IsBytes(value), "pairs of hexadecimal digits"),
+            CheckValue.BytePattern => (value == CheckParameters.AnyReply || IsBytes(value.Replace('x', '0')),
+                "`any`, or pairs of hexadecimal digits and `x`"),
         };
         if (!good)
             findings.Error(at, $"{Quote(value)} is not {what}", $"use a value such as `\"{parameter.Example}\"`");
@@ -127,11 +130,17 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
 
     private void Process(string pointer, ImmutableSortedDictionary<string, string> values)
     {
-        var byName = values.ContainsKey(CheckParameters.Name);
         var byFile = values.ContainsKey(CheckParameters.PidFile);
-        if (byName == byFile)
-            findings.Missing(pointer, byName ? "both a process name and a PID file are specified"
-                : "no process is specified", "specify either `name` or `pidFile`");
+        var line = values.GetValueOrDefault(CheckParameters.Command);
+        var ways = (values.ContainsKey(CheckParameters.Name) ? 1 : 0) + (byFile ? 1 : 0) + (line is null ? 0 : 1);
+        if (ways != 1)
+            findings.Missing(pointer, ways > 1 ? "the process is specified in several ways" : "no process is specified",
+                "specify one of `name`, `pidFile` and `command`");
+        else if (line is null && values.ContainsKey(CheckParameters.Match))
+            findings.Error(Pointer.To(pointer, CheckParameters.Match),
+                "`match` applies only to `command`", "remove it");
+        else if (line is { Length: > 0 } && CommandSyntax.Split(line).IsEmpty)
+            findings.Error(Pointer.To(pointer, CheckParameters.Command), "a quote is not closed", "close it");
         else if (byFile && values.ContainsKey(CheckParameters.MinProcesses))
             findings.Error(Pointer.To(pointer, CheckParameters.MinProcesses),
                 "a process count cannot be used with a PID file, which identifies one process",
@@ -159,6 +168,9 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
                 $"the expected address does not match record type {record}",
                 "correct the address or `record` (for types other than a and aaaa, any response is accepted)");
     }
+
+    private static bool IsBytes(string text) =>
+        text.Length > 0 && text.Length % 2 == 0 && text.All(char.IsAsciiHexDigit);
 
     private static bool IsAddress(string text) =>
         IpText.TryParseV4(text, out var v4) ? v4 != 0 && text == IpText.ShowV4(v4)

@@ -24,7 +24,7 @@ internal static class CheckShapes
         new("interval", new DurationShape(TimeSpan.FromMilliseconds(200), TimeSpan.FromDays(1)),
             "Time from the start of one probe to the start of the next", "`5s`; `1s` for type `service`"),
         new("timeout", new DurationShape(TimeSpan.FromMilliseconds(50), TimeSpan.FromMinutes(10)),
-            "Time limit of a probe, at most `interval`", "`2s`, or `interval` if shorter"),
+            "Time limit of a probe. No probe starts while another runs", "`2s`, or `interval` if shorter"),
         new("rise", new NumberShape(1, 100), "Consecutive successes until the check is healthy again",
             "`2`; `5` for type `service`"),
         new("fall", new NumberShape(1, 100), "Consecutive failures until the check is unhealthy",

@@ -43,12 +43,6 @@ internal sealed class HealthChecks
         if (!check.Arguments.IsEmpty && check.Type != CheckKind.Exec)
             names.Findings.Error(at + "/arguments", "only a health check of type exec takes arguments",
                 "remove them, or set `\"type\": \"exec\"`");
-        if (check.Timeout is { } timeout && CheckCompiler.Interval(check) is var interval && timeout > interval)
-        {
-            names.Findings.Error(at + "/timeout",
-                $"the timeout of {DurationText.Show(timeout)} exceeds the interval of {DurationText.Show(interval)}",
-                $"set `timeout` to at most `\"{DurationText.Show(interval)}\"`, or increase `interval`");
-        }
 
         var url = check.Parameters.GetValueOrDefault(CheckParameters.Url, "");
         if (CheckCompiler.Timeout(check) < MinTlsTimeout && url.StartsWith("https:", StringComparison.Ordinal))
@@ -153,7 +147,12 @@ internal sealed class HealthChecks
     {
         var load = 0L;
         foreach (var check in checks.Where(static check => check.Type != CheckKind.Service))
-            load += CheckCompiler.Timeout(check).Ticks * 100 / Math.Max(1, CheckCompiler.Interval(check).Ticks);
+        {
+            // A check runs one probe at a time.
+            load += Math.Min(100,
+                CheckCompiler.Timeout(check).Ticks * 100 / Math.Max(1, CheckCompiler.Interval(check).Ticks));
+        }
+
         if (load <= MaxConcurrentProbes * 100) return;
         names.Findings.Warning("/checks", $"if all health checks time out, they need {(load + 99) / 100} concurrent "
             + $"probes, but a node runs at most {MaxConcurrentProbes}, so probes would be delayed",

@@ -13,7 +13,7 @@ internal static class ResourceChecks
     public static void Run(ConfigurationDocument document, DocumentNames names)
     {
         var first = new Dictionary<string, int>(StringComparer.Ordinal);
-        var vips = new VipChecks(names.Findings);
+        var vips = new VipChecks(names.Findings, names.Nodes);
         var haproxies = new HaproxyChecks(names.Findings);
         for (var i = 0; i < document.Resources.Length && !names.Findings.IsFull; i++)
         {

@@ -3,7 +3,7 @@ using static Ha.Core.Primitives.FileFindings;
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>Checks the parameters of <c>builtin:vip</c>, and that no address is configured twice.</summary>
-internal sealed class VipChecks(DocumentFindings findings)
+internal sealed class VipChecks(DocumentFindings findings, ImmutableArray<string> nodes)
 {
     // IFNAMSIZ without the terminating zero; address labels have the same bound.
     private const int MaxLabelLength = 15;
@@ -19,7 +19,9 @@ internal sealed class VipChecks(DocumentFindings findings)
 
     public void Check(string pointer, ImmutableSortedDictionary<string, string> values)
     {
-        Parameters.Check(findings, pointer, values);
+        var ofNodes = values.Keys.Where(VipParameters.IsNodeInterface).ToList();
+        Parameters.Check(findings, pointer, values.RemoveRange(ofNodes));
+        foreach (var name in ofNodes) CheckNodeInterface(Pointer.To(pointer, name), name, values[name]);
         if (findings.IsFull) return;
         if (!values.TryGetValue(VipParameters.Address, out var text))
         {
@@ -112,6 +114,15 @@ internal sealed class VipChecks(DocumentFindings findings)
             findings.Error(Pointer.To(pointer, VipParameters.Broadcast),
                 $"{Quote(broadcast)} is not a valid broadcast address",
                 "use an address such as `\"192.168.1.255\"`, or remove it");
+    }
+
+    // Only a warning, so that a node can be removed and added without an edit of every address.
+    private void CheckNodeInterface(string at, string parameter, string name)
+    {
+        if (!IsInterface(name))
+            findings.Error(at, $"{Quote(name)} is not a valid interface name", "use a name such as `\"eth0\"`");
+        else if (!nodes.Any(node => VipParameters.InterfaceOf(node) == parameter))
+            findings.Warning(at, $"{Quote(parameter)} names no node of the cluster", "correct the name, or remove it");
     }
 
     private void CheckInterface(string pointer, ImmutableSortedDictionary<string, string> values, bool isV4)

@@ -86,8 +86,6 @@ internal sealed class VirtualServerChecks(ConfigurationDocument document, Docume
         {
             var (at, check) = (Pointer.To(owner + "/checks", index), RealServerChecks.Complete(service, server, own));
             if (!findings.Has(at + "/type")) new CheckParameterChecks(findings).Run(at, check);
-            if (check.Timeout > CheckCompiler.Interval(check))
-                findings.Error(at + "/timeout", "the timeout exceeds the interval", "increase `interval`");
         }
     }
 

@@ -16,7 +16,8 @@ internal static class VirtualServerShapes
 
     private static readonly ListShape Checks = new(new ObjectShape("realServerCheck", "A health check of a real server",
     [
-        new("type", new EnumShape(["tcp", "http", "dns", "ping", "file", "exec"]), "Type of probe", Required: true),
+        new("type", new EnumShape(["tcp", "http", "dns", "ping", "file", "exec", "udp"]), "Type of probe",
+            Required: true),
         new("parameters", new MapShape(Texts.ParameterName, Texts.Value, 0, 20),
             "Parameters of the type. `url` may be a path", "the server's address and port"),
         CheckShapes.Check.Find("interval")! with { Default = "`5s`" },

@@ -132,5 +132,11 @@ internal sealed class ConfigurationStore
         OverriddenNodes = [.. warnings.OverriddenNodes()],
         ConfigurationVersion = running.Active.Version.ToString(),
         Services = running.Active.Services,
+        Nodes = running.Active is { NodesInStandby: [], NodesInMaintenance: [] } ? snapshot.Nodes
+            : ImmutableArray.CreateRange(snapshot.Nodes, WithSettings, running.Active),
     };
+
+    private static NodeSnapshot WithSettings(NodeSnapshot node, ActiveConfiguration active) =>
+        active.NodesInStandby.Contains(node.Name) ? node with { Mode = NodeMode.Standby, DisabledBy = "standby" }
+        : active.NodesInMaintenance.Contains(node.Name) ? node with { DisabledBy = "maintenance" } : node;
 }

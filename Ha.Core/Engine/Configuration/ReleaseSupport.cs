@@ -15,6 +15,8 @@ internal static class ReleaseSupport
                 return Unreadable(peer, "the services section");
             if (peer.Heartbeats.LacksManagedFiles && FindLaterSetting(present) is null
                 && FindLaterSetting(wanted()) is { } setting) return Unreadable(peer, setting);
+            if (peer.Heartbeats.LacksNodeInterfaces && FindLatestSetting(present) is null
+                && FindLatestSetting(wanted()) is { } latest) return Unreadable(peer, latest);
         }
 
         return null;
@@ -26,6 +28,18 @@ internal static class ReleaseSupport
 
     private static bool HasServiceCheck(ActiveConfiguration configuration) =>
         configuration.Checks.Any(static check => check.Kind == CheckKind.Service);
+
+    private static string? FindLatestSetting(ActiveConfiguration configuration) => configuration.Groups
+        .SelectMany(static group => group.Resources).Where(static resource => resource.IsVip)
+        .SelectMany(static vip => vip.Parameters.Keys)
+        .Where(static name => VipParameters.IsNodeInterface(name) || name == VirtualIpNumbers.TrackCarrier.Name)
+        .Select(static name => $"the parameter {name}")
+        .Concat(configuration.Checks.Concat(configuration.VirtualServers.SelectMany(static service =>
+                service.Servers.SelectMany(server => RealServerChecks.Of(service, server))))
+            .Where(static check => check.Kind == CheckKind.Udp || check.Timeout > check.Interval
+                || (check.Kind == CheckKind.Process && check.Parameters.ContainsKey(CheckParameters.Command)))
+            .Select(static check => $"health check {check.Id}"))
+        .FirstOrDefault();
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch
     {

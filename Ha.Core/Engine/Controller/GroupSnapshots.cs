@@ -73,7 +73,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
     {
         Id = resource.Id,
         Type = resource.FullType,
-        Vip = resource.Vip is { } vip
+        Vip = resource.On(nodes.LocalName).Vip is { } vip
             ? new VipSnapshot(vip.Address, vip.PrefixLength ?? 0, vip.Interface, vip.Label)
                 { DrainSeconds = VirtualIpNumbers.DrainOf(resource.Parameters) }
             : null,

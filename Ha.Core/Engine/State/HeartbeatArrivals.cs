@@ -12,6 +12,9 @@ internal sealed class HeartbeatArrivals
     /// <summary>Whether the peer runs Heartbeat, or a release without managed files.</summary>
     public bool LacksManagedFiles { get; set; }
 
+    /// <summary>Whether the peer runs Heartbeat, or a release before 0.3.0.</summary>
+    public bool LacksNodeInterfaces { get; set; }
+
     /// <summary>When the last one came in, moved forward by this node's own pauses.</summary>
     public MonotonicTime Last { get; set; }
 

@@ -78,6 +78,7 @@ internal sealed class MessageSender
         if (cannotDecrypt != peer.Heartbeats.CannotDecrypt) step.RequestSnapshot();
         peer.Heartbeats.CannotDecrypt = cannotDecrypt;
         peer.Heartbeats.LacksManagedFiles = protocol < ClusterProtocol.ManagedFiles;
+        peer.Heartbeats.LacksNodeInterfaces = protocol < ClusterProtocol.NodeInterfaces;
     }
 
     /// <summary>Whether a message to a peer, or to all, would be encrypted.</summary>

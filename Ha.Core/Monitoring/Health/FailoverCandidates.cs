@@ -54,6 +54,10 @@ public static class FailoverCandidates
     {
         NodeState.Online or NodeState.Unknown when node.Product == NodeProduct.Keepalived =>
             new(node.Name, VrrpMessages.VrrpBackupUnobservable(node.Name)) { IsPlanned = true },
+        NodeState.Online when node.DisabledBy is { } setting => new(node.Name, CandidateDisabled(node.Name, setting))
+        {
+            Remedy = RemedyRemoveNodeSetting(node.Name, setting), IsPlanned = true,
+        },
         NodeState.Online when node.Mode == NodeMode.Standby => new(node.Name, CandidateInStandby(node.Name))
         {
             Remedy = RemedyBringOnline(node.Name), Action = VerdictAction.SetOnline, IsPlanned = true,

@@ -277,9 +277,9 @@ public static class VerdictRules
     private static VerdictProblem Remedied(VerdictProblem problem, ClusterSnapshot cluster, GroupSnapshot group) =>
         group.NextTry is not null ? problem with { Remedy = RemedyFixBeforeRetry().Text }
         : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
-            is { } idle ? problem with
+            is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby ? problem with
             {
-                Remedy = RemedyBringOnline(idle.Name).Text, Action = VerdictAction.SetOnline, Target = idle.Name,
+                Remedy = remedy.Text, Action = standby.Action, Target = standby.Action is null ? null : idle.Name,
             }
             : OnlyWaits(group) ? problem with { Remedy = RemedyMeetCondition().Text }
             : problem with

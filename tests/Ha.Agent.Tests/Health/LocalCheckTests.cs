@@ -55,6 +55,26 @@ public sealed class LocalCheckTests : IDisposable
             check.Probe(At(CheckKind.Process, ("pidFile", file))));
     }
 
+    [Theory]
+    [InlineData("1000 20", "exact", true)]
+    [InlineData("1000", "exact", false)]
+    [InlineData("1000", "partial", true)]
+    [InlineData("100", "partial", false)]
+    [InlineData("100", "initial", true)]
+    [InlineData("20", "initial", false)]
+    public void Process_IsFoundByItsCommandLine(string arguments, string match, bool isFound)
+    {
+        var path = folder.File("sleeper");
+        CopySleep(path);
+        var check = new ProcessCheck();
+        Start(path, "1000", "20");
+        WaitFor(() => check.Probe(At(CheckKind.Process, ("command", $"{path} 1000 20"))).IsGood);
+
+        var found = check.Probe(At(CheckKind.Process, ("command", $"{path} {arguments}"), ("match", match)));
+
+        Assert.Equal(isFound, found.IsGood);
+    }
+
     [Fact]
     public void ZombieProcess_DoesNotCountAsRunning()
     {

@@ -48,6 +48,29 @@ public sealed class ReleaseSupportTests
         Assert.Equal(isRejected ? RejectionCode.InvalidConfiguration : null, rejection?.Code);
     }
 
+    [Theory]
+    [InlineData(true, CheckKind.Udp, 1, true)]
+    [InlineData(true, CheckKind.Tcp, 10, true)]
+    [InlineData(true, CheckKind.Tcp, 1, false)]
+    [InlineData(false, CheckKind.Udp, 10, false)]
+    public void UdpCheckOrTimeoutAboveTheInterval_IsRejectedWhileAnOlderReleaseRuns(
+        bool isOlder, CheckKind kind, int timeout, bool isRejected)
+    {
+        var options = new ScenarioCluster().Options("s1", 1);
+        var peer = new NodeTable(options).Peers.Single();
+        (peer.State, peer.Product, peer.Heartbeats.LacksNodeInterfaces) =
+            (NodeState.Online, NodeProduct.HaAppliance, isOlder);
+        var check = new CheckDefinition
+        {
+            Id = "check", Kind = kind, Interval = TimeSpan.FromSeconds(3), Timeout = TimeSpan.FromSeconds(timeout),
+        };
+
+        var rejection = ReleaseSupport.Reject(
+            [peer], options.Configuration, () => options.Configuration with { Checks = [check] });
+
+        Assert.Equal(isRejected, rejection is not null);
+    }
+
     [Fact]
     public void FirstRoleHook_IsRejectedWhileAnOlderReleaseRuns()
     {

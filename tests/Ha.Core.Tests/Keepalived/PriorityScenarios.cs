@@ -82,13 +82,41 @@ public sealed class PriorityScenarios
     public void SwitchoverByAnOperator_IsImmediate_AndLeavesTheWeightsInEffect()
     {
         Start("", "check weight 2");
-        cluster["s1"].Ask(
-            new() { Id = "1", Kind = CommandKind.Move, Group = "web", To = "s2", Actor = "root", Reason = "" });
+        SwitchOver("s2");
         Assert.Equal(["s2", "s2"], [OwnerAfter(1), OwnerAfter(30)]);
 
         Fail("s2");
 
         Assert.Equal("s1", OwnerAfter(5));
+    }
+
+    [Theory]
+    [InlineData("nopreempt", "s2", "s2")]
+    [InlineData("preempt_delay 60", "s2", "s1")]
+    public void FailoverAfterASwitchover_EndsThePlacement_SoThePreemptionSettingsHold(
+        string setting, string soon, string later)
+    {
+        Start(setting);
+        SwitchOver("s2");
+        OwnerAfter(1);
+        SwitchOver("s1");
+        Assert.Equal("s1", OwnerAfter(1));
+        Fail("s1");
+        Assert.Equal("s2", OwnerAfter(3));
+
+        Recover("s1");
+
+        Assert.Equal([soon, later], [OwnerAfter(30), OwnerAfter(60)]);
+    }
+
+    [Fact]
+    public void TimeoutAboveTheInterval_DoesNotDelayTheFailover()
+    {
+        Start("", script: "script /bin/check\ninterval 3\ntimeout 10\nfall 5");
+
+        Fail("s1");
+
+        Assert.Equal(["s1", "s2"], [OwnerAfter(11), OwnerAfter(5)]);
     }
 
     [Fact]
@@ -125,15 +153,33 @@ public sealed class PriorityScenarios
             tracker.Hooks(active, cluster["s1"].Snapshot).Single().Command.ToArray());
     }
 
-    private void Start(string first, string track = "check", string script = "script /bin/check")
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void NodeThatTheConfigurationKeepsInStandbyOrMaintenance_IsNotReadyForFailover(bool isStandby)
     {
-        active = Read(Import(Instance($"priority 101\n{first}", script, track), Instance("", script, track)).Document)
-            .Active!;
+        var document = Import(Instance("priority 101"), Instance("")).Document;
+        Start(document with { Nodes = [new() { Name = "s2", Standby = isStandby, Maintenance = !isStandby }] });
+
+        var snapshot = cluster["s1"].Snapshot;
+
+        Assert.NotNull(FailoverCandidates.Of(snapshot, snapshot.Groups[0]).Single().Obstacle);
+    }
+
+    private void Start(string first, string track = "check", string script = "script /bin/check") =>
+        Start(Import(Instance($"priority 101\n{first}", script, track), Instance("", script, track)).Document);
+
+    private void Start(ConfigurationDocument document)
+    {
+        active = Read(document).Active!;
         cluster = new() { Reconfigure = given => active with { Version = given.Version, Hash = given.Hash } };
         cluster.StartAll();
         Assert.Equal("s1", OwnerAfter(10));
         Assert.DoesNotContain(cluster["s1"].Events, static logged => logged.Severity >= EventSeverity.Error);
     }
+
+    private void SwitchOver(string node) => cluster["s1"].Ask(
+        new() { Id = $"to-{node}", Kind = CommandKind.Move, Group = "web", To = node, Actor = "root", Reason = "" });
 
     private void Fail(string node) => cluster[node].Trouble = _ => "failed";
 
