@@ -4,7 +4,7 @@ namespace Ha.Web.Model;
 public sealed class OutcomeInquiry(
     Submission submission, ApiReader reader, Fingerprints fingerprints, TimeProvider time)
 {
-    /// <summary>The time for a change that was under way to reach the remaining nodes.</summary>
+    /// <summary>The time for a change that was in progress to reach the remaining nodes.</summary>
     public static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(5);
 
     /// <summary>The time for which the API may fail to answer.</summary>

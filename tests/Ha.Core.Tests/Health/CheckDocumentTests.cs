@@ -72,8 +72,7 @@ public class CheckDocumentTests
                 var needed = CheckParameters.Of(kind).Where(one => one.Required && one != parameter).Append(parameter)
                     .ToDictionary(one => one.Name, one => one.Example);
                 if (kind == CheckKind.Exec && parameter.Name != "command") needed.TryAdd("path", "/bin/true");
-                if (kind == CheckKind.Process) needed.TryAdd("name", "haproxy");
-                if (kind == CheckKind.Process && parameter.Name == "pidFile") needed.Remove("name");
+                if (kind == CheckKind.Process && parameter.Name is "least" or "match") needed.Add("command", "haproxy");
                 if (parameter.Name is "ca" or "days" or "verify") needed["url"] = "https://127.0.0.1/";
                 var check = "{\"id\":\"x\",\"type\":\"" + JsonNamingPolicy.CamelCase.ConvertName(kind.ToString())
                     + "\",\"parameters\":" + JsonSerializer.Serialize(needed) + "}";
@@ -81,6 +80,15 @@ public class CheckDocumentTests
                 Assert.Single(Compile(check));
             }
         }
+    }
+
+    [Fact]
+    public void TimeoutAboveTheInterval_LeavesTheInterval()
+    {
+        var check =
+            Compile("""{"id":"x","type":"file","parameters":{"path":"/x"},"interval":"2s","timeout":"3s"}""")[0];
+
+        Assert.Equal((2, 3), (check.Interval.Seconds, check.Timeout.Seconds));
     }
 
     [Fact]
@@ -125,7 +133,8 @@ public class CheckDocumentTests
     [InlineData("dns", "{\"server\":\"1.2.3.4\",\"name\":\"a\",\"record\":\"any\"}", "/record", "[any]", "a, aaaa")]
     [InlineData("dns", "{\"server\":\"1.2.3.4\",\"name\":\"a\",\"answer\":\"::1\"}", "/answer", "type a;", "`record`")]
     [InlineData("process", "{}", "", "no process", "`name`", "`pidFile`")]
-    [InlineData("process", "{\"name\":\"a\",\"pidFile\":\"/a\"}", "", "both", "`name`", "`pidFile`")]
+    [InlineData("process", "{\"name\":\"a\",\"pidFile\":\"/a\"}", "", "`name`", "`pidFile`")]
+    [InlineData("process", "{\"name\":\"a\",\"match\":\"exact\"}", "/match", "`command`")]
     [InlineData("process", "{\"pidFile\":\"/a\",\"least\":\"2\"}", "/least", "`pidFile`")]
     [InlineData("systemd", "{}", "", "[unit]", "missing")]
     [InlineData("file", "{\"path\":\"relative\"}", "/path", "[relative]", "absolute")]
@@ -141,8 +150,6 @@ public class CheckDocumentTests
     [InlineData("\"type\":\"pong\"", "/type", "\"pong\"", "use `\"ping\"`")]
     [InlineData("\"type\":\"file\",\"rise\":0", "/rise", "1 to 100")]
     [InlineData("\"type\":\"file\",\"interval\":\"100ms\"", "/interval", "200ms to 24h")]
-    [InlineData("\"type\":\"file\",\"interval\":\"2s\",\"timeout\":\"3s\"", "/timeout", "3s", "`\"2s\"`")]
-    [InlineData("\"type\":\"file\",\"timeout\":\"6s\"", "/timeout", "6s", "`\"5s\"`")]
     [InlineData("\"type\":\"file\",\"arguments\":[\"a\"]", "/arguments", "exec")]
     [InlineData("\"type\":\"file\",\"nodes\":[\"s3\"]", "/nodes/0", "[s3]", "ha.cf")]
     [InlineData("\"type\":\"file\",\"nodes\":[\"s1\",\"s1\"]", "/nodes/1", "[s1]", "twice")]
