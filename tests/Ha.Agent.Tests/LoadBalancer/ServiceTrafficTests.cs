@@ -64,6 +64,19 @@ public sealed class ServiceTrafficTests : IDisposable
         Assert.Equal(["ha.web", "ha.shop"], status.Backends.Select(static backend => backend.Name));
     }
 
+    [Fact]
+    public void ClustersProbe_IsNotInTheRequestLog()
+    {
+        File.AppendAllText(cluster.MainFile, "ring requests\n  size 65536\nglobal\n  log ring@requests local0\n");
+        Start(Site("web", 80, 9001));
+
+        haproxy.Get("http://a.test/probe", "-H", $"{ProxyNames.ProbeHeader}: 1");
+        haproxy.Get("http://a.test/client");
+
+        Wait.Until(() => haproxy.Ask("show events requests").Contains("GET /client"), "the client's log line", 60);
+        Assert.DoesNotContain("GET /probe", haproxy.Ask("show events requests"), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(ServiceMode.Passthrough, 0)]
     [InlineData(ServiceMode.Passthrough, 20)]
