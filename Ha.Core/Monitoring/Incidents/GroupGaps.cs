@@ -51,7 +51,8 @@ internal sealed class GroupGaps(OutageCauses causes)
         Interruption = null;
         // A virtual IP can fail over between two snapshots.
         failingCheck = FailingCheck.Follow(failingCheck, cluster, group, condition, holder, now);
-        if (hasJumped && causes.OfFailover(cluster, holder, now) is { } failover) Open(group, Dated(failover), now);
+        if (hasJumped && causes.OfFailover(cluster, group, holder, now) is { } failover)
+            Open(group, Dated(failover), now);
         if (isServed) Close(condition, isConfirmed, hasTimeline, now);
         else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)

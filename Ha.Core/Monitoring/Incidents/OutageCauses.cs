@@ -84,9 +84,16 @@ internal sealed class OutageCauses(TimeSpan deadping)
     }
 
     /// <summary>The cause of a move that no snapshot has shown in progress; null unless it was a failover.</summary>
-    public OutageCause? OfFailover(ClusterSnapshot cluster, string? holder, DateTimeOffset now) =>
+    public OutageCause? OfFailover(ClusterSnapshot cluster, GroupSnapshot group, string? holder, DateTimeOffset now) =>
         Unreachable(cluster, holder, now) ?? (IsTransitionPlanned == false && now - transitionAt <= TransitionDelay
-            ? new(transitionText, transitionAt, OutageEvidence.Failure) : null);
+            ? Shortened(new(transitionText, transitionAt, OutageEvidence.Failure), cluster, group, holder) : null);
+
+    // A transition's text explains the whole placement, which is too long for a title.
+    private static OutageCause Shortened(
+        OutageCause move, ClusterSnapshot cluster, GroupSnapshot group, string? holder) =>
+        !move.IsPlanned && cluster.Checks.FirstOrDefault(check => check.Group == group.Id
+            && check.Nodes.Any(on => on.Node == holder && on.State == CheckState.Unhealthy)) is { } failed
+            ? move with { Text = CandidateCheckFailing(holder!, failed.Id).Text, Detail = move.Text } : move;
 
     private static OutageCause? Unreachable(ClusterSnapshot cluster, string? holder, DateTimeOffset now) =>
         cluster.Nodes.FirstOrDefault(node => node.Name == holder)
@@ -113,11 +120,12 @@ internal sealed class OutageCauses(TimeSpan deadping)
             && (IsTransitionPlanned ?? cluster.Operations.Any(static command => command.State == CommandState.Running));
         var text = cluster.Transition?.Why.TrimEnd('.')
             ?? OutageGroupStopped(ServiceName.Of(group), group.Reason).Text;
-        return new(text, now, OutageEvidence.Stop)
+        var stop = new OutageCause(text, now, OutageEvidence.Stop)
         {
             IsPlanned = (isOrdered || node is { State: NodeState.Leaving or NodeState.Left })
                 && group.State is not (GroupState.Failed or GroupState.Blocked),
         };
+        return Shortened(stop, cluster, group, holder);
     }
 
     private static OutageCause? Failure(ClusterSnapshot cluster, GroupSnapshot group, string node, DateTimeOffset now)

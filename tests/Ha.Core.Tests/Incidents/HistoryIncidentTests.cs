@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Monitoring.Incidents;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Incidents;
@@ -156,6 +157,24 @@ public sealed class HistoryIncidentTests
             Checks = [new() { Id = "api", Type = "exec", Target = "", Lowers = [Group],
                 Nodes = [new("s1", state, "", null)] }],
         };
+    }
+
+    [Fact]
+    public void ServiceCheckMovesTheGroup_TheCauseIsTheCheck_AndThePlacementIsADetail()
+    {
+        var causes = new OutageCauses(TimeSpan.Zero);
+        var cluster = tracked.Cluster["s1"].Snapshot with
+        {
+            Checks = [new() { Id = "service", Type = "service", Target = "", Group = Group,
+                Nodes = [new("s1", CheckState.Unhealthy, "", null)] }],
+        };
+        var move = tracked.Cluster["s1"].Events.First(static logged => logged.Kind == EventKind.TransitionStarted);
+        causes.RecordTransition(move with { Data = move.Data.SetItem("cause", "checkFailed") }, tracked.Now);
+
+        var cause = causes.OfFailover(cluster, cluster.Groups.Single(group => group.Id == Group), "s1", tracked.Now)!;
+
+        Assert.Equal(FailoverCandidateMessages.CandidateCheckFailing("s1", "service").Text, cause.Text);
+        Assert.Equal(move.Sentence.TrimEnd('.'), cause.Detail);
     }
 
     private ImmutableArray<VerdictProblem> Problems(string node) =>
