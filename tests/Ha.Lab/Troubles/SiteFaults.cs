@@ -46,12 +46,13 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
         using (Down(Pick([.. SiteCluster.Sites.Where(site => site != first)]))) Last(20, 25);
     }
 
-    // On both nodes, so that no failover helps.
     private void SiteBlocked()
     {
         var port = Pick(SiteCluster.Sites).Port;
         Struck.UnionWith(SiteCluster.Sites.Where(site => site.Port == port).Select(static site => site.Id));
         using (new Undo(at.Lab.Switch.Disturb($"tcp dport {port} drop"))) Last(15, 25);
+        // The service check may have moved the group, and cannot see that the old node is reachable again.
+        at.Active.Node.Run("ha-agent", "cleanup", "--wait");
     }
 
     private void Failover()
