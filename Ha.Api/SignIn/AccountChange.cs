@@ -9,6 +9,12 @@ namespace Ha.Api.SignIn;
 /// <param name="Command">The command, for the audit log.</param>
 internal sealed record AccountChange(string Command, AccountRecord Account)
 {
+    /// <summary>
+    /// What differs, for the audit log; null from release 0.2.0. The service cannot find it by comparison, because a
+    /// peer may replicate the change before the service reads the file.
+    /// </summary>
+    public List<AuditChange>? Changes { get; init; }
+
     /// <summary>The files of changes that the service has not applied yet, oldest first.</summary>
     public static IEnumerable<string> Pending(ApiOptions options) => Directory.Exists(options.OwnDirectory)
         ? Directory.GetFiles(options.OwnDirectory, "account-change-*.json").Order(StringComparer.Ordinal) : [];

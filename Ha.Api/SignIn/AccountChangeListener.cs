@@ -32,6 +32,12 @@ internal sealed class AccountChangeListener(
         {
             var note = new AuditNote();
             AuditAccounts.Record(note, before, change.Account);
+            if (change.Changes is { } known)
+            {
+                note.Changes.Clear();
+                note.Changes.AddRange(known);
+            }
+
             audit.NoteCommand(change.Command, note);
         }
 

@@ -43,7 +43,9 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
                 return Done;
             }
 
-            change = new($"ha-api user {Action}", Edit(accounts, options, () => ReadPasswordHash(input, errors)));
+            var (edited, note) = (Edit(accounts, options, () => ReadPasswordHash(input, errors)), new AuditNote());
+            AuditAccounts.Record(note, accounts.Records.FirstOrDefault(other => other.Id == edited.Id), edited);
+            change = new($"ha-api user {Action}", edited) { Changes = note.Changes };
             OwnerOnly.WriteFileForOwnerOf(
                 Directory.Exists(options.OwnDirectory) ? options.OwnDirectory : options.StateDirectory,
                 change.FileIn(options), Encoding.UTF8.GetBytes(change.Serialize()));

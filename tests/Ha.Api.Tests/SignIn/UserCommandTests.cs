@@ -1,5 +1,8 @@
+using Ha.Api.Hosting;
+using Ha.Api.SignIn;
 using Ha.Api.Users;
 using Ha.Tests;
+using Microsoft.Extensions.DependencyInjection;
 using static Ha.Api.Tests.SignIn.SignInSteps;
 
 namespace Ha.Api.Tests.SignIn;
@@ -38,6 +41,29 @@ public sealed class UserCommandTests
     }
 
     [Fact]
+    public async Task ChangeThatAPeerReplicatesFirst_IsAuditedWithItsDifferences()
+    {
+        await using var api = await ApiApplication.StartAsync(withAgent: false);
+        var accounts = api.Parts.GetRequiredService<AccountStore>();
+        var anna = await api.AddUserAsync("anna", UserRole.Viewer);
+        // The command works on a copy, so that the test decides when the service sees its file.
+        var copy = new ApiOptions { StateDirectory = Path.Join(api.StateDirectory, "copy") };
+        Directory.CreateDirectory(copy.OwnDirectory);
+        File.Copy(api.StateFile(AccountStore.FileName), copy.OwnFile(AccountStore.FileName));
+        using var reader = new StringReader(OtherPassword + "\n");
+        await Startup.RunAsync(CommandLine.Parse(["user", "reset-password", anna.Name, "--state-dir",
+            copy.StateDirectory, "--runtime-dir", api.RuntimeDirectory]), TextWriter.Null, TextWriter.Null, reader);
+        var file = AccountChange.Pending(copy).Single();
+
+        accounts.Apply(new([AccountChange.Parse(await File.ReadAllTextAsync(file)).Account], []));
+        File.Move(file, api.StateFile(Path.GetFileName(file)));
+
+        await Until.TrueAsync(() => !File.Exists(api.StateFile(Path.GetFileName(file))), "the API has taken the file");
+        Assert.Contains(await api.AuditAsync(), static entry =>
+            entry is { Request: "ha-api user reset-password", Changes: [{ Name: "password" }] });
+    }
+
+    [Fact]
     public async Task NodeThatCannotStoreAChange_DoesNotConfirmIt_AndWritesItLater()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -62,7 +88,7 @@ public sealed class UserCommandTests
         Assert.Equal(3, await RunAsync(api, OtherPassword, "reset-password", "anna"));
 
         await Until.TrueAsync(
-            () => !Api.SignIn.AccountChange.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
+            () => !AccountChange.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
             "the API has taken both changes");
         Assert.NotNull((await api.SignInAsync("anna", OtherPassword)).Token);
     }
