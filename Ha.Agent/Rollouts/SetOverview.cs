@@ -18,6 +18,11 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
         : [.. FileValues.Of(Head, Content).Unused(Content).Where(value => FileEdits.IsOfUser(Content!, value))
             .Select(static value => new FileEdit(value.Path, value.File))];
 
+    /// <summary>The certificates of the other side that wait for a rollout of the merge.</summary>
+    public List<string> PendingCertificates => field ??= Head?.IsMerging != true ? []
+        : [.. FileValues.Of(Head, Content).Unused(Content)
+            .Where(static value => value.File?.Origin == FileOrigin.Certificates).Select(static value => value.Path)];
+
     /// <summary>The superseded version that needs a user's decision; null if there is none.</summary>
     public FileSetVersion? Conflict => Head?.Find(Head.Conflict)?.Summary is not { } lost ? null
         : Conflicts.Count > 0 ? lost with { Changed = [.. Conflicts.Select(static edit => edit.Path)] }
@@ -73,6 +78,13 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
         if (HasFailedConfiguration)
         {
             yield return Finding(ServiceFinding.ServicesNotApplied, RolloutMessages.FilesNotGeneratedProblem(own.Name),
+                RolloutMessages.FilesFailureRemedy());
+        }
+
+        if (isCoordinator && HasTriedMerge && PendingCertificates.Count > 0)
+        {
+            yield return Finding(ServiceFinding.FilesOutdated,
+                MergeMessages.MergeCertificatesPending(own.Name, NameList.Of(PendingCertificates)),
                 RolloutMessages.FilesFailureRemedy());
         }
 

@@ -18,6 +18,7 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     private readonly HashSet<(string Peer, string Manifest)> _backfilled = [];
     private MonotonicTime _retryAt = MonotonicTime.LongAgo;
     private MonotonicTime? _chooseAt;
+    private List<string?> _failedHeads = [];
 
     public string Name => name;
 
@@ -62,6 +63,9 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     /// <summary>Fetches and commits what the peers have in addition.</summary>
     public void Step()
     {
+        // An earlier failure must not reject the rollout that follows a new revision: the disk may have space again.
+        if (Problem is not null && !PeerHeads().SequenceEqual(_failedHeads))
+            (Problem, _retryAt) = (null, MonotonicTime.LongAgo);
         var mayFetch = context.IsDue(_retryAt);
         try
         {
@@ -73,12 +77,14 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
         }
         catch (Exception error) when (RevisionStore.IsFailure(error))
         {
-            Problem = context.Error(error);
+            (Problem, _failedHeads) = (context.Error(error), [.. PeerHeads()]);
             context.StepBy(_retryAt = context.Now + RetryInterval);
         }
 
         IsCurrent = board.IsComplete && context.Peers.All(Includes);
     }
+
+    private IEnumerable<string?> PeerHeads() => context.Peers.Select(peer => board.StatusOf(peer, name)?.Head);
 
     private bool Includes(string peer) => board.StatusOf(peer, name)?.Head is not { } hash || hash == Head?.Hash
         || (_peerHeads.TryGetValue(peer, out var theirs) && theirs.Hash == hash && Head?.DescendsFrom(theirs) == true);

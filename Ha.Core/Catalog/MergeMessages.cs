@@ -45,4 +45,7 @@ public static class MergeMessages
     public static Message MergeFileConflict(string set, Message paths, long version) =>
         Message.Of($"nodes that were out of contact changed file set {set}, and the changes of {paths} in version "
             + $"{version} are not in use");
+
+    public static Message MergeCertificatesPending(string set, Message paths) =>
+        Message.Of($"the merge of file set {set} has failed, so the other side's certificates {paths} are not in use");
 }

@@ -80,7 +80,7 @@ internal sealed class MergeAgent : IDisposable
         && state.Operations.All(static operation => operation.FinishedAt is not null)
         && ReferenceEquals(host.Written, Editor.History) && rollouts.Recent.Queue.IsEmpty
         && rollouts.Overview.Cluster.View == view.Id && !Set.HasFailedConfiguration
-        && (Set.Head?.IsMerging is null || Set.Conflicts.Count > 0)
+        && (Set.Head?.IsMerging is null || Set.Conflicts.Count > 0) && Set.PendingCertificates.Count == 0
         && Set.Statuses.GetValueOrDefault(host.Name) is { IsSettled: true, Order: null, Problem: null }
         && RolloutOf(Editor.Current.Version).State == RolloutState.Succeeded;
 
