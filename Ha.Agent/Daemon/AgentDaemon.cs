@@ -97,7 +97,10 @@ internal sealed class AgentDaemon : IDisposable
             paths.StateDirectory, reports.OfStorage, () => access.CreateDirectory(paths.StateDirectory));
         identity.Persist(files);
         Thread.Sleep(identity.Pause);
-        store = new ConfigurationStore(paths.StateDirectory, start.History, reports.OfStorage) { FullView = fullView };
+        store = new ConfigurationStore(paths.StateDirectory, start.History, reports.OfStorage)
+        {
+            FullView = fullView, Attempted = publication.Renew,
+        };
         journal = new EventJournal(
             new JournalOptions(Path.Combine(paths.StateDirectory, "journal")), reports.OfStorage);
         missed = new MissedEvents(journal, node, OtherMembers, inputs.TryPost);
@@ -121,6 +124,8 @@ internal sealed class AgentDaemon : IDisposable
             new HookPrograms(Path.Combine(paths.ConfigDirectory, "hooks.d"), environment.Variables), groups,
             new HookLimits(), inputs.TryPost, context.Shortages);
         services = new NodeServices(context, options.Configuration, result => loop!.Completed(result), Execute);
+        var (complete, stored) = (publication.Complete, new StoredOperations(store));
+        publication.Complete = snapshot => stored.Complete(complete(snapshot));
         publication.FurtherWarnings = () =>
             services.Warnings.Concat(warnings.Findings.Select(static finding => finding.ToString()));
         var place = new ArbiterIdentity(node, identity.Uuid.ToString(), settings.Nodes);

@@ -29,6 +29,7 @@ internal sealed class ConfigurationStore : IDisposable
     private bool unwrittenFullView;
     private volatile ConfigurationHistory current;
     private volatile ConfigurationHistory written;
+    private volatile ConfigurationHistory? unwritable;
     private volatile ConfigurationSides? sides;
     private volatile bool ended;
     private bool failed;
@@ -44,6 +45,13 @@ internal sealed class ConfigurationStore : IDisposable
     public ConfigurationHistory Current => current;
 
     public NodeConfigurations State => new(current, written, sides);
+
+    /// <summary>Whether the current history is on disk; null until the first attempt to write it has ended.</summary>
+    public bool? IsStored => current is var history && ReferenceEquals(history, written) ? true
+        : ReferenceEquals(history, unwritable) ? false : null;
+
+    /// <summary>Called on the store's thread when <see cref="IsStored"/> may have changed.</summary>
+    public required Action Attempted { get; init; }
 
     /// <summary>Loop thread only.</summary>
     public void Store(ConfigurationHistory history, ConfigurationSides? diverged = null)
@@ -103,6 +111,7 @@ internal sealed class ConfigurationStore : IDisposable
         }
         catch (StateException e)
         {
+            unwritable = history;
             // A newer value that has arrived in the meantime takes precedence.
             Interlocked.CompareExchange(ref unwritten, history, null);
             Interlocked.CompareExchange(ref unwrittenIntents, intents, null);
@@ -111,5 +120,7 @@ internal sealed class ConfigurationStore : IDisposable
                 StorageMessages.StorageStateUnsaved(e.Message)));
             failed = true;
         }
+
+        if (history is not null) Attempted();
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
@@ -22,6 +23,7 @@ public sealed class DiskWarningTests
 
         s2.Try("dd", "if=/dev/zero", "of=/var/large", "bs=64k", "conv=fsync");
         WaitFor(ServiceFinding.DiskFull);
+        AssertChangeIsNotConfirmed(cluster.Nodes[1]);
         s2.Run("rm", "/var/large");
         WaitFor(null);
 
@@ -36,5 +38,18 @@ public sealed class DiskWarningTests
         }
 
         WaitFor(null);
+    }
+
+    // REST and the dashboard report the operation of the snapshot.
+    private static void AssertChangeIsNotConfirmed(HaNode node)
+    {
+        var document = JsonNode.Parse(node.Cli("config", "show").Output)!;
+        document["locations"] = JsonNode.Parse("[]");
+        node.Node.Write("/run/new.json", document.ToJsonString());
+
+        Assert.Equal(1, node.Cli("config", "set", "/run/new.json", "--force", "--wait").ExitCode);
+
+        Assert.Equal(CommandState.Failed,
+            node.Snapshot!.Operations.Single(static operation => operation.Kind == CommandKind.Configure).State);
     }
 }

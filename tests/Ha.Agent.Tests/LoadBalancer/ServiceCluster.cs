@@ -38,7 +38,7 @@ internal sealed class ServiceCluster : IDisposable
     {
         store = new(Directory.CreateDirectory(StateDirectory).FullName, ConfigurationHistory.Empty, static _ => { })
         {
-            FullView = new("", ""),
+            FullView = new("", ""), Attempted = static () => { },
         };
         Layout = new(Folder.File(GeneratedLayout.DirectoryName));
         File.WriteAllText(MainFile, "global\n nbthread 1\n maxconn 200\n log stdout local0 emerg\n");

@@ -146,7 +146,7 @@ public sealed class ConfigurationFilesTests : IDisposable
         using var store = new ConfigurationStore(place, Read().History,
             report => { lock (reports) reports.Add(report); })
         {
-            FullView = new FullViewFile(Path.Combine(place, "full-view"), "boot"),
+            FullView = new FullViewFile(Path.Combine(place, "full-view"), "boot"), Attempted = static () => { },
         };
         var history = Changed(Read().History, "a");
         store.Store(history);
@@ -169,7 +169,10 @@ public sealed class ConfigurationFilesTests : IDisposable
         var path = state.File("full-view");
         var file = new FullViewFile(path, "this-boot");
         Assert.False(file.Read());
-        using (var store = new ConfigurationStore(state.Path, Read().History, _ => { }) { FullView = file })
+        using (var store = new ConfigurationStore(state.Path, Read().History, _ => { })
+        {
+            FullView = file, Attempted = static () => { },
+        })
             store.RememberFullView();
 
         Assert.True(file.Read());
