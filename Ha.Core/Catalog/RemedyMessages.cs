@@ -101,6 +101,9 @@ public static class RemedyMessages
     public static Message RemedyCheckTarget(string target, string node) =>
         Message.Of($"check {target:text} from {node}");
 
+    public static Message RemedyRepairAndCleanUp(string node) =>
+        Message.Of($"check the service and the firewall on {node}, then run 'ha-agent cleanup'");
+
     public static Message RemedyCheckService(IReadOnlyList<string> nodes) =>
         Message.Of($"check 'ha-agent haproxy' and the service's log on {nodes:and}");
 

@@ -103,6 +103,38 @@ public sealed class RemedyTests(ITestOutputHelper output) : IDisposable
         WaitUntilNoFinding();
     }
 
+    [Fact]
+    public void RemedyOfAFailingOrder_GetsTheCertificate()
+    {
+        var authority = cluster.Authority;
+        cluster.S1.Put(WebServers.Service("web", 80));
+        Lab.Gateway.LoadFirewall("table inet closed { chain in { type filter hook input priority 0; "
+            + $"tcp dport {AcmeAuthority.Port} reject with tcp reset; }}; }}");
+        cluster.S1.AddCertificate("shop", authority.Order("shop.example.test"));
+        var remedy = Printed("certificate renew");
+        Lab.Gateway.LoadFirewall("");
+
+        Follow(remedy);
+
+        cluster.S1.WaitUntilIssued("shop");
+        WaitUntilNoFinding();
+    }
+
+    [Fact]
+    public void RemedyOfAnEmptyCluster_RestoresItsResources()
+    {
+        cluster.S1.Put(WebServers.Service("web", 80));
+        var version = Snapshot.ConfigurationVersion!;
+        Lab.S1.Write("/root/empty.json", "{}");
+        Lab.S1.Run("ha-agent", "config", "set", "/root/empty.json", "--expect", version, "--force", "--wait");
+
+        var advice = Lab.S1.Try("ha-agent", "status", "--verbose").Output;
+        Assert.Contains(version, Lab.S1.Run("sh", "-c", Find(advice, "config history")!), StringComparison.Ordinal);
+        Follow(Find(advice, "config rollback")!.Replace("VERSION", version, StringComparison.Ordinal));
+
+        SiteResponse.WaitFor(Lab, $"http://{Vip}/", static response => response.Status == 200);
+    }
+
     public void Dispose()
     {
         output.WriteLine(cluster.Describe());

@@ -161,7 +161,9 @@ public static class FailoverCandidates
             && check.Nodes.Any(state => state.Node == node && IsUnhealthy(state.State)))
         .Select(check => new FailoverCandidate(node, CandidateCheckFailing(node, check.Id))
         {
-            Remedy = RemedyCheckTarget(check.Target, node),
+            // Only a client can see that the node is reachable again, and a standby has none.
+            Remedy = check.Type == "service" ? RemedyRepairAndCleanUp(node)
+                : RemedyCheckTarget(check.Target, node),
         }).FirstOrDefault();
 
     private static FailoverCandidate? Listeners(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
