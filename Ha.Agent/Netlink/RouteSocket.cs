@@ -179,7 +179,8 @@ internal sealed partial class RouteSocket : IDisposable
         if (type == NewAddress && claim.IsWithinOwn)
         {
             Span<byte> more = stackalloc byte[4];
-            MemoryMarshal.Write(more, NoRouteOfItsOwn);
+            // This attribute replaces the flags of the fixed part.
+            MemoryMarshal.Write(more, NoRouteOfItsOwn | fixedPart[2]);
             request.Add(AttributeFlags, more);
         }
 
