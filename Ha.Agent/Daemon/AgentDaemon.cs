@@ -105,7 +105,11 @@ internal sealed class AgentDaemon : IDisposable
             new JournalOptions(Path.Combine(paths.StateDirectory, "journal")), reports.OfStorage);
         missed = new MissedEvents(journal, node, OtherMembers, inputs.TryPost);
         names = new PeerNames(settings.Media);
-        media = new LoopMedia(settings.Media, new PeerSolicitor(settings.Media, settings.Keepalive, routes), names.Find,
+        var solicitor = new PeerSolicitor(settings.Media, settings.Keepalive, routes)
+        {
+            IsSilenceExpected = () => services!.Bridge.IsOn,
+        };
+        media = new LoopMedia(settings.Media, solicitor, names.Find,
             line => new SerialLine(line, configuration.Keys, settings.Deadtime,
                 medium => SerialWitness.IsReachableElsewhere(publication.Current?.Snapshot, medium)));
         scripts = new RunningScripts(Path.Combine(paths.RuntimeDirectory, "running-scripts"));

@@ -65,15 +65,19 @@ internal sealed class NeighbourWatch : IDisposable
 
     /// <summary>Reads a bounded number of pending frames.</summary>
     /// <param name="wanted">Whether an address, 4 or 16 bytes, is of interest.</param>
-    public void Read(Func<ReadOnlyMemory<byte>, bool> wanted, List<NeighbourClaim> claims)
+    /// <param name="otherReply">Receives the MAC address that has answered an ARP request for any other one.</param>
+    public void Read(
+        Func<ReadOnlyMemory<byte>, bool> wanted, List<NeighbourClaim> claims, Action<ReadOnlySpan<byte>> otherReply)
     {
         for (var i = 0; i < ClaimsPerRead && Take(Arp, out var length, out var link); i++)
         {
             if (length < NetworkHeader + 28) continue;
             var sender = buffer.AsMemory(NetworkHeader + 14, 4);
-            if (!wanted(sender)) continue;
             var arp = buffer.AsSpan(NetworkHeader);
-            claims.Add(new NeighbourClaim(link, new IPAddress(sender.Span), arp[8..14].ToArray(), KindOfArp(arp)));
+            if (wanted(sender))
+                claims.Add(new NeighbourClaim(link, new IPAddress(sender.Span), arp[8..14].ToArray(), KindOfArp(arp)));
+            else if (arp[7] == NeighbourFrames.ArpReply && KindOfArp(arp) != ClaimKind.Announcement)
+                otherReply(arp[8..14]);
         }
 
         for (var i = 0; i < ClaimsPerRead && Take(Discovery, out var length, out var link); i++)

@@ -40,6 +40,12 @@ internal sealed class PeerSolicitor : IDisposable
         ];
     }
 
+    /// <summary>
+    /// Whether the peer may run keepalived, which sends no heartbeats. Its IPv6 macvlan would answer each request from
+    /// the virtual MAC address, and so draw the clients' packets to its port.
+    /// </summary>
+    public Func<bool> IsSilenceExpected { get; init; } = static () => false;
+
     public void OnReceived(int medium, MonotonicTime now)
     {
         if (peers[medium] is not { } peer) return;
@@ -54,7 +60,7 @@ internal sealed class PeerSolicitor : IDisposable
     {
         foreach (var peer in peers)
         {
-            if (peer is null || now - peer.LastReceived < timeout) continue;
+            if (peer is null || now - peer.LastReceived < timeout || IsSilenceExpected()) continue;
             if (!peer.Silent)
             {
                 peer.Silent = true;

@@ -37,6 +37,21 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
     public bool IsLocalHardware(string hardware) =>
         routes.ListInterfaces().Any(link => !link.HardwareAddress.IsEmpty && link.HardwareText == hardware);
 
+    /// <summary>
+    /// Takes the sender of an ARP reply for another address. The idle IPv6 macvlan of keepalived 2.2.7 answers for its
+    /// host from the virtual MAC address, and the switch then sends the clients' packets there.
+    /// </summary>
+    public void NoteReply(ReadOnlySpan<byte> hardware)
+    {
+        foreach (var vip in addresses.All)
+        {
+            if (vip is not { Phase: AddressPhase.Held, Settings.Mac: not null, Link: { } link }
+                || !link.HardwareAddress.Span.SequenceEqual(hardware)) continue;
+            vip.DefendAt = default;
+            return;
+        }
+    }
+
     public void NoteConflict(NeighbourClaim claim)
     {
         if (Array.Find(addresses.All, vip => vip.Settings.Address.Equals(claim.Address)

@@ -175,6 +175,17 @@ internal sealed class VirtualIpKeeper : IDisposable
         LoopCalls.Signal(wake);
     }
 
+    /// <summary>Sends one frame from each virtual MAC address of these, so that switches learn this port.</summary>
+    public void ClaimVirtualMacs(List<ManagedAddress> vips)
+    {
+        foreach (var vip in vips.Where(static vip => vip.Settings.Mac is not null)
+            .DistinctBy(static vip => vip.Settings.Mac))
+        {
+            vip.DefendAt = default;
+            LoopCalls.Signal(wake);
+        }
+    }
+
     private void Move(Action move)
     {
         moves.Enqueue(() =>
@@ -211,7 +222,7 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         neighbours.Open();
         claims.Clear();
-        neighbours.Read(addresses.IsManaged, claims);
+        neighbours.Read(addresses.IsManaged, claims, defence.NoteReply);
         foreach (var claim in claims)
         {
             if (probes.TakeClaim(claim)) continue;

@@ -42,7 +42,10 @@ internal sealed class VirtualMacs(RouteSocket routes)
 
     public void Adopt(VirtualMac mac)
     {
-        if (Find(mac) is { } link) routes.AdoptMacvlan(link.Index);
+        if (Find(mac) is not { } link) return;
+        routes.AdoptMacvlan(link.Index);
+        // keepalived 2.2.7 omits this for IPv6.
+        FileErrors.Catch(() => Set("ipv4", link, "arp_ignore", "1"));
     }
 
     /// <summary>Takes the interface down after its last virtual IP. Deleting it would delay a switchover.</summary>

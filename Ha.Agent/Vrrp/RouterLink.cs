@@ -16,8 +16,8 @@ internal sealed class RouterLink(VrrpInstance instance, bool holds, RouteSocket 
 
     public int Descriptor => socket?.Descriptor ?? -1;
 
-    /// <returns>Whether the peer has claimed addresses that this node keeps.</returns>
-    public bool Advance(RouterFacts facts, MonotonicTime now)
+    /// <returns>Whether the peer has claimed addresses that this node keeps, and whether a packet was sent.</returns>
+    public (bool WasClaimed, bool HasAdvertised) Advance(RouterFacts facts, MonotonicTime now)
     {
         var (isUsable, wasClaimed) = (Connect(), false);
         for (var count = 0; count < MaxPacketsPerTurn && socket is not null
@@ -28,9 +28,10 @@ internal sealed class RouterLink(VrrpInstance instance, bool holds, RouteSocket 
                 wasClaimed |= Router.Receive(packet.Advertisement, packet.Envelope, socket.Envelope.Source, now);
         }
 
-        if (Router.Advance(facts with { IsCutOff = facts.IsCutOff || !isUsable }, now) is { } due && isUsable)
-            error = socket!.Send(due) is not Errno.None and var errno ? Errno.Text(errno) : null;
-        return wasClaimed;
+        if (Router.Advance(facts with { IsCutOff = facts.IsCutOff || !isUsable }, now) is not { } due || !isUsable)
+            return (wasClaimed, false);
+        error = socket!.Send(due) is not Errno.None and var errno ? Errno.Text(errno) : null;
+        return (wasClaimed, true);
     }
 
     public ServiceFinding? FindProblem() => Router.Mismatch is var (source, difference)

@@ -44,10 +44,12 @@ internal sealed class VrrpBridge : IDisposable
 
     public ImmutableArray<ServiceFinding> Findings { get; private set; } = [];
 
+    public bool IsOn => !view.Configuration().Vrrp.IsEmpty;
+
     /// <summary>Loop: there is a new snapshot.</summary>
     public void Observe()
     {
-        if (thread.IsStarted || !view.Configuration().Vrrp.IsEmpty) thread.Wake();
+        if (thread.IsStarted || IsOn) thread.Wake();
     }
 
     /// <summary>Whether keepalived may also claim a virtual IP.</summary>
@@ -129,7 +131,11 @@ internal sealed class VrrpBridge : IDisposable
                 // In maintenance mode the engine stops nothing, so an owner must not lose the election.
                 IsOverridden = cluster.View is { Members.Length: > 1 } || (holds && cluster.Maintenance),
             };
-            if (link.Advance(facts, now)) keeper.Announce(AddressesOf(link.Instance));
+            var (wasClaimed, hasAdvertised) = link.Advance(facts, now);
+            if (wasClaimed) keeper.Announce(AddressesOf(link.Instance));
+            // keepalived advertises from the virtual MAC address, which corrects the port that a switch has learned.
+            if (hasAdvertised && link.Router.State == RouterState.Master)
+                keeper.ClaimVirtualMacs(AddressesOf(link.Instance));
         }
 
         ReportOwner(id, group, cluster, now);

@@ -25,8 +25,9 @@ public sealed unsafe class Probe : IDisposable
     /// <param name="timeoutMs">When an answer is too late to count.</param>
     /// <param name="port">The port of the virtual IP.</param>
     /// <param name="host">The Host header.</param>
+    /// <param name="address">The virtual IP; null: that of the lab's topology.</param>
     public Probe(Laboratory lab, TimeSpan? interval = null, TimeSpan? duration = null, int timeoutMs = 200,
-        int port = 80, string host = "vip")
+        int port = 80, string host = "vip", string? address = null)
     {
         var pace = interval ?? DefaultInterval;
         var capacity = (long)((duration ?? TimeSpan.FromMinutes(10)) / pace) + 1;
@@ -41,7 +42,7 @@ public sealed unsafe class Probe : IDisposable
         view.SafeMemoryMappedViewHandle.AcquirePointer(ref memory);
         header = (ProbeHeader*)memory;
         records = (ProbeRecord*)(memory + sizeof(ProbeHeader));
-        process = lab.Client.Start(Command.Self("probe", lab.Topology.VirtualAddress, port.ToString(),
+        process = lab.Client.Start(Command.Self("probe", address ?? lab.Topology.VirtualAddress, port.ToString(),
             ((long)pace.TotalMicroseconds).ToString(), timeoutMs.ToString(), capacity.ToString(), path, host));
         LabClock.WaitUntil(() => Count > 0, TimeSpan.FromSeconds(60), () => "the probe client did not start");
     }
