@@ -61,7 +61,7 @@ internal sealed class RoleHooks : IDisposable
         foreach (var gone in roles.Keys.Except(groups).ToList()) roles.Remove(gone);
         foreach (var group in groups.Where(group => busy.Count < MaxConcurrentGroups && !busy.ContainsKey(group)))
         {
-            if (!roles.TryGetValue(group, out var role)) roles[group] = role = new(group, records.Read(group));
+            if (!roles.TryGetValue(group, out var role)) roles[group] = role = records.Read(group);
             if (view.Cluster() is not { } cluster || !role.Advance(configuration, cluster, LoopClocks.Monotonic))
                 continue;
             busy[group] = true;

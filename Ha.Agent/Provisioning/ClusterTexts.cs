@@ -15,6 +15,9 @@ internal sealed record NewCluster
 
     public required ImmutableArray<PeerPath> Paths { get; init; }
 
+    /// <summary>Further interfaces for heartbeats, on which the peers' addresses are unknown.</summary>
+    public ImmutableArray<string> Broadcasts { get; init; } = [];
+
     /// <summary>Whether a dead node is detected after 20 ms.</summary>
     public bool Fast { get; init; }
 
@@ -64,7 +67,8 @@ internal static class ClusterTexts
     public static string HaCf(NewCluster cluster) => $"""
         {Mark}. Reference: /usr/share/doc/ha-appliance/configuration.md
         node {cluster.Node} {string.Join(' ', cluster.Peers)}
-        {string.Join('\n', cluster.Paths.Select(static path => new PeerLine(path.Interface, path.Address)))}
+        {string.Join('\n', cluster.Paths.Select(static path => $"{new PeerLine(path.Interface, path.Address)}")
+            .Concat(cluster.Broadcasts.Select(static name => $"bcast {name}")))}
 
         {(cluster.Fast ? FastTimes : cluster.Timers is { } timers && timers.Deadtime != Deadtime ? Of(timers) : Times)}
         # At startup, wait this long for the other nodes before taking over their services.
@@ -112,6 +116,13 @@ internal static class ClusterTexts
 
         return text.ToString();
     }
+
+    /// <summary>Gives each <c>bcast</c> line the name that this node has for the interface of a virtual IP.</summary>
+    public static string WithOwnBroadcasts(string haCf, ConfigurationDocument document, string node) =>
+        string.Join('\n', haCf.Split('\n').Select(line => document.Resources
+            .Where(resource => line == $"bcast {resource.Parameters.GetValueOrDefault("interface")}")
+            .Select(resource => resource.Parameters.GetValueOrDefault($"interface.{node}"))
+            .OfType<string>().Select(static own => $"bcast {own}").FirstOrDefault(line)));
 
     /// <summary>The peers' addresses in the <c>ucast</c> and <c>ucast6</c> lines of ha.cf.</summary>
     public static IEnumerable<string> UcastAddresses(string haCf) =>

@@ -28,7 +28,8 @@ public static class VrrpMessages
             + $"unauthenticated");
 
     public static Message RemedyFinishMigration(string peer) =>
-        Message.Of($"migrate {peer}: run 'ha-agent setup --invite' on this node");
+        Message.Of($"migrate {peer}: run 'ha-agent setup --invite' on this node. If it is migrated already, allow the "
+            + $"heartbeat port (UDP 694 by default) between the nodes");
 
     public static Message VrrpMismatch(int routerId, string source, string setting) =>
         Message.Of($"the VRRP advertisements of {source} differ from virtual router {routerId} in {setting}, so the "

@@ -15,8 +15,8 @@ public static class DocumentCompiler
         var definitions = document.Resources.ToDictionary(resource => resource.Id,
             resource => ResourceCompiler.Define(resource, document.OperationDefaults), StringComparer.Ordinal);
         var options = document.Options ?? new ConfiguredOptions();
-        var nonPreempting = document.Locations.Where(static location => location is { Preempt: false, Node: not null })
-            .ToLookup(static location => location.Resource, static location => location.Node!, StringComparer.Ordinal);
+        var onNodes = document.Locations.Where(static location => location.Node is not null)
+            .ToLookup(static location => location.Resource, StringComparer.Ordinal);
         return new ActiveConfiguration
         {
             Version = document.Version,
@@ -33,10 +33,8 @@ public static class DocumentCompiler
                 ResourceDefaults = ResourceDefaults(options, document.ResourceDefaults),
                 OperationDefaults = ResourceCompiler.OperationDefaults(document.OperationDefaults),
             },
-            Groups = [.. units.Select(unit => Group(index, unit, definitions, nodes.Length) with
-            {
-                NonPreempting = [.. unit.Primitives.Append(unit.Model.Id).SelectMany(id => nonPreempting[id])],
-            })],
+            Groups = [.. units.Select(unit => WithPreemption(Group(index, unit, definitions, nodes.Length),
+                [.. unit.Primitives.Append(unit.Model.Id).SelectMany(id => onNodes[id])]))],
             Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
             Checks = CheckCompiler.Compile(document),
             Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
@@ -52,6 +50,13 @@ public static class DocumentCompiler
             RecheckInterval = options.RecheckInterval ?? TimeSpan.FromMinutes(15),
         };
     }
+
+    private static ResourceGroup WithPreemption(ResourceGroup group, List<ConfiguredLocation> locations) => group with
+    {
+        NonPreempting = [.. from location in locations where location.Preempt == false select location.Node!],
+        NodeFailbackDelays = [.. from location in locations where location.FailbackDelay is not null
+            select (location.Node!, location.FailbackDelay!.Value)],
+    };
 
     private static ResourceGroup Group(
         DocumentIndex index, Unit unit, Dictionary<string, ResourceDefinition> definitions, int nodes)

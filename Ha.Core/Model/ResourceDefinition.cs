@@ -178,6 +178,9 @@ public sealed record ResourceGroup
 
     public TimeSpan? FailbackDelay { get; init; }
 
+    /// <summary>The nodes that wait for another time than <see cref="FailbackDelay"/>.</summary>
+    public ImmutableArray<(string Node, TimeSpan Delay)> NodeFailbackDelays { get; init; } = [];
+
     /// <summary>The nodes that never take the group from a node that can still run it.</summary>
     public ImmutableArray<string> NonPreempting { get; init; } = [];
 

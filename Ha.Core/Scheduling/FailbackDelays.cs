@@ -8,6 +8,9 @@ public sealed record Preemption(ResourceGroup Group, string Owner, string Target
 {
     public bool IsForbidden => Group.NonPreempting.Contains(Target);
 
+    public TimeSpan Delay => Group.NodeFailbackDelays.Where(own => own.Node == Target).Select(static own => own.Delay)
+        .FirstOrDefault(Group.FailbackDelay ?? default);
+
     /// <summary>The moves of the groups that limit preemption.</summary>
     internal static IEnumerable<Preemption> In(ClusterPlan plan, ActiveConfiguration configuration, ClusterState state)
     {
@@ -20,8 +23,8 @@ public sealed record Preemption(ResourceGroup Group, string Owner, string Target
         }
     }
 
-    private static bool IsLimited(ResourceGroup group) =>
-        !group.IsClone && (group.FailbackDelay is not null || !group.NonPreempting.IsEmpty);
+    private static bool IsLimited(ResourceGroup group) => !group.IsClone
+        && group is not { FailbackDelay: null, NodeFailbackDelays.IsEmpty: true, NonPreempting.IsEmpty: true };
 
     // A group that has begun to start counts, or it would be preempted halfway.
     private static string? OwnerOf(ResourceGroup group, ActiveConfiguration configuration, ClusterState state) =>
@@ -51,7 +54,7 @@ public sealed class FailbackDelays
         return TransitionPlanner.Plan(configuration, state, move =>
         {
             var key = (move.Group.Id, move.Target);
-            var due = dueAt[key] = earlier.GetValueOrDefault(key, now + (move.Group.FailbackDelay ?? default));
+            var due = dueAt[key] = earlier.GetValueOrDefault(key, now + move.Delay);
             if (now < due) NextDeadline = MonotonicTime.Min(NextDeadline, due);
             return now < due;
         });

@@ -22,7 +22,7 @@ public abstract class KeepalivedScenario(ITestOutputHelper output) : ClusterScen
     protected string Owner => Cluster.Lab.Client.Try("curl", "-sg", "-m", "0.5", "-o", "/dev/null", "-w",
         "%header{x-served-by}", $"http://{(isV6 ? $"[{Address}]" : Address)}/").Output;
 
-    private string Address => isV6 ? "fd00:5::100" : Laboratory.VirtualAddress;
+    protected string Address => isV6 ? "fd00:5::100" : Laboratory.VirtualAddress;
 
     protected static int PriorityOf(HaNode node) => node.Node.Name == "s1" ? 101 : 100;
 

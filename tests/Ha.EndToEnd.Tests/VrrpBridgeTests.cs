@@ -2,6 +2,8 @@ using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Probing;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
@@ -90,6 +92,80 @@ public sealed class VrrpBridgeTests(ITestOutputHelper output) : KeepalivedScenar
 
         Await(() => Owner == "s1", () => "no failover");
     }
+
+    [Fact]
+    public void Ipv6VirtualMac_StaysWithTheAgent_AlthoughTheMacvlanOfAKeepalivedBackupAnswersArp()
+    {
+        Prepare("HK", Version3 + "use_vmac\n" + Ipv6Address);
+        Start(S1);
+        WaitForOnlyOwner(S1);
+        Start(S2);
+        WaitUntilJoined(S2);
+        Last(2);
+        using var probe = StartProbe();
+        var from = LabClock.Now;
+
+        for (var round = 0; round < 4; round++)
+        {
+            // The agent's heartbeats make the kernel ask for the peer again.
+            S1.Node.Run("ip", "neighbour", "flush", "to", S2.Node.Address);
+            Last(1.5);
+        }
+
+        // A request from another host draws the MAC address away until the next advertisement, as with keepalived.
+        Assert.InRange(probe.Recording.Failures(from), 0, 4);
+        Cluster.Lab.Client.Try("arping", "-c", "1", "-I", "eth0", S2.Node.Address);
+        Await(() => Owner == "s1", () => "the MAC address does not return");
+    }
+
+    [Theory]
+    [InlineData(OneAddress)]
+    [InlineData(Ipv6Address)]
+    public void VirtualMac_ServesEveryRequestAfterASwitchoverHasEnded(string addresses)
+    {
+        Prepare("HH", Version3 + "use_vmac\n" + addresses);
+        Start(S1);
+        Start(S2);
+        WaitForOnlyOwner(S1);
+        WaitUntil(() => S1.Snapshot is { View.Members.Length: 2, Transition: null }, "no cluster");
+        Last(3);
+        using var probe = StartProbe();
+
+        foreach (var node in new[] { S2, S1, S2, S1 })
+        {
+            var began = LabClock.Now;
+            Assert.Equal(0, S1.Cli("switchover", "--to", node.Node.Name).ExitCode);
+            var from = LabClock.Now;
+            Last(3);
+            OutageOf(probe, began);
+            Assert.Equal((0, node.Node.Name), (probe.Recording.Failures(from), probe.LastNode));
+        }
+    }
+
+    [Theory]
+    [InlineData("HK")]
+    [InlineData("KH")]
+    public void AgentThatFindsAMaster_DoesNotWaitForInitdead(string pair)
+    {
+        Prepare(pair, Version3 + OneAddress);
+        var agent = pair == "HK" ? S1 : S2;
+        ClusterFiles.Set(agent.Node, "initdead", "600");
+        Start(PeerOf(agent));
+        WaitForOnlyOwner(PeerOf(agent));
+        Start(agent);
+        WaitUntilJoined(agent);
+        WaitForOnlyOwner(S1);
+
+        S1.Node.Write(FailureFile, "");
+
+        WaitForOnlyOwner(S2);
+    }
+
+    // A lost packet is sent again after a second.
+    private Probe StartProbe() => new(Cluster.Lab, TimeSpan.FromMilliseconds(10), timeoutMs: 900, address: Address);
+
+    private void OutageOf(Probe probe, long from) =>
+        Print($"longest gap: {probe.Recording.LongestOutage(from)?.Milliseconds:0} ms");
 
     /// <returns>When keepalived was first the owner.</returns>
     private long MoveBothWays(string settings)

@@ -35,7 +35,7 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         Eventually(() => ReportsOwner(S2, master), S2.StatusText);
         output.WriteLine(S2.Try("ha-agent", "status").Output);
         output.WriteLine(S1.Join(setup));
-        Eventually(() => Configuration(S1)["vrrp"]!["enabled"]!.GetValue<bool>() is false, S1.StatusText);
+        WaitUntilBridgeIsOff();
         Follow(S1, "5.");
         Report(probe, from, "migration");
 
@@ -67,6 +67,110 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         AssertFailsOver(master, backup, service);
     }
 
+    [Fact]
+    public void Ipv6PairWithAVirtualMac_MigratesTwice_AndGetsItsHaproxyBackInBetween()
+    {
+        const string Address = "fd00:5::100";
+        Parallel.Invoke(() => PrepareIpv6(S2, 101), () => PrepareIpv6(S1, 100));
+        EnableIpv6(Lab.Client);
+        // A lost packet is sent again after a second.
+        using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(10), timeoutMs: 900, address: Address);
+        foreach (var server in (Server[])[S2, S1]) server.Run("systemctl", "enable", "--now", "--quiet", "keepalived");
+        Parallel.Invoke(() => Follow(S1, "1."), () => Follow(S2, "1."));
+        probe.WaitUntilServedBy(S2.Host, Soon);
+        var (from, network) = (LabClock.Now, Network());
+
+        Migrate();
+        Report(probe, from, "migration");
+        Assert.Empty(probe.Recording.Broken(from));
+        Assert.Equal(["s2"], probe.Recording.ServedBy(from));
+        AdoptHaproxy();
+        foreach (var server in Both)
+        {
+            from = LabClock.Now;
+            server.Run("ha-agent", "switchover", "--to", server.Host.Name);
+            probe.WaitUntilServedBy(server.Host, Soon);
+            Report(probe, from, "switchover");
+        }
+
+        from = LabClock.Now;
+        foreach (var server in Both)
+        {
+            Follow(server, "Going back");
+            server.Shell("systemctl is-enabled haproxy && systemctl is-active haproxy");
+            probe.WaitUntilServedBy(S2.Host, Soon);
+            if (server == S1) Eventually(() => ReportsOwner(S2, S2), S2.StatusText);
+        }
+
+        Report(probe, from, "going back");
+        Assert.Equal(network, Network());
+        Migrate();
+        WaitUntilReadyForFailover(S1);
+        S2.Host.Die();
+        probe.WaitUntilServedBy(S1.Host, Soon);
+
+        void PrepareIpv6(Server server, int priority)
+        {
+            Prepare(server, server, "haproxy", priority, "use_vmac", addresses: $"fe80::100/64\n{Address}/64");
+            EnableIpv6(server.Host);
+            server.Shell("sed -i 's/bind \\*:80/bind :::80 v4v6/' /etc/haproxy/haproxy.cfg; systemctl restart haproxy");
+        }
+    }
+
+    [Fact]
+    public void PairWithAVrrpNetwork_SurvivesAWrongNameAndABlockedPort_AndHasOneOwnerAfterAPulledCable()
+    {
+        OnSwitch("link add br1 up type bridge forward_delay 0 mcast_snooping 0");
+        Parallel.Invoke(() => PrepareHost(S1, "eth0", 101), () => PrepareHost(S2, "ens18", 100));
+        S2.Run("systemctl", "stop", "haproxy");
+        foreach (var server in Both) server.Run("systemctl", "enable", "--now", "--quiet", "keepalived");
+        Parallel.Invoke(() => Follow(S1, "1."), () => Follow(S2, "1."));
+        WaitUntilServedBy(S1);
+        var notified = Notified();
+        Assert.EndsWith("FAULT\n", notified, StringComparison.Ordinal);
+
+        Assert.Contains("--to-keepalived", TryToMigrate("lb1").Error, StringComparison.Ordinal);
+        Assert.Equal(notified, Notified());
+        Assert.Contains("--to-keepalived", S2.Try("bash", "-c", Commands("3.")[0]).Output, StringComparison.Ordinal);
+        Follow(S2, "Going back");
+        S2.Run("systemctl", "start", "haproxy");
+        var unblock = Lab.Switch.Disturb("udp dport 694 drop");
+        var blocked = TryToMigrate("s1");
+        Assert.Equal((1, true), (blocked.ExitCode, blocked.Error.Contains("694", StringComparison.Ordinal)));
+        Assert.Contains("694", S2.StatusText(), StringComparison.Ordinal);
+        unblock();
+        WaitUntilBridgeIsOff();
+
+        foreach (var (cut, other) in new[] { (S1, S2), (S2, S1) })
+        {
+            WaitUntilServedBy(S1);
+            WaitUntilReadyForFailover(S2);
+            OnSwitch($"link set v-{cut.Host.Name} down");
+            Eventually(() => cut.Run("tail", "-1", "/run/notified") == "FAULT\n", cut.StatusText);
+            WaitUntilServedBy(other);
+            LabClock.Pause(TimeSpan.FromSeconds(3));
+            Eventually(() => Lab.Vip.IsOnlyOn(other.Host), other.StatusText);
+            Assert.Equal(2, other.Snapshot()!.View!.Members.Length);
+            OnSwitch($"link set v-{cut.Host.Name} up");
+        }
+
+        void PrepareHost(Server server, string link, int priority)
+        {
+            Prepare(server, server, "haproxy", priority, "", $"{Laboratory.VirtualAddress}/24 dev {link}");
+            OnSwitch($"link add v-{server.Host.Name} master br1 up type veth peer eth1 netns {server.Host.Namespace}");
+            server.Shell($"""
+                ip link set eth0 down; ip link set eth0 name {link} up
+                ip address add 10.9.0.{priority}/24 dev eth1; ip link set eth1 up
+                sed -i 's/interface eth0/interface eth1/; /weight/d' {Conf}
+                grep -v 192.168.1.20 /etc/hosts >/run/hosts; cat /run/hosts >/etc/hosts
+                """);
+        }
+    }
+
+    private static void EnableIpv6(LabHost host) => host.Run("sh", "-c",
+        "sysctl -q net.ipv6.conf.eth0.accept_dad=0 net.ipv6.conf.all.disable_ipv6=0; "
+        + $"ip address add fd00:5::{host.Address.Split('.')[3]}/64 dev eth0 nodad");
+
     private static string[] Commands(string heading) =>
         File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs", "keepalived.md")).Split("\n## ")
             .Single(part => part.StartsWith(heading, StringComparison.Ordinal)).Split("```\n")[1].Trim().Split('\n');
@@ -82,11 +186,14 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
 
     private static JsonNode Configuration(Server server) => JsonNode.Parse(server.Run("ha-agent", "config", "show"))!;
 
-    private static bool ReportsOwner(Server server, Server owner) =>
-        server.Snapshot() is { View: not null, Warnings: [], Groups: [{ ActiveOn: [var node] }] }
-        && node == owner.Host.Name;
+    /// <param name="owner">Null for any.</param>
+    private static bool ReportsOwner(Server server, Server? owner) =>
+        server.Snapshot() is { View: not null, Warnings: [] } cluster
+        && cluster.Groups.Single(static group => group.Id == "VI_1").ActiveOn is [var node]
+        && (owner is null || node == owner.Host.Name);
 
-    private static void Prepare(Server server, Server peer, string service, int priority, string setting)
+    private static void Prepare(Server server, Server peer, string service, int priority, string setting,
+        string addresses = Laboratory.VirtualAddress)
     {
         server.Boot();
         server.Shell("systemd-run /bin/python3 -m aiosmtpd -nl 127.0.0.1:25 -c aiosmtpd.handlers.Mailbox /run/mail");
@@ -122,7 +229,7 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
                 auth_pass 1111
               }
               virtual_ipaddress {
-                {{Laboratory.VirtualAddress}}
+                {{addresses}}
               }
               track_script {
                 running
@@ -143,6 +250,52 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
     {
         foreach (var line in Commands(heading))
             output.WriteLine($"$ {line}\n{server.Shell($"cd /run/lab/packages; {line} 2>&1")}");
+    }
+
+    private void OnSwitch(string command) => Command.Run(["ip", "-n", Lab.Switch.Namespace, .. command.Split(' ')]);
+
+    private void WaitUntilBridgeIsOff() =>
+        Eventually(() => Configuration(S1)["vrrp"]!["enabled"]!.GetValue<bool>() is false, S1.StatusText);
+
+    private void Migrate()
+    {
+        using var setup = S2.Start("bash", "-c", Commands("3.")[0]);
+        Eventually(() => ReportsOwner(S2, S2), S2.StatusText);
+        // The mixed pair runs for a while.
+        LabClock.Pause(TimeSpan.FromSeconds(5));
+        output.WriteLine(S1.Join(setup));
+        WaitUntilBridgeIsOff();
+    }
+
+    /// <summary>Runs step 3 with a name for the peer, and returns the result of step 4.</summary>
+    private CommandResult TryToMigrate(string peer)
+    {
+        using var setup = S2.Start("ha-agent", "setup", "--from-keepalived", "--peer", peer);
+        while (setup.StandardOutput.ReadLine()?.Trim() is { } line)
+        {
+            output.WriteLine(line);
+            if (!line.StartsWith("ha-agent setup --join ", StringComparison.Ordinal)) continue;
+            Eventually(() => ReportsOwner(S2, null), S2.StatusText);
+            var result = S1.Try(line.Split(' '));
+            output.WriteLine(result.Output + result.Error);
+            setup.Kill(entireProcessTree: true);
+            return result;
+        }
+
+        throw new InvalidOperationException(setup.StandardError.ReadToEnd());
+    }
+
+    private void AdoptHaproxy()
+    {
+        var (document, manual) =
+            (Configuration(S1), File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs", "keepalived.md")));
+        var added = JsonNode.Parse("{" + manual.Split("```json\n")[1].Split("```")[0] + "}")!;
+        foreach (var (name, entries) in added.AsObject())
+            (document[name] ??= new JsonArray()).AsArray().Add(entries![0]!.DeepClone());
+        foreach (var server in Both) server.Run("systemctl", "disable", "--quiet", "haproxy");
+        S1.Host.Write("/root/adopted.json", document.ToJsonString());
+        S1.Run("ha-agent", "config", "set", "/root/adopted.json", "--wait");
+        WaitUntilReadyForFailover(S1);
     }
 
     private void AssertEditedFileIsRefused()

@@ -45,7 +45,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         peer = peer with { Addresses = [.. peer.Addresses, .. plan.FindClientLink(peer.Name, peer.Addresses)] };
         plan.Compare(request.Fast, peer.Addresses);
         if (!plan.Confirm(request.DryRun)) return ExitCode.Done;
-        Write(document, [peer], request.Fast, plan.Timers);
+        Write(document, [peer], request.Fast, plan);
         new KeepalivedSwitch(paths, files).TakeOver(document, plan.Mail);
         if (plan.Mail is { } mail && new DashboardFiles().Read() is { } keys) MailReceivers.Create(mail, keys);
         return new Inviting(paths, files).Run(request.Port);
@@ -62,7 +62,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
     };
 
     private BootstrapReading Write(ConfigurationDocument document,
-        List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, bool fast, MigrationTimers? timers = null)
+        List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, bool fast, KeepalivedPlan? plan = null)
     {
         var ways = peers.SelectMany(static peer => peer.Addresses)
             .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
@@ -71,7 +71,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             Node = files.Node,
             Peers = [.. peers.Select(static peer => peer.Name)],
             Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
-            Fast = fast, Timers = timers,
+            Fast = fast, Timers = plan?.Timers, Broadcasts = plan?.FindBroadcasts(peers[0].Addresses) ?? [],
             Failback = document.Options?.Failback != false,
         };
         var reading = files.Write(ClusterTexts.HaCf(cluster), ClusterTexts.AuthKeys(), ClusterTexts.HaResources,

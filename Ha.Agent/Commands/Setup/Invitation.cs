@@ -25,6 +25,9 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     private readonly X509Certificate2 certificate = SetupCertificates.OfOneHour();
     private TcpListener? listener;
 
+    /// <summary>Whether this node was migrated from keepalived, to which it must go back to start over.</summary>
+    public bool IsMigration { get; init; }
+
     public void Open(IPAddress address, int port)
     {
         listener = new TcpListener(address, port);
@@ -108,7 +111,9 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             var expectedNames = string.Join(" or ", nodes);
             Send(tls, new JoinResponse(
                 $"its name is {request.Node}, but the cluster expects {expectedNames}; rename it "
-                + "(hostnamectl hostname NAME), or repeat the setup with its real name", null, null));
+                + "(hostnamectl hostname NAME), or " + (IsMigration
+                    ? $"run `ha-agent setup --to-keepalived` on the other node, and repeat with --peer {request.Node}"
+                    : "repeat the setup with its real name"), null, null));
             throw new InvalidDataException($"it is called {request.Node}, not {expectedNames}");
         }
 

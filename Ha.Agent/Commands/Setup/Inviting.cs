@@ -28,7 +28,10 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         };
         var here = ways.Count > 0 ? ways[0].Way.Own : null;
         var code = JoinCode.New();
-        using var invitation = new Invitation(code, others, request => Complete(access, configuration, request));
+        using var invitation = new Invitation(code, others, request => Complete(access, configuration, request))
+        {
+            IsMigration = KeepalivedUnit.IsSuspended,
+        };
         Open(invitation, here, port);
         var host = here?.ToString() ?? files.Node;
         Console.Out.WriteLine();

@@ -13,6 +13,9 @@ internal sealed class KeepalivedPlan
     /// <summary>Stands for the other node until its name is known.</summary>
     private const string AnyPeer = "keepalived-peer";
 
+    /// <summary>One link beside that of VRRP prevents split-brain. A router may have dozens of VLANs.</summary>
+    private const int MaxBroadcasts = 1;
+
     private readonly string node;
     private readonly KeepalivedFile file;
     private readonly KeepalivedImport alone;
@@ -73,11 +76,16 @@ internal sealed class KeepalivedPlan
     /// <summary>
     /// The configuration with this node's file and the bridge turned on. Prints what the merge has found.
     /// </summary>
+    /// <exception cref="SetupException">The operator does not accept a difference in the owner.</exception>
     public ConfigurationDocument MergeInto(KeepalivedImport cluster)
     {
         var merged = AddTo(cluster);
         foreach (var warning in merged.Warnings.Except(alone.Warnings))
             Console.Out.WriteLine($"  {KeepalivedFiles.Describe(warning)}");
+        if (merged.Document.Vrrp!.Instances.Any(router => router.Node != node) && merged.OwnerDifferences.IsEmpty)
+            Console.Out.WriteLine("Each combination of failed checks gives the same owner as under keepalived.");
+        if (!merged.OwnerDifferences.IsEmpty && !SetupQuestions.Confirm())
+            throw new SetupException("nothing was changed; for a new code, run `ha-agent setup --invite` there again");
         return WithBridge(merged.Document) with { Resources = [.. merged.Document.Resources.Select(WithLease)] };
     }
 
@@ -87,18 +95,30 @@ internal sealed class KeepalivedPlan
         && ClientInterfaces.Except(InterfacesTo(known)).Contains(HostNetwork.RouteTo(address).Interface)
             ? [address] : [];
 
+    /// <summary>The interfaces of virtual IPs that no unicast heartbeat uses, and that can send broadcasts.</summary>
+    public ImmutableArray<string> FindBroadcasts(ImmutableArray<IPAddress> peer)
+    {
+        using var routes = new RouteSocket();
+        var own = routes.ListAddresses().FindAll(found => found.Address.AddressFamily == AddressFamily.InterNetwork
+            && !Routers.Any(router => router.Addresses.Contains(found.Address.ToString())));
+        return [.. ClientInterfaces.Except(InterfacesTo(peer)).Where(name =>
+            routes.FindInterface(name) is { IsShared: true } link
+            && own.Exists(found => found.InterfaceIndex == link.Index)).Take(MaxBroadcasts)];
+    }
+
     /// <summary>Adds to the plan how the timers and the links of the pair change.</summary>
     public void Compare(bool isFast, ImmutableArray<IPAddress> peer)
     {
         var (keepalive, deadtime) = isFast ? ClusterTexts.FastTimers : (Timers.Keepalive, Timers.Deadtime);
-        var (priority, links) = (Routers.Min(static router => router.Priority), InterfacesTo(peer));
+        var priority = Routers.Min(static router => router.Priority);
+        List<string> links = [.. InterfacesTo(peer), .. FindBroadcasts(peer)];
         differences.Add($"a node failure is detected after {ElapsedText.Of(deadtime)}; keepalived takes "
             + ElapsedText.Of(Timers.FailoverBefore(priority)));
         differences.Add($"a pause of up to {ElapsedText.Of(deadtime - keepalive)} moves nothing; keepalived tolerates "
             + ElapsedText.Of(Timers.PauseBefore(priority)));
         differences.Add($"heartbeats use {string.Join(" and ", links)}; VRRP uses "
             + string.Join(" and ", Routers.Select(static router => router.Interface).Distinct()));
-        differences.AddRange(ClientInterfaces.Except(links).Select(name =>
+        differences.AddRange(ClientInterfaces.Except(links).Where(_ => links.Count == 1).Select(name =>
             $"no heartbeat uses {name}, which has virtual IPs; to add that link, append the other node's address "
             + $"there: --peer NAME={peer[0]},ADDRESS"));
     }

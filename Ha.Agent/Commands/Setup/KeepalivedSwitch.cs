@@ -2,6 +2,7 @@ using Ha.Agent.Configuration;
 using Ha.Agent.Control;
 using Ha.Agent.Hooks;
 using Ha.Agent.Provisioning;
+using Ha.Agent.Vips;
 using Ha.Core.Compatibility.Keepalived;
 
 namespace Ha.Agent.Commands.Setup;
@@ -28,8 +29,9 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
             ControlAccess.OfThisMachine().CreateDirectory(paths.RuntimeDirectory);
             foreach (var router in HostServices.IsActive(KeepalivedUnit.Name) ? routers : [])
             {
-                new RoleRecords(paths.RuntimeDirectory)
-                    .Write(router.Group, KeepalivedPlan.IsMasterOf(router) ? NodeRole.Active : NodeRole.Standby);
+                var records = new RoleRecords(paths.RuntimeDirectory);
+                if (KeepalivedPlan.IsMasterOf(router)) records.Write(router.Group, NodeRole.Active);
+                else records.WriteStandbyOrFault(router.Group);
             }
 
             HostServices.Control("enable", "--quiet", "--now", Agent);
@@ -44,6 +46,7 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
         NodeStart.Await(paths, Timeout, cluster => cluster.Groups.SelectMany(static group => group.Resources)
             .All(resource => resource.Nodes.Any(on => on.Node == files.Node && on.State != ResourceState.Unknown)));
         KeepalivedUnit.Kill();
+        ReleaseIdleMacvlans();
         HostServices.Control(["enable", "--quiet", "--now", .. HostServices.Own.Where(HostServices.Exists)]);
         Console.Out.WriteLine($"ha-agent has taken over from keepalived on {files.Node}.");
     }
@@ -70,6 +73,17 @@ internal sealed class KeepalivedSwitch(AgentPaths paths, NodeFiles files)
             $"keepalived runs on {files.Node} again. The cluster's files are in {files.BackupDirectory}.");
         return failures.Count == 0 ? ExitCode.Done : throw new SetupException(
             $"the host is not fully restored; complete these steps by hand:\n  {string.Join("\n  ", failures)}");
+    }
+
+    // A keepalived backup keeps its macvlans up, and each frame from one would draw the clients' packets here.
+    private void ReleaseIdleMacvlans()
+    {
+        using var routes = new RouteSocket();
+        var macs = NodeStart.Resources(BootstrapFiles.Read(paths.ConfigDirectory, paths.Node), paths)
+            .Where(static resource => resource.IsVip).Select(static vip => VirtualIpSettings.Read(vip, out _))
+            .Where(static settings => settings?.Mac is not null).GroupBy(static settings => settings!.Mac!);
+        foreach (var vips in macs.Where(static vips => !vips.Any(static vip => HostNetwork.IsOwn(vip!.Address))))
+            new VirtualMacs(routes).Release(vips.Key);
     }
 
     // A peer without the bridge and a keepalived here would both take the addresses.

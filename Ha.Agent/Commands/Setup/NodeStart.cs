@@ -81,14 +81,17 @@ internal static class NodeStart
     }
 
     /// <summary>Waits until all nodes have joined, and prints the status summary.</summary>
-    public static void ShowMeeting(AgentPaths paths)
+    /// <returns>Whether a heartbeat of every node has arrived.</returns>
+    public static bool ShowMeeting(AgentPaths paths)
     {
         var snapshot = Await(paths, MeetingLimit, static met => met.Transition is null
             && met.Nodes.All(static node => node is { State: NodeState.Online, Product: not NodeProduct.Keepalived })
             && met.Groups.All(static group => group.State == GroupState.Active));
-        if (snapshot is null) return;
+        if (snapshot is null) return false;
         Console.Out.WriteLine();
         TerminalText.Write(StatusSummary.Of(snapshot, [], DateTimeOffset.UtcNow));
+        return snapshot.Nodes.All(static node => node.Product != NodeProduct.Keepalived
+            && node.State is not (NodeState.Unknown or NodeState.Dead or NodeState.HalfConnected));
     }
 
     /// <summary>

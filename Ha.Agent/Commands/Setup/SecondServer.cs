@@ -23,6 +23,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
                 : throw new SetupException($"the name {one} does not resolve on this host; add it to /etc/hosts"));
         var cluster = access.Configuration is { } stored ? ReadConfiguration(stored) : null;
         cluster = WithKeepalived(cluster, plan);
+        if (plan is not null) haCf = ClusterTexts.WithOwnBroadcasts(haCf, cluster!.Current!.Document, files.Node);
         var reading = files.Write(haCf, access.AuthKeys, access.HaResources, cluster);
         Console.Out.WriteLine($"Wrote the cluster's configuration to {paths.ConfigDirectory} on {files.Node}");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
@@ -32,7 +33,12 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
             WriteDashboard(dashboard, access);
         NodeStart.HandOver(reading, paths, runsOn: false);
         if (plan is not null) new KeepalivedSwitch(paths, files).TakeOver(cluster!.Current!.Document, plan.Mail);
-        if (plan is not null || NodeStart.Start(paths)) NodeStart.ShowMeeting(paths);
+        if ((plan is not null || NodeStart.Start(paths)) && !NodeStart.ShowMeeting(paths) && plan is not null)
+        {
+            throw new SetupException($"{files.Node} is migrated, but the nodes exchange no heartbeats, so VRRP still "
+                + "elects the owner. Allow UDP port 694 between the nodes; the migration then completes by itself");
+        }
+
         NodeStart.NameNextStep(cluster?.Current?.Document ?? reading.Configuration!.Import());
         return ExitCode.Done;
     }
@@ -44,7 +50,6 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         if (isBridged != plan is not null)
         {
             throw new SetupException(
-                
                 $"nothing was changed: this cluster must be joined {(isBridged ? "with" : "without")} "
                 + "--from-keepalived. Run `ha-agent setup --invite` on the other node, and use the line that it "
                 + "prints");

@@ -55,8 +55,12 @@ internal static class SetupCommand
             },
             Console.Out, Console.Out);
         Console.Out.WriteLine();
-        Console.Out.WriteLine(code == ExitCode.Done
+        Console.Out.WriteLine(KeepalivedUnit.IsSuspended
             ? """
+              To invite the other node:         ha-agent setup --invite
+              To start the migration over:      ha-agent setup --to-keepalived, and then run this again
+              """
+            : code == ExitCode.Done ? """
               To run it:                        systemctl enable --now ha-agent ha-api ha-web
               To invite another node:           ha-agent setup --invite
               To run HAProxy on all nodes:      ha-agent setup --convert

@@ -28,6 +28,9 @@ public enum ImportWarningKind
     Approximated,
     NodesDiffer,
 
+    /// <summary>With some failed checks, the cluster chooses another owner than keepalived.</summary>
+    OwnerDiffers,
+
     /// <summary>The result is unusable.</summary>
     Error,
 }

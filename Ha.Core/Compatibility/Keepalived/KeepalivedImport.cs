@@ -10,6 +10,7 @@ namespace Ha.Core.Compatibility.Keepalived;
 public sealed record KeepalivedImport(ImmutableArray<string> Nodes, ConfigurationDocument Document)
 {
     private const int MaxBlocks = 2000;
+    private const int MaxOwnerWarnings = 10;
 
     public ImmutableArray<ImportLine> Lines { get; private init; } = [];
 
@@ -23,7 +24,12 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
     /// <summary>Why the bridge cannot stand in for the last node's keepalived; null if it can.</summary>
     public string? BridgeObstacle { get; private init; }
 
+    /// <summary>Empty until the configuration has the priorities of both nodes of a pair.</summary>
+    public ImmutableArray<OwnerDifference> OwnerDifferences { get; private init; } = [];
+
     public bool HasErrors => Warnings.Any(static warning => warning.Kind == ImportWarningKind.Error);
+
+    private ImmutableDictionary<(string Group, string Node), PriorityRules> Rules { get; init; } = [];
 
     /// <summary>Begins with an empty configuration. Like VRRP, it lets any remaining node serve.</summary>
     public static KeepalivedImport For(ImmutableArray<string> nodes) => new(nodes, new()
@@ -80,8 +86,19 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
             || own.Resources.Length > DocumentShapes.MaxResources)
             root.Warn(
                 ImportWarningKind.Error, $"the file must have 1 to {DocumentShapes.MaxResources} valid addresses");
-        var merged = own.Resources.Length > DocumentShapes.MaxResources ? Document
-            : new NodeMerge(Document, node, Nodes, text => root.Warn(ImportWarningKind.NodesDiffer, text)).Add(own);
+        var (merged, rules) = (Document, Rules);
+        if (own.Resources.Length <= DocumentShapes.MaxResources)
+        {
+            var merge = new NodeMerge(Document, node, Nodes, text => root.Warn(ImportWarningKind.NodesDiffer, text));
+            merged = merge.Add(own);
+            foreach (var (group, its) in import.Rules) rules = rules.SetItem((merge.IdOf(group), node), its);
+        }
+
+        var owners = Nodes.Length == 2 && !isAssumed ? OwnerComparison.Of(merged, rules) : [];
+        foreach (var difference in owners.Take(MaxOwnerWarnings))
+            root.Warn(ImportWarningKind.OwnerDiffers, difference.Describe());
+        if (owners.Length > MaxOwnerWarnings)
+            root.Warn(ImportWarningKind.OwnerDiffers, "the owner differs in further combinations of failed checks");
         var lines = report.Lines(root).Distinct().GroupBy(static line => line.File)
             .SelectMany(static same => same.OrderBy(static line => line.Line)).ToList();
         var weights = WeightAdvice.Find(merged, Nodes.Length)
@@ -89,7 +106,7 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
         return this with
         {
             Document = merged, Lines = [.. Lines, .. lines], Mail = Mail ?? mail, Timers = timers,
-            BridgeObstacle = FindBridgeObstacle(import, own),
+            BridgeObstacle = FindBridgeObstacle(import, own), Rules = rules, OwnerDifferences = owners,
             Warnings = [.. Warnings, .. report.Warnings, .. weights],
         };
     }

@@ -51,6 +51,9 @@ internal sealed class NodeImport
 
     public List<InstanceImport> Instances { get; }
 
+    /// <summary>After <see cref="ToDocument"/>: the rules of each group.</summary>
+    public Dictionary<string, PriorityRules> Rules { get; } = [];
+
     /// <summary>Omits null and empty values.</summary>
     public static ImmutableSortedDictionary<string, string> Parameters(params (string Name, string? Value)[] values) =>
         SortedText.Empty.AddRange(values.Where(static pair => !string.IsNullOrEmpty(pair.Value))
@@ -239,7 +242,7 @@ internal sealed class NodeImport
         // A ban outranks a weight of the same check.
         var distinct = all.GroupBy(static track => track.Check)
             .Select(static same => same.FirstOrDefault(static track => track.Weight == 0) ?? same.First()).ToList();
-        var rules = new PriorityRules(first.Priority, distinct);
+        var rules = Rules[group] = new PriorityRules(first.Priority, distinct);
         foreach (var track in all)
         {
             if (track.Weight == 0) track.Line.Translated($"{track.Check} can ban the node");
@@ -261,10 +264,10 @@ internal sealed class NodeImport
 
         foreach (var (failed, priority, score) in rules.Differences().Take(MaxDifferences))
         {
-            var checks = string.Join(" and ", failed.Select(static track => track.Check));
+            var checks = string.Join(" and ", failed);
             first.Block.Warn(ImportWarningKind.Approximated, $"if {checks} count against {node}, keepalived gives it "
-                + $"the priority {priority}, but the cluster {score}. Lower the priorities until their sums with all "
-                + "weights stay below 255");
+                + $"the priority {priority}, but the cluster {Math.Max(1, score)}. Lower the priorities until their "
+                + "sums with all weights stay below 255");
         }
 
         var penalty = rules.TotalCost;

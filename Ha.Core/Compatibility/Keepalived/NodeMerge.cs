@@ -12,8 +12,12 @@ internal sealed class NodeMerge(
     ConfigurationDocument start, string node, ImmutableArray<string> allNodes, Action<string> warn)
 {
     private readonly Dictionary<string, string> groupIds = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TimeSpan?> ownDelays = new(StringComparer.Ordinal);
     private readonly ConfigurationDocument start = start;
     private ConfigurationDocument document = start;
+
+    /// <summary>After <see cref="Add"/>: the id that one of the node's groups has in the result.</summary>
+    public string IdOf(string group) => groupIds[group];
 
     public ConfigurationDocument Add(ConfigurationDocument own)
     {
@@ -21,7 +25,12 @@ internal sealed class NodeMerge(
         var rules = own.Locations.Select(location => location with { Resource = groupIds[location.Resource] }).ToList();
         foreach (var check in own.Checks)
             AddCheck(check, rules.FindAll(rule => rule.Rule?.Attribute == check.Effect!.Attribute));
-        foreach (var location in rules.Where(static location => location.Rule?.Value is null)) AddLocation(location);
+        foreach (var location in rules.Where(static location => location.Rule?.Value is null))
+        {
+            AddLocation(location.Node is not null && ownDelays.TryGetValue(location.Resource, out var delay)
+                ? location with { FailbackDelay = delay } : location);
+        }
+
         AddHooks([.. own.RoleHooks.Select(hook => hook with { Group = groupIds[hook.Group] })]);
         foreach (var service in own.VirtualServers) AddService(service);
         AddRouters([.. own.Vrrp?.Instances.Select(router => router with { Group = groupIds[router.Group] }) ?? []]);
@@ -38,10 +47,6 @@ internal sealed class NodeMerge(
 
     private static string ContentOf(VirtualServer service) =>
         ConfigurationText.Hash(new ConfigurationDocument { VirtualServers = [service with { Id = "", Nodes = [] }] });
-
-    private static int ScoreOf(ConfigurationDocument of, string group) => of.Locations
-        .Where(location => location.Resource == group && location.Node is not null)
-        .Max(static location => location.Score) ?? 0;
 
     // An empty list means all nodes, also those that join later.
     private ImmutableArray<string> With(ImmutableArray<string> nodes) =>
@@ -69,14 +74,12 @@ internal sealed class NodeMerge(
         groupIds[group.Id] = known.Id;
         var added = resources.FindAll(resource => !Reconcile(resource));
         foreach (var resource in added) warn($"only {node} has {resource.Id}, but every node gets it here");
-        // The node with the highest priority is the one that waits before it takes the group back.
-        var meta = ScoreOf(own, group.Id) <= ScoreOf(document, known.Id) ? known.Meta
-            : (known.Meta ?? new()) with { FailbackDelay = group.Meta!.FailbackDelay };
+        if (group.Meta!.FailbackDelay != known.Meta?.FailbackDelay) ownDelays[known.Id] = group.Meta.FailbackDelay;
         document = document with
         {
             Resources = document.Resources.AddRange(added),
             Groups = document.Groups.Replace(known,
-                known with { Meta = meta, Members = [.. known.Members, .. added.Select(static member => member.Id)] }),
+                known with { Members = [.. known.Members, .. added.Select(static member => member.Id)] }),
         };
     }
 

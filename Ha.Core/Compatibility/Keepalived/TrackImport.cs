@@ -3,8 +3,8 @@ using Ha.Core.Configuration.Reading;
 namespace Ha.Core.Compatibility.Keepalived;
 
 /// <summary>One use of a health check by a group.</summary>
-/// <param name="Weight">As in keepalived: 0 means FAULT, a bonus is positive, and a penalty negative.</param>
-internal sealed record Track(Statement Line, string Check, int Weight, bool IsReversed);
+internal sealed record Track(Statement Line, string Check, int Weight, bool IsReversed)
+    : CheckWeight(Check, Weight, IsReversed);
 
 /// <summary>Converts tracked scripts, processes, files and interfaces into health checks.</summary>
 internal sealed class TrackImport

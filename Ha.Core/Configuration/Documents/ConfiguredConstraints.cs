@@ -21,6 +21,8 @@ public sealed record ConfiguredLocation
     public ResourceDiscovery? Discovery { get; init; }
 
     public bool? Preempt { get; init; }
+
+    public TimeSpan? FailbackDelay { get; init; }
 }
 
 /// <summary>

@@ -66,6 +66,9 @@ internal static class ConstraintShapes
         new("scoreAttribute", Texts.AttributeName, "Node attribute that contains the score. Requires `rule`"),
         new("preempt", Flag, "Let the node take the resource from a node with a lower score that can still run it. "
             + "Applies only with `node`", "`true`"),
+        new("failbackDelay", Between(TimeSpan.Zero, TimeSpan.FromDays(1)),
+            "Time for which the node must have the higher score before it takes the resource. Applies only with `node`",
+            "the resource's `failbackDelay`"),
         new("discovery", EnumShape.Of<ResourceDiscovery>(),
             "Where the resource is probed. `never` skips this node, and `exclusive` probes only the nodes that have "
                 + "this setting. Both require `node`", "`always`"),

@@ -34,6 +34,8 @@ internal static class ReleaseSupport
         .SelectMany(static vip => vip.Parameters.Keys)
         .Where(static name => VipParameters.IsNodeInterface(name) || name == VirtualIpNumbers.TrackCarrier.Name)
         .Select(static name => $"the parameter {name}")
+        .Concat(configuration.Groups.Where(static group => !group.NodeFailbackDelays.IsEmpty)
+            .Select(static _ => "failbackDelay in a location"))
         .Concat(configuration.Checks.Concat(configuration.VirtualServers.SelectMany(static service =>
                 service.Servers.SelectMany(server => RealServerChecks.Of(service, server))))
             .Where(static check => check.Kind == CheckKind.Udp || check.Timeout > check.Interval

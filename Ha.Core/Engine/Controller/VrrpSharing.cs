@@ -26,6 +26,7 @@ internal sealed class VrrpSharing(
         if (Peer is not { } peer) return;
         if (elected.Owner != VrrpOwner.None)
         {
+            nodes.HasVrrpMaster = true;
             step.NoteCause(VrrpMessages.VrrpElectionCause(
                 elected.Owner == VrrpOwner.Local ? nodes.LocalName : peer.Name, elected.Group));
         }

@@ -70,7 +70,12 @@ internal sealed class NodeTable
     public MonotonicTime WaitingSince { get; set; }
 
     /// <summary>The end of initdead. Until then, a peer that has sent nothing does not count as unreachable.</summary>
-    public MonotonicTime GraceEnd => WaitingSince + options.Initdead;
+    public MonotonicTime GraceEnd =>
+        WaitingSince + (HasVrrpMaster && options.Deadtime < options.Initdead ? options.Deadtime : options.Initdead);
+
+    /// <summary>Whether the VRRP bridge has found a master. The network then works, and needs no time to start.
+    /// </summary>
+    public bool HasVrrpMaster { get; set; }
 
     public static ulong Bit(int node) => 1UL << node;
 

@@ -5,8 +5,10 @@ namespace Ha.Core.Monitoring.Roles;
 
 /// <summary>Derives this node's role in one group from snapshots, and the hooks of each change.</summary>
 /// <param name="reported">The role whose hooks have run last; null after a boot.</param>
-public sealed class RoleTracker(string group, NodeRole? reported)
+/// <param name="mayBeFault">Whether keepalived may have run the hooks of the role fault instead.</param>
+public sealed class RoleTracker(string group, NodeRole? reported, bool mayBeFault = false)
 {
+    private bool mayBeFault = mayBeFault;
     private MonotonicTime? ownerSince;
 
     public NodeRole? Role { get; private set; } = reported;
@@ -21,7 +23,10 @@ public sealed class RoleTracker(string group, NodeRole? reported)
         if (cluster.Groups.FirstOrDefault(other => other.Id == group) is not { } state) return false;
         var next = Observe(state, NodeStanding.Of(configuration, group, cluster), cluster);
         ownerSince = next == NodeRole.Active ? ownerSince ?? now : null;
-        if (next is null || next == Role) return false;
+        if (next is null) return false;
+        if (mayBeFault && next == NodeRole.Fault) Role = next;
+        mayBeFault = false;
+        if (next == Role) return false;
         // A restart in place is no change of role.
         if (next == NodeRole.Standby && Role == NodeRole.Active && state.PlacedOn == cluster.Node) return false;
         if (next == NodeRole.Active && Role == NodeRole.Fault && IsContested(state, cluster, now)) return false;

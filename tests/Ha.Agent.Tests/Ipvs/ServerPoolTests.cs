@@ -63,6 +63,17 @@ public sealed class ServerPoolTests
     }
 
     [Theory]
+    [InlineData("sh")]
+    [InlineData("mh")]
+    public void HashingScheduler_SkipsQuiescedServers_AndHasNoIdleBackup(string scheduler)
+    {
+        var rules = Adopt(Web with { Scheduler = scheduler, Quiesce = true }).Rules(Kernel).ToList();
+
+        Assert.Equal($"-E -t 10.0.0.1:80 -s {scheduler} -b {scheduler}-fallback", rules[0]);
+        Assert.DoesNotContain(rules, static rule => rule.Contains("10.0.0.40", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(true, ServiceFinding.VirtualServerDown)]
     [InlineData(false, ServiceFinding.RealServersDown)]
     public void EmptyService_IsAnOutageOnlyOnTheActiveNode(bool isActive, string kind) =>

@@ -44,6 +44,7 @@ public class SchemaTests
         {
           "resources": [ { "id": "vip", "type": "builtin:vip", "parameters": { "address": "192.168.1.100" } } ],
           "groups": [ { "id": "web", "members": [ "vip" ], "meta": { "failbackDelay": "1min" } } ],
+          "locations": [ { "id": "late", "resource": "web", "node": "s1", "score": 1, "failbackDelay": "5s" } ],
           "roleHooks": [ { "id": "notify", "group": "web", "command": "/bin/true", "syncGroup": true } ],
           "virtualServers": [
             {

@@ -41,6 +41,35 @@ public sealed class PriorityScenarios
     }
 
     [Fact]
+    public void PreemptDelayOfThePreferredNode_DoesNotDelayAFailoverByWeight()
+    {
+        Start("preempt_delay 60", "check weight -20");
+        Fail("s1");
+        Assert.Equal("s2", OwnerAfter(5));
+
+        Recover("s1");
+
+        Assert.Equal(["s2", "s1"], [OwnerAfter(60), OwnerAfter(6)]);
+    }
+
+    [Fact]
+    public void BackupThatKeepalivedHasLeftInFault_RunsItsHooksOnlyWhenItRecovers()
+    {
+        Start("");
+        Fail("s2");
+        OwnerAfter(3);
+        var tracker = new RoleTracker("web", NodeRole.Standby, mayBeFault: true);
+        bool RunsHooksAfter(Action<string> change)
+        {
+            change("s2");
+            OwnerAfter(3);
+            return tracker.Advance(active, cluster["s2"].Snapshot, cluster.Now);
+        }
+
+        Assert.Equal([false, true, true], [RunsHooksAfter(Fail), RunsHooksAfter(Recover), RunsHooksAfter(Fail)]);
+    }
+
+    [Fact]
     public void NopreemptOnThePreferredNodeOnly_FailsOverByWeight_AndStays()
     {
         Start("nopreempt", "check weight -20");

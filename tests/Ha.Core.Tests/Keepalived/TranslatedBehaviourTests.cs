@@ -89,6 +89,24 @@ public sealed class TranslatedBehaviourTests
     }
 
     [Theory]
+    [InlineData(-20, false)]
+    [InlineData(-150, true)]
+    public void WeightsThatTakeBothNodesToPriorityOne_AreReportedAsAnotherOwner(int weight, bool differs)
+    {
+        KeepalivedFile File(int priority) =>
+            new("/etc/k.conf", Instance($"priority {priority}", track: $"check weight {weight}"));
+        var first = KeepalivedImport.For(Nodes).Add("s1", File(110), new());
+
+        // A joining node has only the configuration of the first.
+        var import = new KeepalivedImport(Nodes, first.Document).Add("s2", File(100), new());
+
+        Assert.Empty(first.OwnerDifferences);
+        Assert.Equal(differs ? [("s1 s2", null, "s1")] : [], import.OwnerDifferences.Select(static found =>
+            (string.Join(' ', found.Failed.Select(static pair => pair.Node)), found.Before, found.After)));
+        Assert.Equal(differs, import.Warnings.Any(static warning => warning.Kind == ImportWarningKind.OwnerDiffers));
+    }
+
+    [Theory]
     [InlineData("process java -jar app.jar", "java -jar app.jar", null)]
     [InlineData("process /usr/bin/java\nfull_command", "/usr/bin/java", "partial")]
     [InlineData("process java -jar app\nparam_match initial", "java -jar app", "initial")]
