@@ -15,6 +15,8 @@
 #   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
 #   ./test.sh merges [20000] [--from N]
 #                                  that many seeds of changes during partitions, crashes and full disks
+#   ./test.sh keepalived [200] [--from N]
+#                                  that many generated pairs, whose owners are compared with keepalived's
 #   ./test.sh golden               rewrites the golden files of the messages and the generated reference pages
 # Exit codes: 0 all tests passed, 1 a test or the build failed, 2 usage.
 set -euo pipefail
@@ -66,26 +68,48 @@ run_model() {
     exit $((bad > 0))
 }
 
-# run_merges [COUNT] [--from SEED] : the seeded test of acknowledged changes, on all processors.
-run_merges() {
-    local count=20000 from=1
+# read_seeds [COUNT] [--from SEED] : sets the caller's $count and $from.
+read_seeds() {
     if [[ "${1:-}" =~ ^[1-9][0-9]*$ ]]; then
         count=$1
         shift
     fi
     if [ $# -eq 2 ] && [ "$1" = --from ] && [[ "$2" =~ ^[0-9]+$ ]]; then from=$2
     elif [ $# -gt 0 ]; then usage >&2 && exit 2; fi
+}
+
+# exit_with_result COMMAND... : reports the command as one test.
+exit_with_result() {
+    if "$@"; then echo "1 passed, 0 failed" && exit 0; fi
+    echo "0 passed, 1 failed"
+    exit 1
+}
+
+# run_merges [COUNT] [--from SEED] : the seeded test of acknowledged changes, on all processors.
+run_merges() {
+    local count=20000 from=1
+    read_seeds "$@"
     need_dotnet
     step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
     # As for the simulator, these two settings save processor time.
-    if HA_MERGE_FROM=$from HA_MERGE_SEEDS=$count DOTNET_GCgen0size=0x4000000 DOTNET_TieredPGO=1 \
-        timeout $((count + 300)) dotnet test artifacts/bin/Ha.Agent.Tests/release/Ha.Agent.Tests.dll --nologo \
-        --filter MergeFaultTests; then
-        echo "1 passed, 0 failed"
-        exit 0
-    fi
-    echo "0 passed, 1 failed"
-    exit 1
+    HA_MERGE_FROM=$from HA_MERGE_SEEDS=$count DOTNET_GCgen0size=0x4000000 DOTNET_TieredPGO=1 \
+        exit_with_result timeout $((count + 300)) dotnet test \
+        artifacts/bin/Ha.Agent.Tests/release/Ha.Agent.Tests.dll --nologo --filter MergeFaultTests
+}
+
+# run_pairs [COUNT] [--from SEED] : generated pairs against keepalived, eight for each processor at a time.
+run_pairs() {
+    local count=200 from=1
+    read_seeds "$@"
+    need_dotnet
+    need_root
+    need_packages iproute2 iputils-ping keepalived nftables procps util-linux
+    step "building the tests" compile build tests/Ha.EndToEnd.Tests -c Release -p:Analyze=false
+    publish_native ha-agent
+    HA_LAB_NATIVE=ha-agent HA_PAIRS_FROM=$from HA_PAIRS=$count HA_PAIRS_AT_ONCE=$((8 * $(nproc))) \
+        exit_with_result timeout $((count * 30 + 300)) dotnet test \
+        artifacts/bin/Ha.EndToEnd.Tests/release/Ha.EndToEnd.Tests.dll --nologo --filter GeneratedPairTests \
+        --logger "console;verbosity=detailed"
 }
 
 run_troubles() {
@@ -117,6 +141,7 @@ golden)
     exit
     ;;
 faults | troubles) run_troubles "${@:2}" ;;
+keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
 model) run_model "${@:2}" ;;
 seeds) run_seeds "${@:2}" ;;

@@ -250,6 +250,7 @@ run_suites() {
         run_seeded faults --seed $((SRANDOM % 1000000 + 1))
         run_seeded model 2000
         run_seeded merges 20000 --from $((SRANDOM % 1000000000 + 1))
+        run_seeded keepalived 200 --from $((SRANDOM % 1000000000 + 1))
         run_seeded seeds 5000 --from $((SRANDOM % 1000000000 + 1))
     fi
 
