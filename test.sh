@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the code and runs the tests (docs/testing.md). The last line is 'N passed, N failed'.
+# Builds the code and runs the tests (docs/internals/testing.md). The last line is 'N passed, N failed'.
 #   ./test.sh                      the gate: every feature once, within 15 minutes
 #   ./test.sh unit                 the tests of Ha.Core: about a minute after a build; needs no root
 #   ./test.sh ci                   what CI runs: the gate, and the main tasks on the installed package
@@ -9,9 +9,10 @@
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
 #                                  together: all), packages (systemd hosts), machines (virtual machines)
 #   ./test.sh faults [--seed N] [--minutes 15] [--only KIND] [--topology NAME] [--labs N] [--list]
-#                                  random faults on a real cluster (docs/troubles.md); 'troubles' is a deprecated alias
+#                                  random faults on a real cluster (docs/operating/failure-scenarios.md);
+#                                  'troubles' is a deprecated alias
 #   ./test.sh seeds [100000] [--from N]
-#                                  the simulator with that many seeds (docs/simulation.md)
+#                                  the simulator with that many seeds (docs/internals/simulation-testing.md)
 #   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
 #   ./test.sh merges [20000] [--from N]
 #                                  that many seeds of changes during partitions, crashes and full disks

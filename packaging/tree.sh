@@ -51,19 +51,20 @@ copy_runtime() {
     cp "$home/LICENSE.txt" "$home/ThirdPartyNotices.txt" "$target/"
 }
 
-# write_manual ROOT TREE : manual pages, from docs/commands.md, docs/cli-reference.md and the programs' --help.
+# write_manual ROOT TREE : manual pages, from docs/reference/command-line.md, docs/reference/command-reference.md and
+# the programs' --help.
 write_manual() {
     local root=$1 man=$2/usr/share/man/man8 lib=$2/usr/lib/ha-appliance name
     mkdir -p "$man"
     # The generated reference goes before the exit codes. Headings are one level higher, and upper case at the top.
     {
-        sed -e '1d' -e '/^## Exit codes$/,$d' "$root/docs/commands.md"
-        sed -n '/^## /,$p' "$root/docs/cli-reference.md"
+        sed -e '1d' -e '/^## Exit codes$/,$d' "$root/docs/reference/command-line.md"
+        sed -n '/^## /,$p' "$root/docs/reference/command-reference.md"
         echo
-        sed -n '/^## Exit codes$/,$p' "$root/docs/commands.md"
+        sed -n '/^## Exit codes$/,$p' "$root/docs/reference/command-line.md"
     } | sed -e 's/^## \(.*\)/# \U\1/' -e 's/^### /## /' -e 's/^- /* /' |
         lowdown -s -Tman -M title=HA-AGENT -M section=8 -M source=HaAppliance -M "date=$(commit_day)" |
-        sed -e '1s/.*/.\\" Generated from docs\/commands.md/' -e 's/\\fC/\\fB/g' >"$man/ha-agent.8"
+        sed -e '1s/.*/.\\" Generated from docs\/reference\/command-line.md/' -e 's/\\fC/\\fB/g' >"$man/ha-agent.8"
     for name in ha-api ha-web; do
         {
             printf '.\\" Generated from %s --help\n.TH %s 8 "%s" HaAppliance\n' "$name" "${name^^}" "$(commit_day)"
@@ -87,10 +88,9 @@ commit_day() {
 copy_documentation() {
     local root=$1 target=$2
     mkdir -p "$target/examples" "$target/licences" "$target/monitoring"
-    cp "$root"/docs/*.md "$root"/docs/*.json "$target/"
+    cp -r "$root"/docs/{getting-started,concepts,operating,reference,internals} "$root"/docs/*.json "$target/"
     # The rest of the source is not installed, so a link that leaves docs/ becomes plain text.
-    sed -i -E 's#\[([^]]*)\]\(\.\./[^)]*\)#\1#g' "$target"/*.md
-    cp -r "$root/docs/internals" "$target/"
+    sed -i -E 's#\[([^]]*)\]\(\.\./\.\./[^)]*\)#\1#g' "$target"/*/*.md
     cp "$root"/packaging/examples/* "$target/examples/"
     cp "$root"/packaging/monitoring/* "$target/monitoring/"
     write_licences "$root" "$target/licences"

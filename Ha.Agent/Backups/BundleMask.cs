@@ -5,8 +5,8 @@ using Ha.Core.Masking;
 namespace Ha.Agent.Backups;
 
 /// <summary>
-/// Masks the content of a support bundle by the rules that ha-api applies to a read-only token (docs/security.md), and
-/// also the keys and tokens that only root can read.
+/// Masks the content of a support bundle by the rules that ha-api applies to a read-only token
+/// (docs/operating/security.md), and also the keys and tokens that only root can read.
 /// </summary>
 internal sealed partial class BundleMask
 {

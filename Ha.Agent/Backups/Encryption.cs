@@ -1,8 +1,9 @@
 namespace Ha.Agent.Backups;
 
 /// <summary>
-/// Encrypts an archive with a passphrase (docs/backup.md). Each chunk's nonce holds its number and whether it is the
-/// last, so chunks cannot be reordered or cut off unnoticed. The key is new for each archive, because the salt is.
+/// Encrypts an archive with a passphrase (docs/operating/backup-and-restore.md). Each chunk's nonce holds its number
+/// and whether it is the last, so chunks cannot be reordered or cut off unnoticed. The key is new for each archive,
+/// because the salt is.
 /// </summary>
 internal static class Encryption
 {

@@ -6,7 +6,7 @@ using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands for backups and support bundles (docs/backup.md).</summary>
+/// <summary>The commands for backups and support bundles (docs/operating/backup-and-restore.md).</summary>
 internal static class BackupVerbs
 {
     public static IEnumerable<Command> Build()

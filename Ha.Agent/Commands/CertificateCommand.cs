@@ -2,7 +2,9 @@ using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands below <c>certificate</c> (docs/certificates.md). Each returns its exit code.</summary>
+/// <summary>
+/// The commands below <c>certificate</c> (docs/operating/certificates.md). Each returns its exit code.
+/// </summary>
 internal sealed class CertificateCommand(RolloutClient client)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);

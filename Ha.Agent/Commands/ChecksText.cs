@@ -2,7 +2,7 @@ namespace Ha.Agent.Commands;
 
 internal static class ChecksText
 {
-    private const string None = "No health checks are configured; see docs/health.md";
+    private const string None = "No health checks are configured; see docs/concepts/health-checks.md";
 
     public static string Of(ImmutableArray<CheckSnapshot> checks, DateTimeOffset now)
     {

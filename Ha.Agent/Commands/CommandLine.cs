@@ -7,7 +7,7 @@ using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands of <c>ha-agent</c> and their options (docs/commands.md).</summary>
+/// <summary>The commands of <c>ha-agent</c> and their options (docs/reference/command-line.md).</summary>
 internal static class CommandLine
 {
     public static int Run(string[] arguments)

@@ -2,7 +2,7 @@ using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands below <c>files</c> (docs/files.md). Each returns its exit code.</summary>
+/// <summary>The commands below <c>files</c> (docs/operating/managed-files.md). Each returns its exit code.</summary>
 /// <param name="set">The set; null lets the agent select it.</param>
 internal sealed class FilesCommand(RolloutClient client, string? set)
 {

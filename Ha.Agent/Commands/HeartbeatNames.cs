@@ -4,7 +4,7 @@ namespace Ha.Agent.Commands;
 
 /// <summary>
 /// Emulates <c>hb_standby</c>, <c>hb_takeover</c> and <c>cl_status</c>, with the output and exit codes that existing
-/// scripts expect (docs/commands.md).
+/// scripts expect (docs/reference/command-line.md).
 /// </summary>
 internal static class HeartbeatNames
 {

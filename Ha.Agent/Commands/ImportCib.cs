@@ -6,7 +6,7 @@ namespace Ha.Agent.Commands;
 
 /// <summary>
 /// <c>ha-agent import --cib FILE</c>: a Pacemaker CIB as a cluster configuration, with a report of what became of each
-/// of its lines (docs/cluster-configuration.md).
+/// of its lines (docs/reference/cluster-configuration.md).
 /// </summary>
 internal static class ImportCib
 {

@@ -4,7 +4,8 @@ using Ha.Core.Compatibility.Keepalived;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// <c>ha-agent import --keepalived FILE</c> (docs/keepalived.md). It needs neither an agent nor root.
+/// <c>ha-agent import --keepalived FILE</c> (docs/getting-started/migrating-from-keepalived.md). It needs neither an
+/// agent nor root.
 /// </summary>
 internal static class ImportKeepalived
 {

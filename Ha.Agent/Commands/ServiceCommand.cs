@@ -2,7 +2,7 @@ using Ha.Agent.Control;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands below <c>service</c> (docs/services.md). Each returns its exit code.</summary>
+/// <summary>The commands below <c>service</c> (docs/operating/services.md). Each returns its exit code.</summary>
 internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 {
     // Of concurrent commands, one succeeds in each round.

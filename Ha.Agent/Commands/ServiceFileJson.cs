@@ -24,7 +24,7 @@ internal sealed partial class ServiceFileJson : JsonSerializerContext
         catch (JsonException e)
         {
             throw Invalid($"{file}: {e.Path?.TrimStart('$', '.')} is not a field of a service, or its value is invalid "
-                + "or incomplete; see /usr/share/doc/ha-appliance/services.md");
+                + "or incomplete; see /usr/share/doc/ha-appliance/operating/services.md");
         }
     }
 

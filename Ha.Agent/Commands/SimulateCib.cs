@@ -7,7 +7,8 @@ using Ha.Core.Policy.Working;
 namespace Ha.Agent.Commands;
 
 /// <summary>
-/// <c>ha-agent simulate --cib FILE</c>: what the policy engine would do with a Pacemaker CIB, as JSON (docs/policy.md).
+/// <c>ha-agent simulate --cib FILE</c>: what the policy engine would do with a Pacemaker CIB, as JSON
+/// (docs/internals/policy-engine.md).
 /// </summary>
 internal static class SimulateCib
 {

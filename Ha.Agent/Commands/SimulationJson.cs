@@ -5,7 +5,7 @@ using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>A simulation result as JSON (docs/commands.md).</summary>
+/// <summary>A simulation result as JSON (docs/reference/command-line.md).</summary>
 internal static class SimulationJson
 {
     private static readonly JsonSerializerOptions Layout = new()

@@ -2,7 +2,7 @@ namespace Ha.Agent.Health;
 
 /// <summary>
 /// Ignores a network check that times out on this node while its HAProxy is overloaded: neither a failover nor a
-/// restart would remove the load (docs/haproxy.md, "Overload").
+/// restart would remove the load (docs/concepts/haproxy.md, "Overload").
 /// </summary>
 /// <param name="findBusy">Why an HAProxy of this node may not answer in time; null when it should.</param>
 internal sealed class BusyServiceCheck(ICheckKind inner, Func<string?> findBusy) : ICheckKind

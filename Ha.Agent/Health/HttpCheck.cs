@@ -2,7 +2,7 @@ namespace Ha.Agent.Health;
 
 /// <summary>
 /// Checks an HTTP response. The agent never runs TLS itself: a short-lived child process probes https URLs (<see
-/// cref="TlsProbe"/>, docs/health.md).
+/// cref="TlsProbe"/>, docs/concepts/health-checks.md).
 /// </summary>
 internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun programs, string agent) : ICheckKind
 {

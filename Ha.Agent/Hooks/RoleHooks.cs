@@ -3,8 +3,9 @@ using Ha.Core.Monitoring.Roles;
 namespace Ha.Agent.Hooks;
 
 /// <summary>
-/// Runs the role hooks of this node (docs/hooks.md). A group's next role is determined only after its previous hooks
-/// have ended, so they run in order, need no queue, and never begin for a role that the node has already lost.
+/// Runs the role hooks of this node (docs/reference/hooks.md). A group's next role is determined only after its
+/// previous hooks have ended, so they run in order, need no queue, and never begin for a role that the node has already
+/// lost.
 /// </summary>
 internal sealed class RoleHooks : IDisposable
 {

@@ -4,8 +4,8 @@ using Ha.Agent.Hooks;
 namespace Ha.Agent.Ipvs;
 
 /// <summary>
-/// Keeps this node's IPVS table equal to the healthy real servers (docs/director.md). Every node does so all the time,
-/// so a failover moves only the virtual IP. Services that the configuration never had are left alone.
+/// Keeps this node's IPVS table equal to the healthy real servers (docs/concepts/ipvs.md). Every node does so all the
+/// time, so a failover moves only the virtual IP. Services that the configuration never had are left alone.
 /// </summary>
 internal sealed class Director : IDisposable
 {

@@ -1,6 +1,6 @@
 namespace Ha.Agent.Logging;
 
-/// <summary>Heartbeat's line formats (docs/configuration.md).</summary>
+/// <summary>Heartbeat's line formats (docs/reference/node-configuration.md).</summary>
 internal static class LogFormat
 {
     private const int MaxLineLength = 4000;

@@ -3,8 +3,8 @@ using Ha.Core.Monitoring.Jitter;
 namespace Ha.Agent.Loop;
 
 /// <summary>
-/// Detects that this process was stopped, starved or suspended (S12 in docs/simulation.md). Compares each clock reading
-/// with the planned wake-up or the previous reading.
+/// Detects that this process was stopped, starved or suspended (S12 in docs/internals/simulation-testing.md). Compares
+/// each clock reading with the planned wake-up or the previous reading.
 /// </summary>
 /// <param name="isExcused">Whether the other nodes expect a pause: then it says nothing about the deadtime.</param>
 internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<bool> isExcused)
@@ -15,7 +15,9 @@ internal sealed class StallWatch(TimeSpan keepalive, TimeSpan deadtime, Func<boo
     private MonotonicTime expected = MonotonicTime.Never;
     private long suspended = long.MaxValue;
 
-    /// <summary>Waking four times per heartbeat times a stall precisely enough (docs/architecture.md).</summary>
+    /// <summary>
+    /// Waking four times per heartbeat times a stall precisely enough (docs/internals/architecture.md).
+    /// </summary>
     public TimeSpan MaxSleep { get; } = TimeSpan.FromTicks(Math.Max(keepalive.Ticks / 4, 10 * MinDuration.Ticks));
 
     /// <summary>Whether the deadtime is so short that the peers must be warned of a garbage collection.</summary>

@@ -2,8 +2,8 @@ namespace Ha.Agent.Media;
 
 /// <summary>
 /// One <c>ucast</c>, <c>bcast</c> or <c>mcast</c> line as two sockets bound to its interface: one that receives on the
-/// port, one that sends from a port of its own, as Heartbeat does (docs/wire-format.md). Nothing here blocks or
-/// allocates per datagram. Belongs to the loop thread.
+/// port, one that sends from a port of its own, as Heartbeat does (docs/internals/wire-format.md). Nothing here blocks
+/// or allocates per datagram. Belongs to the loop thread.
 /// </summary>
 internal sealed unsafe class UdpMedium : IMedium
 {

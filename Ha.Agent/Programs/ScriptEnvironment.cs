@@ -1,6 +1,6 @@
 namespace Ha.Agent.Programs;
 
-/// <summary>Where resource scripts are and what environment they get (docs/resources.md).</summary>
+/// <summary>Where resource scripts are and what environment they get (docs/concepts/resources.md).</summary>
 /// <param name="ConfigurationDirectory">The directory of ha.cf, usually <c>/etc/ha.d</c>.</param>
 /// <param name="Variables">NAME=value entries; the whole environment of a script.</param>
 internal sealed record ScriptEnvironment(string ConfigurationDirectory, ImmutableArray<string> Variables)

@@ -34,7 +34,9 @@ internal static class ClusterTexts
     /// <summary>The lease of a virtual IP in seconds: the shortest that the kernel supports.</summary>
     public const int Lease = 1;
 
-    /// <summary>The shortest deadtime that is at least the lease and one second (docs/virtual-ips.md).</summary>
+    /// <summary>
+    /// The shortest deadtime that is at least the lease and one second (docs/concepts/virtual-ips.md).
+    /// </summary>
     public static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(Lease + 1);
 
     /// <summary>The keepalive and the deadtime of <c>--fast</c>.</summary>
@@ -65,7 +67,7 @@ internal static class ClusterTexts
         """;
 
     public static string HaCf(NewCluster cluster) => $"""
-        {Mark}. Reference: /usr/share/doc/ha-appliance/configuration.md
+        {Mark}. Reference: /usr/share/doc/ha-appliance/reference/node-configuration.md
         node {cluster.Node} {string.Join(' ', cluster.Peers)}
         {string.Join('\n', cluster.Paths.Select(static path => $"{new PeerLine(path.Interface, path.Address)}")
             .Concat(cluster.Broadcasts.Select(static name => $"bcast {name}")))}

@@ -2,7 +2,7 @@ namespace Ha.Agent.Resources;
 
 /// <summary>
 /// <c>heartbeat:SCRIPT</c>: a program of resource.d or init.d, called as Heartbeat calls it
-/// (<c>PATH ARGUMENTS… start|stop|status</c>, docs/resources.md).
+/// (<c>PATH ARGUMENTS… start|stop|status</c>, docs/concepts/resources.md).
 /// </summary>
 internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun programs) : IAgentClass
 {

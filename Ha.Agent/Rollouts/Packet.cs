@@ -1,6 +1,6 @@
 namespace Ha.Agent.Rollouts;
 
-/// <summary>A side message about managed files (docs/wire-format.md). One of its parts is set.</summary>
+/// <summary>A side message about managed files (docs/internals/wire-format.md). One of its parts is set.</summary>
 internal sealed record Packet(NoticeBatch? Notices = null, NoticeAck? Ack = null, BlobRequest? Fetch = null,
     ImmutableArray<BlobPart>? Parts = null, DiskQuery? Query = null, DiskResponse? Answer = null);
 

@@ -1,8 +1,8 @@
 namespace Ha.Agent.Rollouts;
 
 /// <summary>
-/// The rollout protocol of one node (docs/architecture.md): a deterministic state machine without a clock or a thread.
-/// The agent and the simulation both drive it through <see cref="Step"/>.
+/// The rollout protocol of one node (docs/internals/architecture.md): a deterministic state machine without a clock or
+/// a thread. The agent and the simulation both drive it through <see cref="Step"/>.
 /// </summary>
 internal sealed class RolloutNode
 {

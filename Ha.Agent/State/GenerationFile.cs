@@ -1,10 +1,10 @@
 namespace Ha.Agent.State;
 
 /// <summary>
-/// The node's generation number (docs/wire-format.md). Peers reject a lower one as a replay, so a new generation
-/// exceeds every stored value, including Heartbeat's. It is also never behind the clock, because a disk is stale after
-/// a snapshot restore or after a replacement has served. It is stored in the runtime directory, which survives a disk
-/// failure, and in the state directory, which survives a reboot.
+/// The node's generation number (docs/internals/wire-format.md). Peers reject a lower one as a replay, so a new
+/// generation exceeds every stored value, including Heartbeat's. It is also never behind the clock, because a disk is
+/// stale after a snapshot restore or after a replacement has served. It is stored in the runtime directory, which
+/// survives a disk failure, and in the state directory, which survives a reboot.
 /// </summary>
 internal sealed class GenerationFile(string stateDirectory, string runtimeDirectory, TimeProvider clock)
 {

@@ -1,8 +1,8 @@
 namespace Ha.Agent.State;
 
 /// <summary>
-/// The node's UUID: 16 raw bytes, created once, like Heartbeat's <c>hb_uuid</c> (docs/wire-format.md). A copy in the
-/// runtime directory covers a disk that cannot be read or written.
+/// The node's UUID: 16 raw bytes, created once, like Heartbeat's <c>hb_uuid</c> (docs/internals/wire-format.md). A copy
+/// in the runtime directory covers a disk that cannot be read or written.
 /// </summary>
 internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
 {

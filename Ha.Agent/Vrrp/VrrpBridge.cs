@@ -6,9 +6,10 @@ using Ha.Core.Scheduling;
 namespace Ha.Agent.Vrrp;
 
 /// <summary>
-/// Speaks VRRP with a peer that still runs keepalived (docs/keepalived.md). It reports the winner of each election
-/// to the engine, and holds back the stop of a virtual IP until keepalived has taken it. While the peer is a member,
-/// the cluster decides alone; the coordinator then turns the bridge off, which closes its sockets.
+/// Speaks VRRP with a peer that still runs keepalived (docs/getting-started/migrating-from-keepalived.md). It reports
+/// the winner of each election to the engine, and holds back the stop of a virtual IP until keepalived has taken it.
+/// While the peer is a member, the cluster decides alone; the coordinator then turns the bridge off, which closes its
+/// sockets.
 /// </summary>
 internal sealed class VrrpBridge : IDisposable
 {

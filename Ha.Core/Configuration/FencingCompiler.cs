@@ -29,7 +29,7 @@ internal static class FencingCompiler
             ArbiterLease = fencing.Arbiter?.Lease ?? preset.ArbiterLease,
             AuthorityValidity = fencing.AuthorityValidity ?? preset.AuthorityValidity,
             TakeoverDelay = fencing.TakeoverDelay,
-            // Two nodes that fence each other at boot would do so for ever (docs/authority.md).
+            // Two nodes that fence each other at boot would do so for ever (docs/concepts/split-brain-protection.md).
             WaitForAll = fencing.WaitForAll ?? (enabled && nodes == 2),
             Unprotected = fencing.UnprotectedTakeover ?? preset.Unprotected,
         };

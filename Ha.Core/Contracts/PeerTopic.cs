@@ -28,7 +28,7 @@ public enum TopicConfidentiality
 /// <param name="Name">Its name on the wire.</param>
 /// <param name="Payload">The type whose JSON is the text, as its owner names it; <c>text</c> for other formats.</param>
 /// <param name="FirstRelease">The first version that sends it. Older nodes ignore it.</param>
-/// <param name="Purpose">Its description in docs/wire-format.md.</param>
+/// <param name="Purpose">Its description in docs/internals/wire-format.md.</param>
 public sealed record PeerTopic(string Name, TopicOwner Owner, string Payload, TopicConfidentiality Confidentiality,
     string FirstRelease, string Purpose)
 {

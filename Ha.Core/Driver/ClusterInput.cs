@@ -49,7 +49,7 @@ public sealed class TimeAdvanced : ClusterInput
 
 /// <summary>
 /// The driver's loop was stopped, starved or suspended. Delivered before the packets that queued up meanwhile, so that
-/// the stall is not blamed on the peers (S12 of docs/simulation.md).
+/// the stall is not blamed on the peers (S12 of docs/internals/simulation-testing.md).
 /// </summary>
 public sealed class LoopStalled(TimeSpan gap) : ClusterInput
 {

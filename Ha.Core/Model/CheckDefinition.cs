@@ -70,7 +70,7 @@ public sealed record CheckDefinition
 
     public required CheckKind Kind { get; init; }
 
-    /// <summary>Parameters by name (docs/health.md).</summary>
+    /// <summary>Parameters by name (docs/concepts/health-checks.md).</summary>
     public ImmutableSortedDictionary<string, string> Parameters { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 

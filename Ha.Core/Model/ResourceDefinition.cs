@@ -133,7 +133,7 @@ public sealed record MonitorDefinition(TimeSpan Interval, TimeSpan Timeout, int 
     public bool IsWanted { get; init; }
 }
 
-/// <summary>A virtual IP address as configured (docs/configuration.md, haresources).</summary>
+/// <summary>A virtual IP address as configured (docs/reference/node-configuration.md, haresources).</summary>
 /// <param name="Address">IPv4 or IPv6 address in canonical text.</param>
 /// <param name="PrefixLength">Prefix length; null: taken from the route that covers the address.</param>
 /// <param name="Interface">Interface; null: taken from the route that covers the address.</param>

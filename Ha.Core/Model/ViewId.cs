@@ -4,7 +4,7 @@ namespace Ha.Core.Model;
 
 /// <summary>
 /// Identifies a membership view. Ids increase: a later agreement has a greater epoch, and within an epoch the later
-/// node's proposal wins. Part of the fencing token of every action (S7 of docs/simulation.md).
+/// node's proposal wins. Part of the fencing token of every action (S7 of docs/internals/simulation-testing.md).
 /// </summary>
 /// <param name="Epoch">Counts agreements; 0 means no view.</param>
 /// <param name="Proposer">Index of the proposing node in the order of ha.cf.</param>

@@ -8,7 +8,7 @@ namespace Ha.Core.Policy;
 
 /// <summary>
 /// The policy engine: a pure function from the cluster's configuration and state to placements and the steps that reach
-/// them. Semantics are Pacemaker's (docs/policy.md).
+/// them. Semantics are Pacemaker's (docs/internals/policy-engine.md).
 /// </summary>
 public static class ClusterPlanner
 {

@@ -5,7 +5,7 @@ namespace Ha.Core.Protocol;
 
 /// <summary>
 /// The status field that echoes the last status received from each peer: <c>name:generation:sequence[,...]</c>
-/// (docs/wire-format.md). It shows each side whether and when its own packets arrived.
+/// (docs/internals/wire-format.md). It shows each side whether and when its own packets arrived.
 /// </summary>
 internal static class EchoField
 {

@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol;
 
-/// <summary>A node's status (<c>st</c>, docs/wire-format.md).</summary>
+/// <summary>A node's status (<c>st</c>, docs/internals/wire-format.md).</summary>
 internal enum HeartbeatStatus
 {
     /// <summary>No status received.</summary>

@@ -5,8 +5,8 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Protocol;
 
 /// <summary>
-/// Encrypts HaAppliance messages (docs/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c> with all its
-/// fields in one ciphertext. Older nodes and Heartbeat ignore these types.
+/// Encrypts HaAppliance messages (docs/internals/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c> with
+/// all its fields in one ciphertext. Older nodes and Heartbeat ignore these types.
 /// </summary>
 internal sealed class MessageEncryption(AuthenticationKeys keys)
 {

@@ -1,5 +1,6 @@
 # Alert rules for Prometheus: copy this file to its rules directory and list it under rule_files.
-# The metrics are described in docs/metrics.md. One node's report raises an alert, because the others may be cut off.
+# The metrics are described in docs/reference/metrics.md. One node's report raises an alert, because the others may be
+# cut off.
 #
 # A cluster is identified by the labels job and cluster. Give each cluster its own scrape job, or label all targets:
 #   static_configs:

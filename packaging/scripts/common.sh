@@ -26,7 +26,8 @@ after_first_install() {
         findings=$(ha-agent check-config 2>&1) || verdict='reports errors'
         echo "ha-appliance: 'ha-agent check-config' $verdict:"
         echo "$findings" | head -n 20 | sed 's/^/    /'
-        echo "ha-appliance: to migrate one node at a time, see /usr/share/doc/ha-appliance/migration.md"
+        echo "ha-appliance: to migrate one node at a time, see" \
+            "/usr/share/doc/ha-appliance/getting-started/migrating-from-heartbeat.md"
     elif [ -s /etc/keepalived/keepalived.conf ]; then
         echo "ha-appliance: keepalived is unchanged. To migrate, begin with: ha-agent setup --from-keepalived --dry-run"
     else
@@ -39,7 +40,7 @@ name_foreign_units() {
     for unit in ha-agent ha-api ha-web; do
         if [ -f "/etc/systemd/system/$unit.service" ]; then
             echo "ha-appliance: /etc/systemd/system/$unit.service overrides the package's unit." \
-                "Remove it, unless you changed it on purpose (/usr/share/doc/ha-appliance/upgrade.md)"
+                "Remove it, unless you changed it on purpose (/usr/share/doc/ha-appliance/operating/upgrading.md)"
         fi
     done
 }

@@ -7,7 +7,7 @@ using Ha.Core.Tests;
 
 namespace Ha.Agent.Tests;
 
-/// <summary>Generates docs/cli-reference.md from the command tree.</summary>
+/// <summary>Generates docs/reference/command-reference.md from the command tree.</summary>
 public sealed class CliReferenceTests
 {
     private const int Width = 120;
@@ -15,7 +15,7 @@ public sealed class CliReferenceTests
     private const string Introduction = """
         # Command reference
 
-        All commands and options of `ha-agent`. [commands.md](commands.md) explains how to use them.
+        All commands and options of `ha-agent`. [command-line.md](command-line.md) explains how to use them.
 
         This page is generated from the `--help` texts. To update it, run `CliReferenceTests` with `HA_UPDATE_GOLDEN=1`.
 
@@ -24,7 +24,7 @@ public sealed class CliReferenceTests
     [Fact]
     public void Reference_MatchesTheCommandTree()
     {
-        var path = Path.Combine(Repository.Root, "docs", "cli-reference.md");
+        var path = Path.Combine(Repository.Root, "docs/reference/command-reference.md");
         var generated = Generate(CommandLine.Tree());
         if (Environment.GetEnvironmentVariable("HA_UPDATE_GOLDEN") == "1") File.WriteAllText(path, generated);
 

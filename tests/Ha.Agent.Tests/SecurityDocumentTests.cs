@@ -5,13 +5,13 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests;
 
-/// <summary>What docs/security.md says of the agent is so.</summary>
+/// <summary>What docs/operating/security.md says of the agent is so.</summary>
 public sealed class SecurityDocumentTests
 {
     [Fact]
     public void PortsAndLimits_AreTheProgramsOwn()
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "security.md"));
+        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"));
         foreach (var stated in new[]
         {
             $"| {Invitation.Port}/tcp | ha-agent |",

@@ -8,7 +8,7 @@ internal static class GeneratedPage
     /// <summary>Fails if the page in docs/ is stale, or rewrites it if HA_UPDATE_GOLDEN is 1.</summary>
     public static void AssertCurrent(string name, string content)
     {
-        var path = Path.Combine(FindRepository(), "docs", name);
+        var path = Path.Combine(FindRepository(), "docs/reference", name);
         var expected = $"{content}\n<!-- Generated. Update: ./test.sh golden -->\n";
         if (Environment.GetEnvironmentVariable(UpdateVariable) == "1") File.WriteAllText(path, expected);
 

@@ -10,7 +10,8 @@ public sealed partial class ReferencePageTests
     private const string MetricsIntroduction = """
         # Prometheus metrics
 
-        Each node serves these metrics at `GET /metrics`; see the [scrape configuration](api.md#prometheus-metrics).
+        Each node serves these metrics at `GET /metrics`; see the
+        [scrape configuration](rest-api.md#prometheus-metrics).
 
         A metric with the label `state` has one series per possible state. The value is 1 for the current state and 0
         for the others, so `ha_verdict{state="down"} == 1` selects an outage.
@@ -30,8 +31,8 @@ public sealed partial class ReferencePageTests
         # Events
 
         The cluster records each change as an event with a kind, a severity, a subject and a message. Read events with
-        `ha-agent events` or [`GET /api/v1/events`](api.md#endpoints), or react to them with [hooks](hooks.md) and
-        [webhooks](api.md#webhooks). New versions can add kinds.
+        `ha-agent events` or [`GET /api/v1/events`](rest-api.md#endpoints), or react to them with [hooks](hooks.md) and
+        [webhooks](rest-api.md#webhooks). New versions can add kinds.
 
         Match on the kind and the data, because the wording can change between versions. `data.message` is the stable
         code of the message, and the other entries are its facts, such as `node` or `group`. A name that ends in `Ms` is

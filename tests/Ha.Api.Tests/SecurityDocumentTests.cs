@@ -7,12 +7,12 @@ using Ha.Api.Security;
 
 namespace Ha.Api.Tests;
 
-/// <summary>What docs/security.md says of ha-api is so.</summary>
+/// <summary>What docs/operating/security.md says of ha-api is so.</summary>
 [Collection(ReadOnlyApi.Name)]
 public sealed class SecurityDocumentTests(SharedApi shared)
 {
     private static readonly string Text =
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "security.md"));
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"));
 
     [Fact]
     public async Task WhatIsOpenWithoutAToken_IsAnswered()

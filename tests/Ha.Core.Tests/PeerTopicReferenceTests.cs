@@ -12,7 +12,7 @@ public sealed class PeerTopicReferenceTests
     [Fact]
     public void WireFormatPage_ListsEveryTopic()
     {
-        var path = Path.Combine(Repository.Root, "docs", "wire-format.md");
+        var path = Path.Combine(Repository.Root, "docs/internals/wire-format.md");
         var page = File.ReadAllText(path);
         var expected = page.Split(Begin)[0] + Begin + Table(TopicOwner.Agent, "ha-agent")
             + Table(TopicOwner.Api, "ha-api") + "\n" + End + page.Split(End)[1];

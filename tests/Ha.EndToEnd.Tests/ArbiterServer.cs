@@ -5,7 +5,7 @@ using Ha.Lab.Hosts;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>
-/// Debian's etcd on the gateway of a lab, set up as docs/fencing.md says: with certificates made by openssl.
+/// Debian's etcd on the gateway of a lab, set up as docs/concepts/fencing.md says: with certificates made by openssl.
 /// </summary>
 internal sealed class ArbiterServer : IDisposable
 {

@@ -9,7 +9,7 @@ using static Ha.EndToEnd.Tests.DatabaseServers;
 
 namespace Ha.EndToEnd.Tests;
 
-/// <summary>The recipes of docs/databases.md, with Debian's Patroni, PostgreSQL and MariaDB.</summary>
+/// <summary>The recipes of docs/operating/databases.md, with Debian's Patroni, PostgreSQL and MariaDB.</summary>
 public sealed class DatabaseTests : IDisposable
 {
     private const string Vip = Laboratory.VirtualAddress;

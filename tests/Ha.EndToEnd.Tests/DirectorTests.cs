@@ -6,8 +6,8 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>
-/// Debian's ldirectord under the cluster (docs/director.md). Where the kernel has no IPVS, a stand-in for ipvsadm keeps
-/// the table: everything but the forwarding of packets is the real thing.
+/// Debian's ldirectord under the cluster (docs/concepts/ipvs.md). Where the kernel has no IPVS, a stand-in for ipvsadm
+/// keeps the table: everything but the forwarding of packets is the real thing.
 /// </summary>
 public sealed class DirectorTests(ITestOutputHelper output) : ClusterScenario(output)
 {

@@ -7,8 +7,8 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>
-/// The recipes of docs/operations.md on a cluster that runs from Heartbeat's files, while a client sends requests. The
-/// package suite runs them on the cluster that setup builds.
+/// The recipes of docs/operating/routine-tasks.md on a cluster that runs from Heartbeat's files, while a client sends
+/// requests. The package suite runs them on the cluster that setup builds.
 /// </summary>
 public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(output)
 {

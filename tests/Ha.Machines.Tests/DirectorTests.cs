@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 
-/// <summary>The director of docs/director.md with the kernel's IPVS, for NAT and for direct routing.</summary>
+/// <summary>The director of docs/concepts/ipvs.md with the kernel's IPVS, for NAT and for direct routing.</summary>
 public sealed class DirectorTests(ITestOutputHelper output) : MachineScenario(output)
 {
     private const string Gateway = "192.168.2.100";

@@ -5,7 +5,9 @@ using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 
-/// <summary>The NFS server of docs/resources.md on the shared disk, with a third machine as its client.</summary>
+/// <summary>
+/// The NFS server of docs/concepts/resources.md on the shared disk, with a third machine as its client.
+/// </summary>
 public sealed class NfsTests(ITestOutputHelper output) : MachineScenario(output)
 {
     private const string Export = "/srv/nfs/export";

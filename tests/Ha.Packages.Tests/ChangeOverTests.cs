@@ -6,8 +6,8 @@ using Xunit.Abstractions;
 namespace Ha.Packages.Tests;
 
 /// <summary>
-/// Servers that had a cluster before: from a released version (docs/upgrade.md),
-/// and from Heartbeat (docs/migration.md).
+/// Servers that had a cluster before: from a released version (docs/operating/upgrading.md),
+/// and from Heartbeat (docs/getting-started/migrating-from-heartbeat.md).
 /// </summary>
 public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
 {
@@ -104,10 +104,11 @@ public sealed class ChangeOverTests(ITestOutputHelper output) : PackageScenario
         Assert.Equal(before, S1.Shell(Files));
     }
 
-    // Types the lines that docs/migration.md has below a heading.
+    // Types the lines that docs/getting-started/migrating-from-heartbeat.md has below a heading.
     private static string Follow(Server server, string heading, int after = 0, int lines = int.MaxValue)
     {
-        var document = File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs", "migration.md"));
+        var document = File.ReadAllText(
+            Path.Combine(Programs.RepositoryRoot, "docs/getting-started/migrating-from-heartbeat.md"));
         var block = document.Split("\n## ").Single(part => part.StartsWith(heading, StringComparison.Ordinal))
             .Split("```\n")[1];
         var typed = string.Join('\n', block.Trim().Split('\n').Skip(after).Take(lines));

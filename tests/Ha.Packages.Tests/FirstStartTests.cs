@@ -69,8 +69,9 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageScenario
         var ofUnits = S1.Run("systemctl", "show", "--value", "-p", "Documentation", "ha-agent", "ha-api", "ha-web")
             .Split([' ', '\n', '"']).Where(static link => link.StartsWith("file://", StringComparison.Ordinal))
             .Select(static link => new Uri(link).LocalPath).ToList();
-        var manual = Directory.GetFiles(Path.Combine(PodmanMachine.Repository, "docs"), "*.md")
-            .Select(static page => $"/usr/share/doc/ha-appliance/{Path.GetFileName(page)}");
+        var docs = Path.Combine(PodmanMachine.Repository, "docs");
+        var manual = Directory.GetFiles(docs, "*.md", SearchOption.AllDirectories)
+            .Select(page => $"/usr/share/doc/ha-appliance/{Path.GetRelativePath(docs, page)}");
 
         Assert.Equal(3, ofUnits.Count);
         Assert.Empty(ofUnits.Concat(manual).Except(S1.Run("dpkg-query", "-L", "ha-appliance").Split('\n')));

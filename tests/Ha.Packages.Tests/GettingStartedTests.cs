@@ -8,7 +8,8 @@ using static Microsoft.Playwright.Assertions;
 namespace Ha.Packages.Tests;
 
 /// <summary>
-/// Follows docs/getting-started.md on the installed package. After setup, only the browser changes the cluster. If
+/// Follows docs/getting-started/first-site.md on the installed package. After setup, only the browser changes the
+/// cluster. If
 /// <c>HA_SCREENSHOTS</c> names a directory, the page's screenshots are saved there.
 /// </summary>
 public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScenario

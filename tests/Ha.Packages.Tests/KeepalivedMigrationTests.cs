@@ -7,10 +7,15 @@ using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>Types the commands of docs/keepalived.md on a pair that runs Debian's keepalived.</summary>
+/// <summary>
+/// Types the commands of docs/getting-started/migrating-from-keepalived.md on a pair that runs Debian's keepalived.
+/// </summary>
 public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Conf = "/etc/keepalived/keepalived.conf";
+
+    private static string Manual =>
+        File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/getting-started/migrating-from-keepalived.md"));
 
     [Theory]
     [InlineData("haproxy", "s1", "")]
@@ -172,8 +177,8 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         + $"ip address add fd00:5::{host.Address.Split('.')[3]}/64 dev eth0 nodad");
 
     private static string[] Commands(string heading) =>
-        File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs", "keepalived.md")).Split("\n## ")
-            .Single(part => part.StartsWith(heading, StringComparison.Ordinal)).Split("```\n")[1].Trim().Split('\n');
+        Manual.Split("\n## ").Single(part => part.StartsWith(heading, StringComparison.Ordinal))
+            .Split("```\n")[1].Trim().Split('\n');
 
     private static string Api(Server server, string path) => server.Shell(
         // Setup starts the API, but does not wait until it listens.
@@ -287,9 +292,8 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
 
     private void AdoptHaproxy()
     {
-        var (document, manual) =
-            (Configuration(S1), File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs", "keepalived.md")));
-        var added = JsonNode.Parse("{" + manual.Split("```json\n")[1].Split("```")[0] + "}")!;
+        var document = Configuration(S1);
+        var added = JsonNode.Parse("{" + Manual.Split("```json\n")[1].Split("```")[0] + "}")!;
         foreach (var (name, entries) in added.AsObject())
             (document[name] ??= new JsonArray()).AsArray().Add(entries![0]!.DeepClone());
         foreach (var server in Both) server.Run("systemctl", "disable", "--quiet", "haproxy");

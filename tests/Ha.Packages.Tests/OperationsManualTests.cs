@@ -8,8 +8,8 @@ using Xunit.Abstractions;
 namespace Ha.Packages.Tests;
 
 /// <summary>
-/// Runs every recipe of docs/operations.md on one cluster that setup has built. A client sends requests all the time,
-/// and none may fail.
+/// Runs every recipe of docs/operating/routine-tasks.md on one cluster that setup has built. A client sends requests
+/// all the time, and none may fail.
 /// </summary>
 public sealed class OperationsManualTests : PackageScenario
 {

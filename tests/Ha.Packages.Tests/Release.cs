@@ -14,7 +14,7 @@ internal static class Release
     /// <summary>The API token of 046c8d14 in tests/releases.</summary>
     public const string Token = "ha_dWYam0DsvjUh_9UkntRg6kyIg3__XROKm_-uC750mOk";
 
-    /// <summary>What docs/upgrade.md says about the units of 046c8d14.</summary>
+    /// <summary>What docs/operating/upgrading.md says about the units of 046c8d14.</summary>
     public const string UseUnitsOfThePackage = """
         set -e
         rm /etc/systemd/system/ha-agent.service /etc/systemd/system/ha-api.service

@@ -6,8 +6,8 @@ using Xunit.Abstractions;
 namespace Ha.Packages.Tests;
 
 /// <summary>
-/// A cluster of the released version, upgraded node by node while a client asks: as docs/upgrade.md tells it, and the
-/// other way round.
+/// A cluster of the released version, upgraded node by node while a client asks: as docs/operating/upgrading.md tells
+/// it, and the other way round.
 /// </summary>
 public sealed class RollingUpgradeTests(ITestOutputHelper output) : PackageScenario
 {

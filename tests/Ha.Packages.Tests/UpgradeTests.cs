@@ -5,7 +5,7 @@ using Ha.Lab.Probing;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>A load balancer of the previous release is upgraded as docs/upgrade.md says.</summary>
+/// <summary>A load balancer of the previous release is upgraded as docs/operating/upgrading.md says.</summary>
 public sealed class UpgradeTests : PackageScenario
 {
     private const string Site = "https://192.168.1.100/";

@@ -2,7 +2,9 @@ using Xunit.Abstractions;
 
 namespace Ha.Policy.Tests;
 
-/// <summary>The policy engine plans as Pacemaker 2.1.5 does, for random clusters (docs/policy.md).</summary>
+/// <summary>
+/// The policy engine plans as Pacemaker 2.1.5 does, for random clusters (docs/internals/policy-engine.md).
+/// </summary>
 public sealed class PacemakerComparisonTests(ITestOutputHelper output)
 {
     private const int Cases = 400;

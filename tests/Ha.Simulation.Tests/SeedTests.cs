@@ -31,7 +31,8 @@ public sealed class SeedTests
 
         var missed = Coverage.Required.Concat(Coverage.OfTroubles).Where(mark => coverage[mark] == 0).ToList();
         Assert.True(missed.Count == 0,
-            $"These seeds do not reach {string.Join(", ", missed)}. Choose others: see docs/simulation.md.");
+            $"These seeds do not reach {string.Join(", ", missed)}. Choose others: see "
+            + "docs/internals/simulation-testing.md.");
     }
 
     [Theory]

@@ -23,7 +23,7 @@ internal sealed class KeyCommand(AgentPaths paths)
             if (!RestartCommand.IsPossible)
             {
                 throw new SetupException("this node's agent is not run by systemd, so it cannot reload its keys. "
-                    + "Change the key manually (docs/configuration.md, authkeys)");
+                    + "Change the key manually (docs/reference/node-configuration.md, authkeys)");
             }
 
             var command = new KeyCommand(paths);
@@ -80,7 +80,7 @@ internal sealed class KeyCommand(AgentPaths paths)
         if (nodes.FirstOrDefault(static peer => peer.Product == NodeProduct.Heartbeat) is { } old)
         {
             throw new SetupException($"{old.Name} runs Heartbeat, which lacks sha256. Change the key manually "
-                + "(docs/configuration.md, authkeys), with sha1");
+                + "(docs/reference/node-configuration.md, authkeys), with sha1");
         }
 
         return [.. nodes.Where(static peer => !peer.IsLocal).Select(static peer => peer.Name)];

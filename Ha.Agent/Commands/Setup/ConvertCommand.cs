@@ -44,7 +44,7 @@ internal static class ConvertCommand
         {
             Console.Out.WriteLine(
                 $"ha.cf is unchanged: a node failure is detected after {ValueText.Duration(deadtime)}. "
-                + "To shorten that, see /usr/share/doc/ha-appliance/upgrade.md");
+                + "To shorten that, see /usr/share/doc/ha-appliance/operating/upgrading.md");
         }
 
         return code;

@@ -64,7 +64,8 @@ internal static class SetupCommand
               To run it:                        systemctl enable --now ha-agent ha-api ha-web
               To invite another node:           ha-agent setup --invite
               To run HAProxy on all nodes:      ha-agent setup --convert
-              If Heartbeat is using it, migrate one node at a time: /usr/share/doc/ha-appliance/migration.md
+              If Heartbeat is using it, migrate one node at a time:
+                /usr/share/doc/ha-appliance/getting-started/migrating-from-heartbeat.md
               To start over instead, move the three files away and run this again.
               """
             : "Fix these errors, or move the three files away and run setup again to start over.");

@@ -3,8 +3,8 @@ using Ha.Core.Protocol.Packets;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// Reads authkeys (docs/configuration.md). No finding quotes anything but key ids and known method names: a mistyped
-/// line may hold the secret in any place.
+/// Reads authkeys (docs/reference/node-configuration.md). No finding quotes anything but key ids and known method
+/// names: a mistyped line may hold the secret in any place.
 /// </summary>
 public static class AuthKeysParser
 {
@@ -242,7 +242,7 @@ public static class AuthKeysParser
                     + $"set `auth {stronger?.Id ?? free}` on every node, then restart all agents at once "
                     + "(nodes that use crc cannot communicate with nodes that use a secret)"
                 : "run `ha-agent key renew` to install a sha256 key on all nodes (if any node runs Heartbeat, change "
-                    + "to sha1 manually: see authkeys in docs/configuration.md)");
+                    + "to sha1 manually: see authkeys in docs/reference/node-configuration.md)");
         }
 
         // The index of the word after the id, the method and the secret, if any.

@@ -3,7 +3,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>The effective settings of ha.cf (docs/configuration.md). Defaults are Heartbeat's.</summary>
+/// <summary>The effective settings of ha.cf (docs/reference/node-configuration.md). Defaults are Heartbeat's.</summary>
 public sealed record HaCf
 {
     /// <summary>Time between two heartbeats. Greater than 0; default 1 s.</summary>

@@ -4,7 +4,9 @@ using static Ha.Core.Compatibility.HeartbeatFiles.Repetition;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Every directive of Heartbeat's ha.cf in one table; docs/configuration.md describes the same ones.</summary>
+/// <summary>
+/// Every directive of Heartbeat's ha.cf in one table; docs/reference/node-configuration.md describes the same ones.
+/// </summary>
 internal static class HaCfDirectives
 {
     private const string RemoveIt = "remove the line";

@@ -2,7 +2,7 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Reads ha.cf (docs/configuration.md).</summary>
+/// <summary>Reads ha.cf (docs/reference/node-configuration.md).</summary>
 public static class HaCfParser
 {
     /// <summary>In characters. Heartbeat splits longer lines.</summary>
@@ -99,7 +99,7 @@ public static class HaCfParser
     {
         var advice = HaCfDirectives.Nearest(name) is { } near
             ? $"change it to `{near}`, or remove the line"
-            : "remove the line (docs/configuration.md lists all directives)";
+            : "remove the line (docs/reference/node-configuration.md lists all directives)";
         findings.Error(number, name, $"unknown directive {Quote(name)}", advice);
     }
 }

@@ -2,7 +2,9 @@ using static Ha.Core.Primitives.FileFindings;
 
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
-/// <summary>Reads haresources (docs/configuration.md): one logical line per group, the preferred node first.</summary>
+/// <summary>
+/// Reads haresources (docs/reference/node-configuration.md): one logical line per group, the preferred node first.
+/// </summary>
 public static class HaResourcesParser
 {
     /// <summary>Reads haresources. Never throws; every error is a finding.</summary>

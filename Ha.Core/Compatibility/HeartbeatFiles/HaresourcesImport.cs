@@ -3,8 +3,8 @@ using Ha.Core.Configuration;
 namespace Ha.Core.Compatibility.HeartbeatFiles;
 
 /// <summary>
-/// Derives version 1.0 of the cluster configuration from haresources (docs/cluster-configuration.md). The same files
-/// give the same result on every node.
+/// Derives version 1.0 of the cluster configuration from haresources (docs/reference/cluster-configuration.md). The
+/// same files give the same result on every node.
 /// </summary>
 public static class HaresourcesImport
 {

@@ -31,7 +31,8 @@ internal static class HeartbeatPrograms
         foreach (var name in (string[])["pingd", "ifcheckd"])
         {
             table[name] = ($"{name} is not started, so loss of network connectivity does not trigger a failover",
-                "add a health check to the cluster configuration (docs/health.md), and remove the line");
+                "add a health check to the cluster configuration (docs/concepts/health-checks.md), "
+                + "and remove the line");
         }
 
         foreach (var name in (string[])["hbagent", "lha-snmpagent"])

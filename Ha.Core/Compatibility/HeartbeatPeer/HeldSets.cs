@@ -1,8 +1,8 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// Heartbeat's two resource sets (docs/wire-format.md), relative to one node: the groups that prefer it in haresources,
-/// and all others.
+/// Heartbeat's two resource sets (docs/internals/wire-format.md), relative to one node: the groups that prefer it in
+/// haresources, and all others.
 /// </summary>
 [Flags]
 internal enum HeldSets

@@ -31,7 +31,7 @@ internal enum ResourceMessageKind
     Grants,
 }
 
-/// <summary>One of Heartbeat's messages about resources (docs/wire-format.md).</summary>
+/// <summary>One of Heartbeat's messages about resources (docs/internals/wire-format.md).</summary>
 /// <param name="Sets">Relative to the sender; in a handover, to the old owner.</param>
 internal readonly record struct ResourceMessage(ResourceMessageKind Kind, HeldSets Sets)
 {
@@ -118,7 +118,7 @@ internal readonly record struct ResourceMessage(ResourceMessageKind Kind, HeldSe
         if (message.TryGet(FieldNames.IpAddress, out var group)) return ReadByName(message, group);
         var isTakeover = type.SequenceEqual(MessageTypes.Takeover);
         if (!message.TryGet(FieldNames.ResourceHold, out var word)) return null;
-        // hb_takeover failback hands an empty argument on, which means all (docs/wire-format.md).
+        // hb_takeover failback hands an empty argument on, which means all (docs/internals/wire-format.md).
         if (!HeldSetsText.TryRead(word, out var sets) && !isTakeover) return null;
         if (isTakeover) return new(ResourceMessageKind.Demands, sets == HeldSets.None ? HeldSets.All : sets);
         message.TryGet(FieldNames.Info, out var info);

@@ -1,8 +1,8 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// <c>auto_failback legacy</c>, Heartbeat's default (docs/wire-format.md): nodes do not report their groups. A joining
-/// node requests each of its own by name, and starts them once the peer has released them.
+/// <c>auto_failback legacy</c>, Heartbeat's default (docs/internals/wire-format.md): nodes do not report their groups.
+/// A joining node requests each of its own by name, and starts them once the peer has released them.
 /// </summary>
 internal sealed partial class ResourceSharing
 {

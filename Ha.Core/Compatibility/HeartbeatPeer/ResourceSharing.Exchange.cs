@@ -1,8 +1,8 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// Handover between two running nodes (docs/wire-format.md): the owner offers, the peer accepts, the owner stops the
-/// groups and confirms, the peer starts them and confirms. A takeover requests an offer.
+/// Handover between two running nodes (docs/internals/wire-format.md): the owner offers, the peer accepts, the owner
+/// stops the groups and confirms, the peer starts them and confirms. A takeover requests an offer.
 /// </summary>
 internal sealed partial class ResourceSharing
 {

@@ -1,8 +1,8 @@
 namespace Ha.Core.Compatibility.HeartbeatPeer;
 
 /// <summary>
-/// Negotiates the two resource sets with a Heartbeat peer (docs/wire-format.md). It decides ownership only; the engine
-/// starts and stops the groups.
+/// Negotiates the two resource sets with a Heartbeat peer (docs/internals/wire-format.md). It decides ownership only;
+/// the engine starts and stops the groups.
 /// </summary>
 /// <remarks>
 /// In each step of a two-node cluster, once this node is in a view, the caller: <list type="number"> <item>calls <see

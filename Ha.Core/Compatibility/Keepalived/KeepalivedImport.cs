@@ -4,7 +4,7 @@ namespace Ha.Core.Compatibility.Keepalived;
 
 /// <summary>
 /// A cluster configuration made from the keepalived.conf of each node, with a report on every line
-/// (docs/keepalived.md). No input makes it throw.
+/// (docs/getting-started/migrating-from-keepalived.md). No input makes it throw.
 /// </summary>
 /// <param name="Nodes">All nodes of the cluster, also those whose file is not added.</param>
 public sealed record KeepalivedImport(ImmutableArray<string> Nodes, ConfigurationDocument Document)

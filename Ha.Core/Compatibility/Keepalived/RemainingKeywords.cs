@@ -36,7 +36,7 @@ internal static class RemainingKeywords
         Lost("use ExecStartPre or ExecStopPost in 'systemctl edit ha-agent'", "startup_script* shutdown_script*"),
         Lost("move it to the host's network configuration", "static_* track_group"),
         Lost("run 'ip rule' from role hooks", "virtual_rules"),
-        Lost("let the ipvsadm service synchronize connections (director.md)",
+        Lost("let the ipvsadm service synchronize connections (ipvs.md)",
             "lvs_sync_daemon lvs_sync_daemon_interface"),
         Lost("run 'ipvsadm --set' at boot", "lvs_timeouts"),
         Lost("use a check of type ping; 'setup --fast' detects a failed node in 20 ms",

@@ -2,7 +2,7 @@ namespace Ha.Core.Configuration.Documents;
 
 /// <summary>
 /// The cluster configuration as operators write it: one JSON document, identical on all nodes
-/// (docs/cluster-configuration.md). Omitted fields have their defaults, which are not stored.
+/// (docs/reference/cluster-configuration.md). Omitted fields have their defaults, which are not stored.
 /// </summary>
 /// <remarks>
 /// <c>DocumentShapes</c> has the meaning, range and default of each field. The deserializer sets omitted members to

@@ -51,7 +51,7 @@ public sealed record ConfiguredClone
     public ResourceMeta? Meta { get; init; }
 }
 
-/// <summary>How the cluster treats a resource (docs/cluster-configuration.md).</summary>
+/// <summary>How the cluster treats a resource (docs/reference/cluster-configuration.md).</summary>
 public sealed record ResourceMeta
 {
     [JsonConverter(typeof(ScoreConverter))]

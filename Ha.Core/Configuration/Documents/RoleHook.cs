@@ -13,7 +13,7 @@ public enum NodeRole
     Stop,
 }
 
-/// <summary>A command that runs on the node whose role has changed (docs/hooks.md).</summary>
+/// <summary>A command that runs on the node whose role has changed (docs/reference/hooks.md).</summary>
 public sealed record RoleHook
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromMinutes(5);

@@ -1,6 +1,6 @@
 namespace Ha.Core.Configuration.Documents;
 
-/// <summary>A layer-4 service that the kernel's IPVS balances (docs/director.md).</summary>
+/// <summary>A layer-4 service that the kernel's IPVS balances (docs/concepts/ipvs.md).</summary>
 public sealed record VirtualServer
 {
     public const string DefaultScheduler = "wlc";

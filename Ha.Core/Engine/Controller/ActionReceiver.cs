@@ -6,7 +6,7 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>
 /// Passes the coordinator's actions to the executor, on every member. It rejects an action of another view or an older
-/// transition (S7 of docs/simulation.md), and a start that is no longer safe.
+/// transition (S7 of docs/internals/simulation-testing.md), and a start that is no longer safe.
 /// </summary>
 internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningConfiguration running,
     LocalResourceSet local, ClusterMembership membership, ClusterFencing fencing)

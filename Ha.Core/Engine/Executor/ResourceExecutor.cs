@@ -9,7 +9,8 @@ namespace Ha.Core.Engine.Executor;
 /// </summary>
 /// <remarks>
 /// Owns the local resources, health checks, virtual IP claims and service files, and calls only the event log. No
-/// resource starts before all have been probed (S2 of docs/simulation.md), or after a failed stop (S10).
+/// resource starts before all have been probed (S2 of docs/internals/simulation-testing.md), or after a failed stop
+/// (S10).
 /// </remarks>
 internal sealed class ResourceExecutor
 {

@@ -6,8 +6,8 @@ using static Ha.Core.Engine.Fencing.FencingEvidence;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// Who of two nodes may act: the decision table of docs/authority.md. The first row that matches decides; every
-/// combination of inputs has one. A column that a row does not name matches everything.
+/// Who of two nodes may act: the decision table of docs/concepts/split-brain-protection.md. The first row that matches
+/// decides; every combination of inputs has one. A column that a row does not name matches everything.
 /// </summary>
 /// <remarks>
 /// To be asked after every step in which an input changed, before anything is started, and again when the wait that the

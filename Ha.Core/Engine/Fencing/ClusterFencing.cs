@@ -7,8 +7,9 @@ using Ha.Core.Policy.Model;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// The fencing component: protection against split-brain (docs/authority.md). Quorum, or the decision table for two
-/// nodes, gives this node the authority to run resources. Fence devices and watchdogs stop the nodes that lack it.
+/// The fencing component: protection against split-brain (docs/concepts/split-brain-protection.md). Quorum, or the
+/// decision table for two nodes, gives this node the authority to run resources. Fence devices and watchdogs stop the
+/// nodes that lack it.
 /// </summary>
 /// <remarks>
 /// Owns the quorum, the arbiter's grant, the ping nodes and the fence devices. It calls the membership and reads the
@@ -69,7 +70,7 @@ internal sealed class ClusterFencing
 
     public bool HasAuthorityExpired => authority.HasExpired;
 
-    /// <summary>What this configuration keeps and what it does not (docs/authority.md).</summary>
+    /// <summary>What this configuration keeps and what it does not (docs/concepts/split-brain-protection.md).</summary>
     public string Promise =>
         SafetyGuarantee.Of(nodes.Names, running.Safety, running.Active.Model.Options.NoQuorumPolicy,
             options.Deadtime, Connectivity.HasPingNodes, fencer.Isolates)

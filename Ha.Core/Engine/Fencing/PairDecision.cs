@@ -3,7 +3,10 @@ using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Fencing;
 
-/// <summary>Applies the decision table for two nodes (docs/authority.md), and reports each change of its row.</summary>
+/// <summary>
+/// Applies the decision table for two nodes (docs/concepts/split-brain-protection.md), and reports each change of its
+/// row.
+/// </summary>
 internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
     LocalResourceSet local, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
 {

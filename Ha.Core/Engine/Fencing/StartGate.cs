@@ -52,7 +52,8 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
             ? WaitForOthersEnd()?.Text : null;
     }
 
-    // An unreachable node has stopped or been reset this long after its last heartbeat (docs/authority.md).
+    // An unreachable node has stopped or been reset this long after its last heartbeat
+    // (docs/concepts/split-brain-protection.md).
     private Message? WaitForOthersEnd()
     {
         var wait = running.Safety.Watchdog is not null ? SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime)

@@ -10,7 +10,8 @@ namespace Ha.Core.Engine.Membership;
 /// </summary>
 /// <remarks>
 /// Owns the <see cref="NodeTable"/>, calls the transport, and reads the executor's resources. A node installs only a
-/// view that it has acknowledged, and never counts its own stall as a peer's silence (S12 of docs/simulation.md).
+/// view that it has acknowledged, and never counts its own stall as a peer's silence (S12 of
+/// docs/internals/simulation-testing.md).
 /// </remarks>
 internal sealed class ClusterMembership
 {

@@ -53,7 +53,7 @@ internal abstract record Command
         {
             { Kind: CommandKind.Standby } => new Standby(node, wire.Set, wire.Until, wire.Force),
             { Kind: CommandKind.Online } => new Online(node),
-            // hb_takeover passes "failback" on as an empty argument, which means all (docs/wire-format.md).
+            // hb_takeover passes "failback" on as an empty argument, which means all (docs/internals/wire-format.md).
             { Kind: CommandKind.Takeover, Set: GroupSet.Failback } => new Takeover(node, GroupSet.All),
             { Kind: CommandKind.Takeover } => new Takeover(node, wire.Set),
             { Kind: CommandKind.Move, Group: { } group, To: { } to } => new Move(group, to, wire.From),

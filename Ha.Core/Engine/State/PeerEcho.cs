@@ -1,6 +1,8 @@
 namespace Ha.Core.Engine.State;
 
-/// <summary>The last heartbeat of this node that a peer has echoed (field <c>ec</c> in docs/wire-format.md).</summary>
+/// <summary>
+/// The last heartbeat of this node that a peer has echoed (field <c>ec</c> in docs/internals/wire-format.md).
+/// </summary>
 internal sealed class PeerEcho
 {
     /// <summary>When that status was sent, moved forward by own pauses; long ago when there is none.</summary>

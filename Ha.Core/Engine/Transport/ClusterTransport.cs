@@ -5,8 +5,8 @@ using System.Text.Json.Serialization.Metadata;
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// The transport component: Heartbeat's packet protocol (docs/wire-format.md). Each message is signed, numbered and
-/// sent over all media, and a receiver requests the numbers that it has missed.
+/// The transport component: Heartbeat's packet protocol (docs/internals/wire-format.md). Each message is signed,
+/// numbered and sent over all media, and a receiver requests the numbers that it has missed.
 /// </summary>
 /// <remarks>
 /// Owns the keys, the sequence numbers, the state of the links and the event log, and calls no other component. A

@@ -6,8 +6,9 @@ using System.Text.Json.Serialization.Metadata;
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// Everything that leaves this node as a packet: adds Heartbeat's control fields in its order (docs/wire-format.md),
-/// numbers, signs and remembers messages, and knows when each status was sent, so that an echo can be dated.
+/// Everything that leaves this node as a packet: adds Heartbeat's control fields in its order
+/// (docs/internals/wire-format.md), numbers, signs and remembers messages, and knows when each status was sent, so that
+/// an echo can be dated.
 /// </summary>
 /// <remarks>
 /// A message that is too long for the path is compressed, and then split unless a receiver cannot join pieces. Each

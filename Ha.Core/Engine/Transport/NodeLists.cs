@@ -1,6 +1,8 @@
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>Linux-HA Heartbeat joins only after a response to its node list request (docs/wire-format.md).</summary>
+/// <summary>
+/// Linux-HA Heartbeat joins only after a response to its node list request (docs/internals/wire-format.md).
+/// </summary>
 internal sealed class NodeLists(EngineStep step, NodeTable nodes, MessageSender sender)
 {
     private const int MaxRequests = 5;

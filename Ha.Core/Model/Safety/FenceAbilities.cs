@@ -1,6 +1,8 @@
 namespace Ha.Core.Model.Safety;
 
-/// <summary>The actions that a fence device supports safely, and so the way it is driven (docs/fencing.md).</summary>
+/// <summary>
+/// The actions that a fence device supports safely, and so the way it is driven (docs/concepts/fencing.md).
+/// </summary>
 public sealed record FenceAbilities
 {
     public bool CanSwitchOff { get; init; }

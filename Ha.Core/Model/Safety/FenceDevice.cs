@@ -17,6 +17,8 @@ public sealed record FenceDevice
 
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>How long to wait before the call, to avoid a fence race (docs/authority.md).</summary>
+    /// <summary>
+    /// How long to wait before the call, to avoid a fence race (docs/concepts/split-brain-protection.md).
+    /// </summary>
     public TimeSpan Delay { get; init; }
 }

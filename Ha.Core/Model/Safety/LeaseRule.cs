@@ -2,7 +2,7 @@ namespace Ha.Core.Model.Safety;
 
 /// <summary>
 /// The kernel removes the virtual IPs of a frozen agent when their leases end. Another node must not take them over
-/// before that (docs/virtual-ips.md).
+/// before that (docs/concepts/virtual-ips.md).
 /// </summary>
 public static class LeaseRule
 {

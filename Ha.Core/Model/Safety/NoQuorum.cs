@@ -16,8 +16,8 @@ public enum NoQuorumDemand
 }
 
 /// <summary>
-/// The timing of a no-quorum-policy (S1c of docs/simulation.md): when the partition without quorum has stopped (T_nq),
-/// and when the partition with quorum may recover its resources.
+/// The timing of a no-quorum-policy (S1c of docs/internals/simulation-testing.md): when the partition without quorum
+/// has stopped (T_nq), and when the partition with quorum may recover its resources.
 /// </summary>
 /// <param name="QuietWithin">
 /// T_nq, counted from the last proof of authority; null when nothing bounds it.

@@ -2,7 +2,7 @@ using static Ha.Core.Catalog.GuaranteeMessages;
 
 namespace Ha.Core.Model.Safety;
 
-/// <summary>The kinds of split-brain guarantee (docs/authority.md).</summary>
+/// <summary>The kinds of split-brain guarantee (docs/concepts/split-brain-protection.md).</summary>
 public enum PromiseMode
 {
     /// <summary>One node: split-brain is impossible.</summary>
@@ -26,8 +26,8 @@ public enum PromiseMode
 }
 
 /// <summary>
-/// The split-brain guarantee of the active configuration (docs/authority.md), shown at startup, in every snapshot and
-/// on the dashboard.
+/// The split-brain guarantee of the active configuration (docs/concepts/split-brain-protection.md), shown at startup,
+/// in every snapshot and on the dashboard.
 /// </summary>
 /// <param name="Guaranteed">What is guaranteed, in full sentences.</param>
 /// <param name="Limits">What is not guaranteed, as clauses; empty for one node.</param>

@@ -3,7 +3,8 @@ using static Ha.Core.Primitives.TimeText;
 namespace Ha.Core.Model.Safety;
 
 /// <summary>
-/// The inequality that makes it safe to take over from a node that must have fenced itself (docs/authority.md): <c>D (1
+/// The inequality that makes it safe to take over from a node that must have fenced itself
+/// (docs/concepts/split-brain-protection.md): <c>D (1
 /// - rho) &gt;= (A + J + W + epsilon) (1 + rho) + M</c>. All values are whole microseconds, rounded to the safe side.
 /// </summary>
 /// <remarks>

@@ -90,8 +90,8 @@ public sealed record ClusterOptions
     public bool StartFailureIsFatal { get; init; } = true;
 
     /// <summary>
-    /// Whether to reproduce Pacemaker 2.1's planning bugs (docs/policy.md), to predict its behavior for a cluster read
-    /// from a CIB.
+    /// Whether to reproduce Pacemaker 2.1's planning bugs (docs/internals/policy-engine.md), to predict its behavior
+    /// for a cluster read from a CIB.
     /// </summary>
     public bool AsPacemaker { get; init; }
 

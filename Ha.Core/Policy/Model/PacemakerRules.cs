@@ -1,8 +1,8 @@
 namespace Ha.Core.Policy.Model;
 
 /// <summary>
-/// Bugs and quirks of Pacemaker 2.1, one per row of the table in docs/policy.md. They apply only when predicting
-/// Pacemaker's behavior from a CIB, never to an HaAppliance cluster.
+/// Bugs and quirks of Pacemaker 2.1, one per row of the table in docs/internals/policy-engine.md. They apply only when
+/// predicting Pacemaker's behavior from a CIB, never to an HaAppliance cluster.
 /// </summary>
 public readonly record struct PacemakerRules(bool Holds)
 {

@@ -1,8 +1,8 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Converts this node's datagrams to the classic form for serial lines, and signs them again (docs/wire-format.md).
-/// Allocation-free once its buffers have grown. Not thread-safe.
+/// Converts this node's datagrams to the classic form for serial lines, and signs them again
+/// (docs/internals/wire-format.md). Allocation-free once its buffers have grown. Not thread-safe.
 /// </summary>
 public sealed class ClassicConverter(AuthenticationKeys keys)
 {

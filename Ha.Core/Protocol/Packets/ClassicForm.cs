@@ -4,7 +4,8 @@ using System.Buffers.Text;
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// The classic form (docs/wire-format.md): one line <c>[(TYPE)]NAME=VALUE</c> per field between <c>&gt;&gt;&gt;</c> and
+/// The classic form (docs/internals/wire-format.md): one line <c>[(TYPE)]NAME=VALUE</c> per field between
+/// <c>&gt;&gt;&gt;</c> and
 /// <c>&lt;&lt;&lt;</c>. It goes over serial lines, and the inner signature covers its lines without the markers.
 /// </summary>
 internal static class ClassicForm

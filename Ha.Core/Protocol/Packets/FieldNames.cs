@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>Names of the fields of Heartbeat's messages (docs/wire-format.md), as bytes.</summary>
+/// <summary>Names of the fields of Heartbeat's messages (docs/internals/wire-format.md), as bytes.</summary>
 public static class FieldNames
 {
     public static ReadOnlySpan<byte> Type => "t"u8;

@@ -1,6 +1,8 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>How a field's value is to be read (docs/wire-format.md). The numbers are those on the wire.</summary>
+/// <summary>
+/// How a field's value is to be read (docs/internals/wire-format.md). The numbers are those on the wire.
+/// </summary>
 public enum FieldType
 {
     /// <summary>Text without NUL.</summary>

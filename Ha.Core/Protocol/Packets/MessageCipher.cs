@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Encrypts and decrypts messages with AES-256-GCM under keys derived from one key of authkeys (docs/wire-format.md).
+/// Encrypts and decrypts messages with AES-256-GCM under keys derived from one key of authkeys
+/// (docs/internals/wire-format.md).
 /// </summary>
 /// <remarks>
 /// Each message has its own key and nonce. Both follow from a 192-bit id, which is a keyed hash of the whole input. So

@@ -1,9 +1,9 @@
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Decodes datagrams in both forms of docs/wire-format.md. A datagram is authenticated before any field is parsed: the
-/// signature is located from the end, without trusting any length, and compared in constant time. The only allocation,
-/// for any input, is one buffer at the first authentic classic message. Not thread-safe.
+/// Decodes datagrams in both forms of docs/internals/wire-format.md. A datagram is authenticated before any field is
+/// parsed: the signature is located from the end, without trusting any length, and compared in constant time. The only
+/// allocation, for any input, is one buffer at the first authentic classic message. Not thread-safe.
 /// </summary>
 /// <remarks>
 /// In the netstring form only the outer signature is checked and the inner <c>auth</c> field is ignored, as Heartbeat

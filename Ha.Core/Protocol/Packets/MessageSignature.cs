@@ -6,7 +6,7 @@ namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
 /// The text <c>KEYID DIGEST</c> that signs bytes, outside a datagram and in its inner <c>auth</c> field
-/// (docs/wire-format.md). Digests are lower-case hexadecimal.
+/// (docs/internals/wire-format.md). Digests are lower-case hexadecimal.
 /// </summary>
 internal static class MessageSignature
 {

@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>Values of the field <c>t</c> (docs/wire-format.md), as bytes.</summary>
+/// <summary>Values of the field <c>t</c> (docs/internals/wire-format.md), as bytes.</summary>
 public static class MessageTypes
 {
     public static ReadOnlySpan<byte> Status => "status"u8;

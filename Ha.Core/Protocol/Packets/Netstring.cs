@@ -3,7 +3,7 @@ using System.Buffers.Text;
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Primitives of the netstring form (docs/wire-format.md): <c>LENGTH:CONTENT,</c> and, as a field's content,
+/// Primitives of the netstring form (docs/internals/wire-format.md): <c>LENGTH:CONTENT,</c> and, as a field's content,
 /// <c>(TYPE)NAME=VALUE</c>. Values may contain any byte, so parsing uses lengths instead of searching, and checks each
 /// length against the available data.
 /// </summary>

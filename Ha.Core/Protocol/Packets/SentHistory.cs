@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>The response to a retransmit request (docs/wire-format.md).</summary>
+/// <summary>The response to a retransmit request (docs/internals/wire-format.md).</summary>
 public enum RetransmitDecision
 {
     /// <summary>Send it again, unchanged, over all media.</summary>

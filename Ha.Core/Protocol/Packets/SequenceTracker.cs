@@ -2,14 +2,14 @@ namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
 /// Tracks one peer's sequence numbers: detects new messages, requests missing ones and schedules acknowledgements
-/// (docs/wire-format.md, sequence numbers).
+/// (docs/internals/wire-format.md, sequence numbers).
 /// </summary>
 /// <remarks>
-/// Stricter than Heartbeat against replayed packets (S6 of docs/simulation.md). Until a <c>status</c> of a generation
-/// is accepted, and after <see cref="Reset"/>, its other messages are <see cref="SequenceVerdict.Stale"/> (Heartbeat
-/// handles them). Nothing is lost: a peer sends a status first and then one per keepalive, and its join messages are
-/// repeated or requested again. A dead node returns within its generation only with a status newer than all its
-/// messages, not just its last status.
+/// Stricter than Heartbeat against replayed packets (S6 of docs/internals/simulation-testing.md). Until a <c>status</c>
+/// of a generation is accepted, and after <see cref="Reset"/>, its other messages are <see
+/// cref="SequenceVerdict.Stale"/> (Heartbeat handles them). Nothing is lost: a peer sends a status first and then one
+/// per keepalive, and its join messages are repeated or requested again. A dead node returns within its generation only
+/// with a status newer than all its messages, not just its last status.
 /// </remarks>
 public sealed class SequenceTracker
 {

@@ -1,6 +1,6 @@
 namespace Ha.Core.Protocol.Packets;
 
-/// <summary>Classifies a message by generation and sequence number (docs/wire-format.md).</summary>
+/// <summary>Classifies a message by generation and sequence number (docs/internals/wire-format.md).</summary>
 public enum SequenceVerdict
 {
     /// <summary>New: the next number, the first from this node, or one after a gap.</summary>

@@ -23,8 +23,8 @@ internal sealed record Outcome(string? Certificate, int Status, string? Server =
 internal sealed record ModelCertificate(string Name, string[] Names, bool IsRsa = false, bool IsPlaceholder = false);
 
 /// <summary>
-/// What docs/services.md promises, from the definitions alone. It shares no code with the renderer, and assumes one
-/// virtual IP.
+/// What docs/operating/services.md promises, from the definitions alone. It shares no code with the renderer, and
+/// assumes one virtual IP.
 /// </summary>
 internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IReadOnlyList<ModelCertificate> pool)
 {

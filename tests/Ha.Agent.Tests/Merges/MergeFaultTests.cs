@@ -7,7 +7,8 @@ namespace Ha.Agent.Tests.Merges;
 
 /// <summary>
 /// Operators change the configuration, services, certificates and files during partitions, crashes, stale starts and
-/// full disks. <see cref="ChangeLedger"/> has the rule. <c>./test.sh merges</c> runs more seeds (docs/testing.md).
+/// full disks. <see cref="ChangeLedger"/> has the rule. <c>./test.sh merges</c> runs more seeds
+/// (docs/internals/testing.md).
 /// </summary>
 public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFixture<IssuedCertificates>
 {

@@ -5,11 +5,11 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Resources;
 
-/// <summary>What docs/resources.md tells people to write.</summary>
+/// <summary>What docs/concepts/resources.md tells people to write.</summary>
 public sealed class ResourcesDocumentTests : IDisposable
 {
     private static readonly string Document =
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/resources.md"));
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/concepts/resources.md"));
 
     private readonly ScriptFolder folder = new();
 

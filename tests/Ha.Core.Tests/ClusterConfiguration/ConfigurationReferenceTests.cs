@@ -3,15 +3,17 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
 
-/// <summary>Generates the published JSON Schema and docs/configuration-reference.md from the schema's shapes.</summary>
+/// <summary>
+/// Generates the published JSON Schema and docs/reference/configuration-reference.md from the schema's shapes.
+/// </summary>
 public sealed class ConfigurationReferenceTests
 {
     private const string Introduction = """
         # Configuration reference
 
         All fields of the [cluster configuration](cluster-configuration.md), as defined by its
-        [JSON Schema](cluster-configuration.schema.json). [Value formats](cluster-configuration.md#value-formats)
-        explains IDs, durations and scores. For `ha.cf`, see the [node configuration](configuration.md).
+        [JSON Schema](../cluster-configuration.schema.json). [Value formats](cluster-configuration.md#value-formats)
+        explains IDs, durations and scores. For `ha.cf`, see the [node configuration](node-configuration.md).
 
         """;
 
@@ -20,7 +22,7 @@ public sealed class ConfigurationReferenceTests
         AssertCurrent("cluster-configuration.schema.json", Encoding.UTF8.GetString(ConfigurationSchema.Write()));
 
     [Fact]
-    public void ReferencePage_IsCurrent() => AssertCurrent("configuration-reference.md", Introduction
+    public void ReferencePage_IsCurrent() => AssertCurrent("reference/configuration-reference.md", Introduction
         + string.Concat(Objects(DocumentShapes.Document).DistinctBy(static shape => shape.Name).Select(Section))
         + "\n<!-- Generated. Update: ./test.sh golden -->\n");
 

@@ -29,7 +29,8 @@ public class DocumentSizeTests
     public void Limits_AreThoseOfTheManual() => Assert.Contains(
         $"| {ConfigurationReader.MaxBytes >> 20} MiB, {DocumentSize.MaxValues} values, "
             + $"{DocumentShapes.MaxResources} resources |",
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "security.md")), StringComparison.Ordinal);
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md")),
+        StringComparison.Ordinal);
 
     [Fact]
     public void TooManyParametersOfOneResource_AreCountedButNotValidated()

@@ -101,7 +101,7 @@ public class SchemaTests
     [Fact]
     public void ExamplesOfTheDocumentation_AreGoodForBoth()
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "cluster-configuration.md"));
+        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/reference/cluster-configuration.md"));
         var examples = text.Split("```json\n").Skip(1).Select(part => part.Split("\n```")[0]).ToList();
 
         Assert.Equal(2, examples.Count);

@@ -5,11 +5,13 @@ using Xunit.Abstractions;
 
 namespace Ha.Core.Tests.Fencing;
 
-/// <summary>docs/authority.md says what the code does: the table, the messages and the worked examples.</summary>
+/// <summary>
+/// docs/concepts/split-brain-protection.md says what the code does: the table, the messages and the worked examples.
+/// </summary>
 public sealed class AuthorityDocumentTests(ITestOutputHelper output)
 {
     private static readonly string[] Lines =
-        File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "docs", "authority.md"));
+        File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "docs/concepts/split-brain-protection.md"));
 
     [Fact]
     public void Table_IsTheOneThatDecides()

@@ -94,7 +94,7 @@ public class CheckDocumentTests
     [Fact]
     public void ExamplesOfTheDocumentation_AreGood()
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "health.md"));
+        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/concepts/health-checks.md"));
         var examples = text.Split("```json\n").Skip(1).Select(part => part.Split("\n```")[0]).ToList();
 
         Assert.True(examples.Count >= 2);
@@ -104,7 +104,7 @@ public class CheckDocumentTests
     [Fact]
     public void EveryParameter_IsInTheDocumentation()
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "health.md"));
+        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/concepts/health-checks.md"));
         foreach (var parameter in Enum.GetValues<CheckKind>().SelectMany(kind => CheckParameters.Of(kind)))
             Assert.Contains($"`{parameter.Name}`", text, StringComparison.Ordinal);
     }

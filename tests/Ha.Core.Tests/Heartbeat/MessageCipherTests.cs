@@ -11,7 +11,8 @@ public sealed class MessageCipherTests
 
     private static readonly AuthenticationKey Key = new(1, AuthenticationMethod.Sha256, "secret"u8.ToArray());
 
-    // Computed from the description in docs/wire-format.md with another implementation (Python's cryptography).
+    // Computed from the description in docs/internals/wire-format.md with another implementation (Python's
+    // cryptography).
     [Fact]
     public void KnownMessage_HasTheDocumentedForm() => Assert.Equal(
         "97f4fccf37a1670a61803fb584e99b647020c4af583a6a383c488caebe237b3ee6ce873dc9b025dbf175c001a08233",

@@ -4,7 +4,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Heartbeat;
 
-/// <summary>Acknowledgements, requests and answers, on both sides (docs/wire-format.md).</summary>
+/// <summary>Acknowledgements, requests and answers, on both sides (docs/internals/wire-format.md).</summary>
 public sealed class RetransmissionTests
 {
     private static readonly AuthenticationKeys Keys = WireText.Keys(AuthenticationMethod.Sha1);

@@ -3,7 +3,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Heartbeat;
 
-/// <summary>Which messages of a peer are new (docs/wire-format.md); replays change nothing (S6).</summary>
+/// <summary>Which messages of a peer are new (docs/internals/wire-format.md); replays change nothing (S6).</summary>
 public sealed class SequenceTrackerTests
 {
     private const uint Life = 100;

@@ -147,7 +147,7 @@ public class HaCfDirectivesTests
     [Fact]
     public void EveryDirective_IsDescribedInTheDocumentation()
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "configuration.md"));
+        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/reference/node-configuration.md"));
 
         Assert.All(HaCfDirectives.All, d => Assert.Contains($"`{d.Name}`", text, StringComparison.Ordinal));
     }

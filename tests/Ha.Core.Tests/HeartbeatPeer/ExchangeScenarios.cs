@@ -55,7 +55,7 @@ public sealed class ExchangeScenarios
         scenario.Obey();
         Assert.Equal("Holds None unstable standby, Done All", scenario.Said);
 
-        // The second leaves before the first (docs/wire-format.md).
+        // The second leaves before the first (docs/internals/wire-format.md).
         scenario.Holds(All, isStable: true);
         scenario.Receive(Done, All);
 

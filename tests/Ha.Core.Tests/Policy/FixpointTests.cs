@@ -12,7 +12,7 @@ public sealed class FixpointTests
 
     /// <summary>
     /// What waits for something that cannot happen in one plan is done by the next one, as in Pacemaker
-    /// (docs/policy.md); more than two more plans are never needed.
+    /// (docs/internals/policy-engine.md); more than two more plans are never needed.
     /// </summary>
     [Fact]
     public void RandomClusters_SettleAfterTheirPlan_OrAtMostTwoMore()

@@ -2,13 +2,13 @@ using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Tests.Policy;
 
-/// <summary>docs/policy.md names each rule that holds only where Pacemaker is imitated.</summary>
+/// <summary>docs/internals/policy-engine.md names each rule that holds only where Pacemaker is imitated.</summary>
 public sealed class PacemakerRulesTests
 {
     [Fact]
     public void Table_HasARowForEachRule()
     {
-        var rows = File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "docs", "policy.md"))
+        var rows = File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "docs/internals/policy-engine.md"))
             .SkipWhile(line => !line.StartsWith("| rule |", StringComparison.Ordinal)).Skip(2)
             .TakeWhile(line => line.StartsWith('|')).Select(line => line.Split('`')[1]);
 

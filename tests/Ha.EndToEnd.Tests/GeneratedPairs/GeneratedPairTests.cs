@@ -6,7 +6,7 @@ namespace Ha.EndToEnd.Tests.GeneratedPairs;
 
 /// <summary>
 /// Compares the owners of generated pairs with those of Debian's keepalived. <c>./test.sh keepalived</c> runs more
-/// seeds (docs/testing.md).
+/// seeds (docs/internals/testing.md).
 /// </summary>
 public sealed class GeneratedPairTests(ITestOutputHelper output)
 {

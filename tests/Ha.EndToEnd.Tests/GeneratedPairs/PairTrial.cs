@@ -3,7 +3,9 @@ using static Ha.EndToEnd.Tests.GeneratedPairs.PairHosts;
 
 namespace Ha.EndToEnd.Tests.GeneratedPairs;
 
-/// <summary>The differences that docs/keepalived.md lists, as far as they concern the owner.</summary>
+/// <summary>
+/// The differences that docs/getting-started/migrating-from-keepalived.md lists, as far as they concern the owner.
+/// </summary>
 internal enum Difference
 {
     /// <summary>The limits of 1 and 254, in a combination of failed checks that the import has named.</summary>

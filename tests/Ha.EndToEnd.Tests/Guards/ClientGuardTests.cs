@@ -211,7 +211,7 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
     [Fact]
     public void NothingListens_ThatTheManualDoesNotName()
     {
-        var manual = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs", "security.md"))
+        var manual = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"))
             .Split("## Network ports")[1].Split("\n## ")[0];
         var listening = scene.S1.Node.Run("ss", "-Hlntup").Split('\n').Where(static line =>
             line.Contains("\"ha-", StringComparison.Ordinal)).Select(static line =>

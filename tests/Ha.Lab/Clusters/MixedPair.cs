@@ -56,7 +56,10 @@ public sealed class MixedPair : IDisposable
     /// <summary>Heartbeat on a node.</summary>
     public HeartbeatPeer Heartbeat(LabNode node) => heartbeats[node];
 
-    /// <summary>Starts Heartbeat. Its number of lives goes on from this product's, as docs/migration.md says.</summary>
+    /// <summary>
+    /// Starts Heartbeat. Its number of lives goes on from this product's, as
+    /// docs/getting-started/migrating-from-heartbeat.md says.
+    /// </summary>
     public void StartHeartbeat(LabNode node)
     {
         if (ours.Remove(node))

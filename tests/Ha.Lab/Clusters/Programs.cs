@@ -24,7 +24,7 @@ public static class Programs
 
     /// <summary>
     /// The folder of a program that was compiled ahead of time, if <c>HA_LAB_NATIVE</c> lists it; otherwise null
-    /// (docs/testing.md).
+    /// (docs/internals/testing.md).
     /// </summary>
     public static string? Native(string name) =>
         (Environment.GetEnvironmentVariable("HA_LAB_NATIVE") ?? "").Split(' ').Contains(name)

@@ -13,14 +13,17 @@ public sealed record RecipeStep(string Node, string Command, bool Waits)
     public JsonObject? Edit { get; init; }
 }
 
-/// <summary>Reads the recipes of docs/operations.md, so that tests run exactly what the manual says.</summary>
+/// <summary>
+/// Reads the recipes of docs/operating/routine-tasks.md, so that tests run exactly what the manual says.
+/// </summary>
 public static partial class Recipe
 {
     // In an edit, the placeholder for the existing entries of a list.
     private const string Rest = "…";
 
     /// <summary>The text of the manual.</summary>
-    public static string Manual => File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs", "operations.md"));
+    public static string Manual =>
+        File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/operating/routine-tasks.md"));
 
     /// <summary>The headings of all sections that contain a code block.</summary>
     public static IEnumerable<string> Titles(string manual) => Sections(manual)
@@ -42,13 +45,14 @@ public static partial class Recipe
                 steps.AddRange(code.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ReadStep));
         }
 
-        return steps.Count > 0 ? steps : throw new FormatException($"docs/operations.md has no recipe '{title}'");
+        return steps.Count > 0 ? steps
+            : throw new FormatException($"docs/operating/routine-tasks.md has no recipe '{title}'");
     }
 
     private static RecipeStep ReadStep(string line) => CommandLine().Match(line) is { Success: true } match
         ? new(match.Groups["node"].Value, match.Groups["command"].Value,
             match.Groups["comment"].Value.StartsWith("waits", StringComparison.Ordinal))
-        : throw new FormatException($"docs/operations.md: no prompt names the node that runs '{line}'");
+        : throw new FormatException($"docs/operating/routine-tasks.md: no prompt names the node that runs '{line}'");
 
     private static IEnumerable<(string Title, string Text)> Sections(string manual) => manual.Split("\n## ")
         .Select(static section => (section[..section.IndexOf('\n', StringComparison.Ordinal)], section));

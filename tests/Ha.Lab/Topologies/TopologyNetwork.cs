@@ -43,7 +43,7 @@ internal static class TopologyNetwork
         if (topology.NodeRules.Length > 0) node.LoadFirewall(topology.NodeRules);
     }
 
-    // As docs/virtual-ips.md requires of nodes that share a source address.
+    // As docs/concepts/virtual-ips.md requires of nodes that share a source address.
     private static void SeparateSourcePorts(LabNode node)
     {
         const int Ports = 18_000;

@@ -6,7 +6,9 @@ using Ha.Simulation.World;
 
 namespace Ha.Simulation.Faults;
 
-/// <summary>What a mode needs, drawn so that it keeps its own inequality (docs/authority.md).</summary>
+/// <summary>
+/// What a mode needs, drawn so that it keeps its own inequality (docs/concepts/split-brain-protection.md).
+/// </summary>
 internal static class SafetyDraw
 {
     /// <summary>Gives a cluster the devices, watchdogs and arbiter of its mode.</summary>

@@ -83,7 +83,7 @@ public sealed class HandsOffRule(ClusterRecords cluster) : SafetyRule(cluster)
     }
 
     // What runs on without its agent, or cut off, in a maintenance that the other has never heard of, is what the
-    // operator was told: nothing gives it up (docs/authority.md).
+    // operator was told: nothing gives it up (docs/concepts/split-brain-protection.md).
     public bool IsKeptUnknownTo(long now, int node, int keeper, int resource)
     {
         var silent = !Nodes[keeper].Alive || !Hearing.SeenInThisGeneration(node, keeper)

@@ -4,9 +4,10 @@ namespace Ha.Simulation.Oracle;
 
 /// <summary>
 /// Two owners. In classic mode (haresources, no fencing) they cannot be excluded while nodes cannot hear each other:
-/// to one side a dead peer and a cut wire look the same (docs/authority.md). So a second owner may appear only where
-/// the starting node really did not hear, or was really not heard by, the other for the dead time of its own running
-/// time; and it must be gone soon after the nodes hear each other again. Everything else is a violation of S1.
+/// to one side a dead peer and a cut wire look the same (docs/concepts/split-brain-protection.md). So a second owner
+/// may appear only where the starting node really did not hear, or was really not heard by, the other for the dead time
+/// of its own running time; and it must be gone soon after the nodes hear each other again. Everything else is a
+/// violation of S1.
 /// </summary>
 public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff, ConfigurationRule configuration,
     FencingRule fencing, OutageRule outages) : SafetyRule(cluster)

@@ -93,7 +93,8 @@ public sealed class SafetyChecker
         if (Cluster.Holds(node)) coverage.Reach(CoverageMark.HolderLostPower);
         var books = nodes[node];
         if (books.Alive) LifeEnded(now, node);
-        // A watchdog's bound takes the place of a confirmation (docs/authority.md); a device must confirm.
+        // A watchdog's bound takes the place of a confirmation (docs/concepts/split-brain-protection.md); a device must
+        // confirm.
         for (var resource = 0; resource < places.Length; resource++)
         {
             books.HeldWhenLost[resource] |= books.MayBeActive[resource] && Cluster.Profile.Safety.Watchdog is null;

@@ -3,7 +3,9 @@ namespace Ha.Simulation.Oracle;
 /// <summary>What a cluster has against two owners, and so what it must promise.</summary>
 public enum SafetyMode
 {
-    /// <summary>Nothing, as Heartbeat: a split has two owners, bounded and explained (docs/authority.md).</summary>
+    /// <summary>
+    /// Nothing, as Heartbeat: a split has two owners, bounded and explained (docs/concepts/split-brain-protection.md).
+    /// </summary>
     Classic = 0,
 
     /// <summary>Fence devices: never two owners, as long as no device lies (1.3).</summary>

@@ -3,7 +3,8 @@ using Ha.Simulation.World;
 namespace Ha.Simulation.Oracle;
 
 /// <summary>A broken promise: which one, when, and the evidence.</summary>
-/// <param name="Rule">The invariant, as docs/simulation.md names it, with a word: <c>S1 two owners</c>.</param>
+/// <param name="Rule">The invariant, as docs/internals/simulation-testing.md names it, with a word: <c>S1 two
+/// owners</c>.</param>
 /// <param name="At">World time, microseconds.</param>
 /// <param name="Sentence">What was seen.</param>
 public sealed record Violation(string Rule, long At, string Sentence)

@@ -118,7 +118,8 @@ public sealed partial record SimulationProfile
 
     /// <summary>
     /// Within this time after the last disturbance the cluster must have reached its goal
-    /// (L8 of docs/simulation.md: 2 x deadtime + sum of timeouts; a node that starts may wait initdead first).
+    /// (L8 of docs/internals/simulation-testing.md: 2 x deadtime + sum of timeouts; a node that starts may wait
+    /// initdead first).
     /// </summary>
     public TimeSpan ConvergenceTime => (2 * Deadtime) + Initdead + SumOfTimeouts + SafetyTime + CheckTime
         + (Unattended ? FailuresForgotten + MaxPause : TimeSpan.Zero);
