@@ -1,14 +1,16 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Api.AlertSettings;
-using Ha.Api.CheckIns;
-using Ha.Api.Haproxy;
-using Ha.Api.Incidents;
-using Ha.Api.SignIn;
-using Ha.Api.Tokens;
-using Ha.Api.Users;
-using Ha.Api.Webhooks;
+using Ha.Api.Access.SignIn;
+using Ha.Api.Access.Tokens;
+using Ha.Api.Access.Users;
+using Ha.Api.Alerts.CheckIns;
+using Ha.Api.Alerts.Settings;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Sharing;
+using Ha.Api.LoadBalancing.Haproxy;
+using Ha.Api.Monitoring.Incidents;
+using Ha.Core.Contracts;
 using Microsoft.AspNetCore.SignalR;
 
 namespace Ha.Api;

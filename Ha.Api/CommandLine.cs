@@ -1,5 +1,6 @@
-using Ha.Api.SignIn;
-using Ha.Api.Tokens;
+using Ha.Api.Access.SignIn;
+using Ha.Api.Access.Tokens;
+using Ha.Core.Contracts;
 
 namespace Ha.Api;
 

@@ -1,5 +1,7 @@
-using Ha.Api.Security;
-using Ha.Api.Tokens;
+using Ha.Api.Access.Security;
+using Ha.Api.Access.Tokens;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Core.Catalog;
 using Ha.Hosting;
 using Microsoft.Extensions.Configuration.Json;
 

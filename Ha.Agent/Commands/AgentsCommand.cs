@@ -1,5 +1,11 @@
-using Ha.Agent.Resources;
-using Ha.Agent.Validation;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
 

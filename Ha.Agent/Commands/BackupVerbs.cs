@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Ha.Agent.Backups;
+using Ha.Agent.Administration.Backups;
 using Ha.Agent.Commands.Backups;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;

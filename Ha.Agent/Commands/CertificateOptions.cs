@@ -1,5 +1,7 @@
 using System.CommandLine;
-using Ha.Agent.Certificates;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;

@@ -1,3 +1,6 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Contracts;
+
 namespace Ha.Agent.Commands;
 
 internal static class ChecksText

@@ -1,3 +1,8 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
 namespace Ha.Agent.Commands;
 
 /// <summary>Reads what is too long or too secret for an argument.</summary>

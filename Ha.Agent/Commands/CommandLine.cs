@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using Ha.Agent.Arbiter;
-using Ha.Agent.Validation;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Safety.Arbiter;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 

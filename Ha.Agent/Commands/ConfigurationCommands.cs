@@ -1,9 +1,18 @@
-using Ha.Agent.Arbiter;
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Fencing;
-using Ha.Agent.Resources;
-using Ha.Agent.Validation;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Agent.Resources.Agents;
+using Ha.Agent.Safety.Arbiter;
+using Ha.Agent.Safety.Fencing;
+using Ha.Core.Catalog;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 

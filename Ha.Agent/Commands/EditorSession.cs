@@ -1,4 +1,6 @@
 using System.ComponentModel;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands;
 

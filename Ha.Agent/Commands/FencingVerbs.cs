@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 

@@ -1,3 +1,7 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
 namespace Ha.Agent.Commands;
 
 internal static class FilesText

@@ -1,5 +1,8 @@
-using Ha.Agent.Control;
-using Ha.Agent.Logging;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Logging;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

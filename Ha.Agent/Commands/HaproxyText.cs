@@ -1,4 +1,6 @@
-using Ha.Agent.Haproxy;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 

@@ -1,6 +1,11 @@
-using Ha.Agent.Fencing;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Safety.Fencing;
+using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Compatibility.Pacemaker.Import;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
 

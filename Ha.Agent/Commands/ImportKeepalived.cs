@@ -1,5 +1,10 @@
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 

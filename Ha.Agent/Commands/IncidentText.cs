@@ -1,4 +1,7 @@
-using Ha.Agent.Logging;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Logging;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
 

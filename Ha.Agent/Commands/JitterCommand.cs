@@ -1,4 +1,6 @@
-using Ha.Agent.Control;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,3 +1,5 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Commands;

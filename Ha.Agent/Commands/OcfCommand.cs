@@ -1,4 +1,6 @@
-using Ha.Agent.Ocf;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Ocf;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

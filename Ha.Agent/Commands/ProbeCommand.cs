@@ -1,4 +1,8 @@
-using Ha.Agent.Health;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Monitoring.Checks;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 

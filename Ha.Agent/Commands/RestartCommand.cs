@@ -1,7 +1,11 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Provisioning;
-using Ha.Agent.Validation;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Core.Catalog;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,7 +1,13 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
+using Ha.Agent.Administration.Validation;
 using Ha.Agent.Daemon;
-using Ha.Agent.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

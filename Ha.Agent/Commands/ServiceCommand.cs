@@ -1,4 +1,7 @@
-using Ha.Agent.Control;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 

@@ -1,5 +1,8 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,4 +1,7 @@
 using System.CommandLine;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;

@@ -1,5 +1,9 @@
-using Ha.Agent.Control;
-using Ha.Agent.Rollouts;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Control;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 

@@ -1,8 +1,11 @@
 using System.Text.Json.Nodes;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Policy.Working;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
 

@@ -1,4 +1,11 @@
-using Ha.Agent.Control;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;

@@ -1,6 +1,11 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Nodes;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Configuration;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
 using Ha.Core.Policy.Plan;
+using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;

@@ -1,4 +1,6 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;

@@ -1,4 +1,7 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
 

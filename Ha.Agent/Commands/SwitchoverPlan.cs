@@ -1,3 +1,4 @@
+using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Ha.Agent.Linux.Hosting;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Ha.Agent.Control;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;

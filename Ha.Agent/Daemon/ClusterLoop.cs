@@ -1,4 +1,8 @@
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Driver;
 using Ha.Core.Monitoring.Jitter;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Daemon;
 

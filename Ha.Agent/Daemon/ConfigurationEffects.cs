@@ -1,8 +1,12 @@
-using Ha.Agent.Composition;
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Logging;
-using Ha.Agent.Resources;
+using Ha.Agent.Daemon.Composition;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Logging;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Node.State;
+using Ha.Agent.Resources.Agents;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Daemon;
 

@@ -1,7 +1,9 @@
-using Ha.Agent.Hooks;
-using Ha.Agent.Incidents;
-using Ha.Agent.Journal;
-using Ha.Agent.Logging;
+using Ha.Agent.Monitoring.Incidents;
+using Ha.Agent.Node.Journal;
+using Ha.Agent.Node.Logging;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Resources.Hooks;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Daemon;
 

@@ -1,12 +1,18 @@
-using Ha.Agent.Certificates;
-using Ha.Agent.Composition;
-using Ha.Agent.Control;
-using Ha.Agent.Files;
-using Ha.Agent.LoadBalancer;
-using Ha.Agent.LocalInstall;
-using Ha.Agent.Rollouts;
-using Ha.Agent.Service;
+using Ha.Agent.Daemon.Composition;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.LocalInstall;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Daemon;

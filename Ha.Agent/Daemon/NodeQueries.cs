@@ -1,8 +1,13 @@
-using Ha.Agent.Composition;
-using Ha.Agent.Control;
-using Ha.Agent.Drills;
-using Ha.Agent.Journal;
-using Ha.Agent.Rollouts;
+using Ha.Agent.Daemon.Composition;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Monitoring.Drills;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Journal;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Node.State;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Monitoring.Jitter;
 
 namespace Ha.Agent.Daemon;

@@ -1,5 +1,8 @@
-using Ha.Agent.Composition;
-using Ha.Agent.Control;
+using Ha.Agent.Daemon.Composition;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Daemon;
 

@@ -8,16 +8,18 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
     protected override IReadOnlyList<string> Layers =>
     [
         // The host
-        "Hosting", "Interop", "Netlink", "Media", "Programs",
+        "Linux.Hosting", "Linux.Interop", "Linux.Netlink", "Node.Media", "Linux.Programs",
         // The node's state and the loop's infrastructure
-        "State", "Journal", "Configuration", "Systemd", "Loop", "Logging",
+        "Node.State", "Node.Journal", "Node.Configuration", "Linux.Systemd", "Node.Loop", "Node.Logging",
         // Features
-        "Files", "Rollouts", "Respawn", "Hooks", "Health", "Connectivity", "Incidents", "Arbiter", "Fencing",
-        "Haproxy", "Certificates", "LoadBalancer", "LocalInstall", "Vips", "Clients", "Ocf", "Service", "Resources",
-        "Ipvs", "Vrrp",
+        "ManagedFiles.Files", "ManagedFiles.Rollouts", "Resources.Respawn", "Resources.Hooks", "Monitoring.Checks",
+        "Monitoring.Connectivity", "Monitoring.Incidents", "Safety.Arbiter", "Safety.Fencing", "LoadBalancing.Haproxy",
+        "LoadBalancing.Certificates", "LoadBalancing.Services", "ManagedFiles.LocalInstall", "Addresses.Vips",
+        "Addresses.Clients", "Resources.Ocf", "Monitoring.Probes", "Resources.Agents", "LoadBalancing.Ipvs",
+        "Addresses.Vrrp",
         // Administration
-        "Validation", "Provisioning", "Control", "Backups",
+        "Administration.Validation", "Administration.Provisioning", "Node.Control", "Administration.Backups",
         // The daemon, and the command line that starts it
-        "Composition", "Drills", "Daemon", "Commands",
+        "Daemon.Composition", "Monitoring.Drills", "Daemon", "Commands",
     ];
 }

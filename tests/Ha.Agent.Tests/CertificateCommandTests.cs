@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Ha.Agent.Commands;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.ScriptedAgent;

@@ -1,4 +1,4 @@
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Tests;

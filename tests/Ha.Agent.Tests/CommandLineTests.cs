@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Ha.Agent.Commands;
-using Ha.Agent.Logging;
+using Ha.Agent.Node.Logging;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;

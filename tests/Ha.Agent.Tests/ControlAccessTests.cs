@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ha.Agent.Control;
+using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests;
@@ -50,8 +50,8 @@ public sealed class ControlAccessTests
             Backup = agent.WriteBackup,
             SupportBundle = () => agent.WriteBackup("bundle"),
             Publication = agent.Publication,
-            Commands = new PendingCommands(new Loop.InputQueue()),
-            Lateness = new Loop.Lateness(),
+            Commands = new PendingCommands(new Node.Loop.InputQueue()),
+            Lateness = new Node.Loop.Lateness(),
             Documents = ControlFixture.Documents(),
         });
         File.SetUnixFileMode(agent.RuntimeDirectory, (UnixFileMode)0b111_101_101);

@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.Control;
+using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 using Ha.Tests;
@@ -191,8 +191,8 @@ public sealed class ControlSocketTests
             Backup = agent.WriteBackup,
             SupportBundle = () => agent.WriteBackup("bundle"),
             Publication = agent.Publication,
-            Commands = new PendingCommands(new Loop.InputQueue()),
-            Lateness = new Loop.Lateness(),
+            Commands = new PendingCommands(new Node.Loop.InputQueue()),
+            Lateness = new Node.Loop.Lateness(),
             Documents = ControlFixture.Documents(),
         }))
         {

@@ -1,4 +1,4 @@
-using Ha.Agent.Control;
+using Ha.Agent.Node.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

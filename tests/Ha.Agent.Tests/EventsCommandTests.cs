@@ -1,4 +1,4 @@
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

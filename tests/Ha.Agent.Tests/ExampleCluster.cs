@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Ha.Agent.Commands;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;

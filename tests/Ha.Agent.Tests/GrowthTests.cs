@@ -1,7 +1,7 @@
 using System.Text;
-using Ha.Agent.Control;
-using Ha.Agent.Haproxy;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
 using Ha.Tests;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests;

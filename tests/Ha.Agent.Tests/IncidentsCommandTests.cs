@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ha.Agent.Commands;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests;

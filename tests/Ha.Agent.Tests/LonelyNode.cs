@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ha.Agent.Control;
+using Ha.Agent.Node.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

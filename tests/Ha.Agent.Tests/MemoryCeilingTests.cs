@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Driver;

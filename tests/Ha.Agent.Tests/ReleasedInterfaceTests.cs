@@ -2,8 +2,8 @@ using System.CommandLine;
 using System.CommandLine.Completions;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization.Metadata;
+using Ha.Agent.Administration.Validation;
 using Ha.Agent.Commands;
-using Ha.Agent.Validation;
 using Ha.Core.Contracts;
 using Ha.Tests;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Text.Json;
 using Ha.Agent.Commands;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

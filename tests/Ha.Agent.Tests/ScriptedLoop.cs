@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Daemon;
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;

@@ -1,5 +1,5 @@
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Control;
+using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 

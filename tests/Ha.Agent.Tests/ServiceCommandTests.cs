@@ -1,6 +1,6 @@
 using Ha.Agent.Commands;
-using Ha.Agent.Hosting;
-using Ha.Agent.Rollouts;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;

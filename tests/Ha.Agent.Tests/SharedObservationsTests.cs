@@ -1,8 +1,8 @@
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Service;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Resources;
-using Ha.Agent.Vips;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;

@@ -1,6 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

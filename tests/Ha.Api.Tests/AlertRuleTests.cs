@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Ha.Api.Hosting;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Hosting;
 using static Ha.Api.Tests.AlertPair;
 
 namespace Ha.Api.Tests;

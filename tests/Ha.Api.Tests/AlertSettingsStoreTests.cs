@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Api.AlertSettings;
+using Ha.Api.Alerts.Settings;
 
 namespace Ha.Api.Tests;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using Ha.Api.AlertSettings;
+using Ha.Api.Alerts.Settings;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

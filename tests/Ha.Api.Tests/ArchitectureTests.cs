@@ -8,13 +8,16 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ap
     protected override IReadOnlyList<string> Layers =>
     [
         // Infrastructure
-        "Hosting", "Storage", "Agent", "Journal", "Sharing", "Problems",
+        "Infrastructure.Hosting", "Infrastructure.Storage", "Infrastructure.Agent", "Infrastructure.Journal",
+        "Infrastructure.Sharing", "Rest.Problems",
         // Access control
-        "Tokens", "Users", "Masking", "Requests", "Audit", "Security",
+        "Access.Tokens", "Access.Users", "Rest.Masking", "Rest.Requests", "Access.Audit", "Access.Security",
         // Features
-        "Operations", "Documentation", "AlertSettings", "Backups", "Takeovers", "Cluster", "Nodes", "Incidents",
-        "Webhooks", "CheckIns", "AlertSetup", "Haproxy", "Configuration", "LoadBalancer", "Metrics", "Fencing",
-        "Resources", "Simulations", "History", "Statistics", "Groups", "Drills", "SignIn", "Live", "Health",
+        "Cluster.Operations", "Rest.Documentation", "Alerts.Settings", "Cluster.Backups", "Cluster.Takeovers",
+        "Cluster.Status", "Cluster.Nodes", "Monitoring.Incidents", "Alerts.Webhooks", "Alerts.CheckIns", "Alerts.Setup",
+        "LoadBalancing.Haproxy", "Cluster.Configuration", "LoadBalancing.Services", "Monitoring.Metrics",
+        "Cluster.Fencing", "Cluster.Resources", "Cluster.Simulations", "Monitoring.History", "Monitoring.Statistics",
+        "Cluster.Groups", "Cluster.Drills", "Access.SignIn", "Rest.Live", "Monitoring.Health",
     ];
 
     // One generated serializer lists the types of all folders, so that their common metadata exists once.

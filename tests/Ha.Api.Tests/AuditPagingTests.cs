@@ -1,6 +1,6 @@
 using System.Net;
-using Ha.Api.Audit;
-using Ha.Api.Storage;
+using Ha.Api.Access.Audit;
+using Ha.Api.Infrastructure.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

@@ -1,7 +1,7 @@
-using Ha.Api.Agent;
-using Ha.Api.CheckIns;
-using Ha.Api.Hosting;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.CheckIns;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;

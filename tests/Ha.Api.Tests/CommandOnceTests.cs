@@ -1,6 +1,6 @@
 using System.Net;
-using Ha.Api.Operations;
-using Ha.Api.Storage;
+using Ha.Api.Cluster.Operations;
+using Ha.Api.Infrastructure.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

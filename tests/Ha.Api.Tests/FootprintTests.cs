@@ -1,4 +1,4 @@
-using Ha.Api.Documentation;
+using Ha.Api.Rest.Documentation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Http;

@@ -1,4 +1,4 @@
-using Ha.Api.Haproxy;
+using Ha.Api.LoadBalancing.Haproxy;
 using Ha.Core.Masking;
 using Ha.Core.Primitives;
 using Microsoft.Extensions.DependencyInjection;

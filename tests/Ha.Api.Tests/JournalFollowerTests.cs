@@ -1,5 +1,5 @@
-using Ha.Api.Agent;
-using Ha.Api.Journal;
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Journal;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Ha.Api.Configuration;
-using Ha.Api.Hosting;
-using Ha.Api.Security;
+using Ha.Api.Access.Security;
+using Ha.Api.Cluster.Configuration;
+using Ha.Api.Infrastructure.Hosting;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -4,9 +4,9 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

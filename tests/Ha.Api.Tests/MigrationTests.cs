@@ -1,9 +1,9 @@
-using Ha.Api.Audit;
-using Ha.Api.History;
-using Ha.Api.Incidents;
-using Ha.Api.Operations;
-using Ha.Api.Storage;
-using Ha.Api.Webhooks;
+using Ha.Api.Access.Audit;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Cluster.Operations;
+using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Monitoring.History;
+using Ha.Api.Monitoring.Incidents;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,4 +1,4 @@
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Tests;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Ha.Api.Hosting;
-using Ha.Api.Live;
-using Ha.Api.Problems;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Rest.Live;
+using Ha.Api.Rest.Problems;
 using Ha.Api.Tests.LoadBalancer;
 using Ha.Tests;
 using Microsoft.AspNetCore.SignalR;

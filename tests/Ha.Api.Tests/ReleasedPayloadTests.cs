@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization.Metadata;
-using Ha.Api.Audit;
-using Ha.Api.Statistics;
+using Ha.Api.Access.Audit;
+using Ha.Api.Monitoring.Statistics;
 using Ha.Tests;
 
 namespace Ha.Api.Tests;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Ha.Api.Incidents;
-using Ha.Api.Storage;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Monitoring.Incidents;
 using Ha.Api.Tests.Statistics;
-using Ha.Api.Webhooks;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;

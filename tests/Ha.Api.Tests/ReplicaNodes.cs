@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Ha.Api.Agent;
-using Ha.Api.Hosting;
-using Ha.Api.Storage;
-using Ha.Api.Users;
-using Ha.Api.Webhooks;
+using Ha.Api.Access.Users;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging.Abstractions;
 

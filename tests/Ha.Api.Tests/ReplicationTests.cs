@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Ha.Api.Users;
-using Ha.Api.Webhooks;
+using Ha.Api.Access.Users;
+using Ha.Api.Alerts.Webhooks;
 
 namespace Ha.Api.Tests;
 

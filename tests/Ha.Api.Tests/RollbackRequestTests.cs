@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Api.Security;
+using Ha.Api.Access.Security;
 
 namespace Ha.Api.Tests;
 

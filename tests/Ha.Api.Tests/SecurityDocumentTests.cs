@@ -1,9 +1,9 @@
 using System.Net;
-using Ha.Api.Configuration;
-using Ha.Api.Hosting;
-using Ha.Api.Live;
-using Ha.Api.Requests;
-using Ha.Api.Security;
+using Ha.Api.Access.Security;
+using Ha.Api.Cluster.Configuration;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Rest.Live;
+using Ha.Api.Rest.Requests;
 
 namespace Ha.Api.Tests;
 

@@ -1,6 +1,6 @@
-using Ha.Api.Agent;
-using Ha.Api.AlertSettings;
-using Ha.Api.Hosting;
+using Ha.Api.Alerts.Settings;
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;

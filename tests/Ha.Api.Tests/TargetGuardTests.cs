@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using Ha.Api.Hosting;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Hosting;
 
 namespace Ha.Api.Tests;
 

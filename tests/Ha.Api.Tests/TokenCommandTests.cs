@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Api.Tokens;
+using Ha.Api.Access.Tokens;
 
 namespace Ha.Api.Tests;
 

@@ -1,5 +1,5 @@
-using Ha.Api.Sharing;
-using Ha.Api.Tokens;
+using Ha.Api.Access.Tokens;
+using Ha.Api.Infrastructure.Sharing;
 
 namespace Ha.Api.Tests;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using Ha.Api.Users;
+using Ha.Api.Access.Users;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,4 @@
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
 
 namespace Ha.Api.Tests;
 

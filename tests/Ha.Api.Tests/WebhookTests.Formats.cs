@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;

@@ -1,5 +1,5 @@
-using Ha.Api.Agent;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Agent;
 
 namespace Ha.Api.Tests;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
 
 namespace Ha.Api.Tests;
 

@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Ha.Api.Webhooks;
+using Ha.Api.Alerts.Webhooks;
 
 namespace Ha.Api.Tests;
 
@@ -225,13 +225,13 @@ public sealed partial class WebhookTests(SharedApi shared) : IClassFixture<Share
         return (await api.GetAsync($"{Path}/{webhook.Id}/deliveries", ApiJson.Shared.PageWebhookDelivery)).Items;
     }
 
-    private static Ha.Api.Agent.AgentState StateOf(ApiApplication api) =>
-        ((Ha.Api.Agent.AgentClient)api.Parts.GetService(typeof(Ha.Api.Agent.AgentClient))!).State;
+    private static Ha.Api.Infrastructure.Agent.AgentState StateOf(ApiApplication api) =>
+        ((Ha.Api.Infrastructure.Agent.AgentClient)api.Parts.GetService(typeof(Ha.Api.Infrastructure.Agent.AgentClient))!).State;
 
     private static Outbox OutboxOf(ApiApplication api) => (Outbox)api.Parts.GetService(typeof(Outbox))!;
 
     private static long MarkOf(ApiApplication api) =>
-        ((Ha.Api.Storage.SqliteFile<WebhooksContext>)api.Parts.GetService(
-            typeof(Ha.Api.Storage.SqliteFile<WebhooksContext>))!)
+        ((Ha.Api.Infrastructure.Storage.SqliteFile<WebhooksContext>)api.Parts.GetService(
+            typeof(Ha.Api.Infrastructure.Storage.SqliteFile<WebhooksContext>))!)
         .Use(outbox => outbox.Marks.SingleOrDefault()?.Position ?? 0);
 }

@@ -10,7 +10,7 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
 {
     private const int MaxCollaborators = 8;
 
-    /// <summary>The top-level folders. Each may use only those before it.</summary>
+    /// <summary>The folders, as namespaces below the root. Each may use only those before it.</summary>
     protected abstract IReadOnlyList<string> Layers { get; }
 
     /// <summary>Types that every folder may use.</summary>
@@ -72,5 +72,7 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
 
     private bool IsOwn(Type type) => $"{type.Namespace}.".StartsWith($"{root}.", StringComparison.Ordinal);
 
-    protected string FolderOf(Type type) => type.Namespace![root.Length..].TrimStart('.').Split('.')[0];
+    protected string FolderOf(Type type) => type.Namespace![root.Length..].TrimStart('.') is var path
+        && Layers.Where(layer => $"{path}.".StartsWith($"{layer}.", StringComparison.Ordinal))
+            .MaxBy(static layer => layer.Length) is { } listed ? listed : path;
 }

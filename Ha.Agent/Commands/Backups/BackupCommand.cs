@@ -1,6 +1,12 @@
-using Ha.Agent.Backups;
-using Ha.Agent.Configuration;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands.Backups;
 

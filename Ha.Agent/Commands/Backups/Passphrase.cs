@@ -1,4 +1,6 @@
-using Ha.Agent.Backups;
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Linux.Hosting;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands.Backups;
 

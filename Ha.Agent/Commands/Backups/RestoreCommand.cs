@@ -1,8 +1,13 @@
-using Ha.Agent.Backups;
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Backups;
 

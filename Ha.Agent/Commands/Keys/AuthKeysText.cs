@@ -1,3 +1,5 @@
+using Ha.Core.Primitives;
+
 namespace Ha.Agent.Commands.Keys;
 
 /// <summary>

@@ -1,9 +1,14 @@
 using System.Net.Security;
 using System.Security.Authentication;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Administration.Validation;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Control;
-using Ha.Agent.Provisioning;
-using Ha.Agent.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands.Keys;
 

@@ -1,8 +1,9 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Provisioning;
+using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Keys;
 

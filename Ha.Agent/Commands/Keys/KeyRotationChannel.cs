@@ -1,6 +1,6 @@
 using System.Net.Security;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Commands.Keys;
 

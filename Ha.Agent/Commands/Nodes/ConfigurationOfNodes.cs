@@ -1,4 +1,7 @@
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.State;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Agent.Commands.Nodes;

@@ -1,8 +1,14 @@
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Administration.Validation;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Provisioning;
-using Ha.Agent.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands.Nodes;
 
@@ -20,7 +26,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         {
             return verb();
         }
-        catch (Exception e) when (e is SetupException or State.StateException)
+        catch (Exception e) when (e is SetupException or StateException)
         {
             Console.Error.WriteLine($"ha-agent: {e.Message}");
             return ExitCode.Failed;

@@ -1,3 +1,5 @@
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 using Ha.Core.Policy.Model;
 
 namespace Ha.Agent.Commands.Setup;

@@ -1,7 +1,9 @@
 using System.Net.Mail;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.Keepalived;
 
 namespace Ha.Agent.Commands.Setup;

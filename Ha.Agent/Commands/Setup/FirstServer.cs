@@ -1,7 +1,10 @@
 using System.Net.NetworkInformation;
-using Ha.Agent.Configuration;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 

@@ -1,5 +1,7 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Node.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
 

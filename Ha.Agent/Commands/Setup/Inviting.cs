@@ -1,7 +1,13 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Files;
-using Ha.Agent.Provisioning;
-using Ha.Agent.Rollouts;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
 

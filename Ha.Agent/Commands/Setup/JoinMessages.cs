@@ -1,3 +1,5 @@
+using Ha.Core.Compatibility.HeartbeatFiles;
+
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>The first message: the joining node's name and its proof of the code.</summary>

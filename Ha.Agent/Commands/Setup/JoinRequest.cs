@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Authentication;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Setup;
 

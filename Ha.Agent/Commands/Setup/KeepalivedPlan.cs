@@ -1,7 +1,15 @@
-using Ha.Agent.Provisioning;
-using Ha.Agent.Vrrp;
+using Ha.Agent.Addresses.Vrrp;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Compatibility.Vrrp;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands.Setup;
 

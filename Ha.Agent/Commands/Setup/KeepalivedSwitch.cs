@@ -1,9 +1,15 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Hooks;
-using Ha.Agent.Provisioning;
-using Ha.Agent.Vips;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Resources.Hooks;
+using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands.Setup;
 

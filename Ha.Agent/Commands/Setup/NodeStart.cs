@@ -1,6 +1,11 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Control;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,5 +1,12 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,5 +1,8 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;

@@ -1,5 +1,6 @@
-using Ha.Agent.Haproxy;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.LoadBalancing.Haproxy;
 
 namespace Ha.Agent.Commands.Setup;
 

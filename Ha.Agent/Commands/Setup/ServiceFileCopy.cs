@@ -1,4 +1,7 @@
-using Ha.Agent.Files;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Setup;
 

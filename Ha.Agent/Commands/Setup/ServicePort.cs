@@ -1,6 +1,7 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Haproxy;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Node.Configuration;
 
 namespace Ha.Agent.Commands.Setup;
 

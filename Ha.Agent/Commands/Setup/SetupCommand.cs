@@ -1,5 +1,10 @@
-using Ha.Agent.Provisioning;
-using Ha.Agent.Validation;
+using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Agent.Commands.Setup;
 

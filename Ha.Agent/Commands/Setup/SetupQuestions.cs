@@ -1,4 +1,4 @@
-using Ha.Agent.Provisioning;
+using Ha.Agent.Administration.Provisioning;
 
 namespace Ha.Agent.Commands.Setup;
 

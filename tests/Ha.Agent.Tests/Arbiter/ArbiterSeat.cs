@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Ha.Agent.Arbiter;
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model.Safety;

@@ -1,5 +1,5 @@
-using Ha.Agent.Arbiter;
-using Ha.Agent.Loop;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

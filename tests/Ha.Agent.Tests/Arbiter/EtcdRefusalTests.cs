@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Ha.Agent.Arbiter;
+using Ha.Agent.Safety.Arbiter;
 
 namespace Ha.Agent.Tests.Arbiter;
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Ha.Agent.Arbiter;
-using Ha.Agent.Interop;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Tests.Arbiter;

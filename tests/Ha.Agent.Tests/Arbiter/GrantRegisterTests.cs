@@ -1,4 +1,4 @@
-using Ha.Agent.Arbiter;
+using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text;
-using Ha.Agent.Backups;
+using Ha.Agent.Administration.Backups;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Backups;

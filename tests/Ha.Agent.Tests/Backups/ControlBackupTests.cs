@@ -1,4 +1,4 @@
-using Ha.Agent.Control;
+using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Backups;

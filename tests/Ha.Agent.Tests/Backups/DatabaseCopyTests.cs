@@ -1,4 +1,4 @@
-using Ha.Agent.Backups;
+using Ha.Agent.Administration.Backups;
 using Ha.Agent.Tests.Hosts;
 using Ha.Lab;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ha.Agent.Backups;
+using Ha.Agent.Administration.Backups;
 
 namespace Ha.Agent.Tests.Backups;
 

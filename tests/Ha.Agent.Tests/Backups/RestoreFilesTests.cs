@@ -1,8 +1,8 @@
-using Ha.Agent.Backups;
-using Ha.Agent.Files;
-using Ha.Agent.Hosting;
-using Ha.Agent.Interop;
-using Ha.Agent.Rollouts;
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Backups;

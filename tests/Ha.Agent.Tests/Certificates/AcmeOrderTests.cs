@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Certificates;
+using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

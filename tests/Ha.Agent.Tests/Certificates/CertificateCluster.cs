@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
-using Ha.Agent.Certificates;
-using Ha.Agent.Files;
-using Ha.Agent.Rollouts;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

@@ -1,7 +1,7 @@
 using System.Text;
-using Ha.Agent.Certificates;
-using Ha.Agent.Files;
-using Ha.Agent.Rollouts;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.Certificates.CertificateCluster;

@@ -1,4 +1,4 @@
-using Ha.Agent.Certificates;
+using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Tests;

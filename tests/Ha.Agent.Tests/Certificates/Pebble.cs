@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net.NetworkInformation;
-using Ha.Agent.Certificates;
+using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Certificates;
+using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.Certificates.CertificateCluster;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Ha.Agent.Certificates;
+using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

@@ -1,5 +1,5 @@
-using Ha.Agent.Clients;
-using Ha.Agent.Netlink;
+using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Linux.Netlink;
 using Ha.Core.Primitives;
 using static Ha.Agent.Tests.Clients.Connections;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Clients;
+using Ha.Agent.Addresses.Clients;
 using Ha.Core.Primitives;
 using Ha.Tests;
 

@@ -1,6 +1,6 @@
 using System.Net;
-using Ha.Agent.Interop;
-using Ha.Agent.Netlink;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
 
 namespace Ha.Agent.Tests.Clients;
 

@@ -1,6 +1,6 @@
 using System.Net;
-using Ha.Agent.Clients;
-using Ha.Agent.Netlink;
+using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Clients;

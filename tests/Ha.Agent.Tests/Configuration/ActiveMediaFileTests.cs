@@ -1,4 +1,4 @@
-using Ha.Agent.Configuration;
+using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Tests.Configuration;

@@ -1,7 +1,7 @@
 using System.Text.Json;
-using Ha.Agent.Configuration;
-using Ha.Agent.State;
-using Ha.Agent.Validation;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
 
 namespace Ha.Agent.Tests.Configuration;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Connectivity;
+using Ha.Agent.Monitoring.Connectivity;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Driver;
 

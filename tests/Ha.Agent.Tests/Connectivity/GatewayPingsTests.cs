@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Agent.Connectivity;
+using Ha.Agent.Monitoring.Connectivity;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Connectivity;

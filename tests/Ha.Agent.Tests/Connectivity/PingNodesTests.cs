@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Ha.Agent.Connectivity;
+using Ha.Agent.Monitoring.Connectivity;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Driver;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Drills;
+using Ha.Agent.Monitoring.Drills;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Drills;

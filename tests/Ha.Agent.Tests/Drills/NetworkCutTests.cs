@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Drills;
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Monitoring.Drills;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Drills;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using Ha.Agent.Control;
-using Ha.Agent.Fencing;
-using Ha.Agent.Resources;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Resources.Agents;
+using Ha.Agent.Safety.Fencing;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;

@@ -1,4 +1,4 @@
-using Ha.Agent.Fencing;
+using Ha.Agent.Safety.Fencing;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model.Safety;

@@ -1,4 +1,4 @@
-using Ha.Agent.Fencing;
+using Ha.Agent.Safety.Fencing;
 using Ha.Core.Driver;
 using Ha.Core.Model.Safety;
 using static Ha.Agent.Tests.Fencing.FencePlace;

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using Ha.Agent.Fencing;
+using Ha.Agent.Safety.Fencing;
 
 namespace Ha.Agent.Tests.Fencing;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Agent.Fencing;
+using Ha.Agent.Safety.Fencing;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Ha.Agent.Fencing;
+using Ha.Agent.Safety.Fencing;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Ha.Agent.Fencing;
-using Ha.Agent.State;
+using Ha.Agent.Node.State;
+using Ha.Agent.Safety.Fencing;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;

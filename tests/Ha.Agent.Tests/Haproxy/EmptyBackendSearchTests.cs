@@ -1,4 +1,4 @@
-using Ha.Agent.Haproxy;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.Service.HaproxySamples;
 

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Ha.Agent.Haproxy;
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -166,7 +166,7 @@ internal sealed class HaproxyBench : IDisposable
         }
     }
 
-    public void Signal(int process, int signal) => Assert.Equal(0, Ha.Agent.Interop.Libc.Kill(process, signal));
+    public void Signal(int process, int signal) => Assert.Equal(0, Ha.Agent.Linux.Interop.Libc.Kill(process, signal));
 
     /// <summary>Waits for an input that fits.</summary>
     public T Await<T>(Func<T, bool> fits, string what)

@@ -1,4 +1,4 @@
-using Ha.Agent.Haproxy;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Agent.Haproxy;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Haproxy;

@@ -1,5 +1,5 @@
-using Ha.Agent.Haproxy;
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

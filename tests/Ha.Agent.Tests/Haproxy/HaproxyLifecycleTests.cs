@@ -1,5 +1,5 @@
-using Ha.Agent.Haproxy;
-using Ha.Agent.Interop;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Haproxy;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

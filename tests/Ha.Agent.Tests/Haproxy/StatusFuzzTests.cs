@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.Haproxy;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Core.Contracts;
 using Ha.Tests;
 

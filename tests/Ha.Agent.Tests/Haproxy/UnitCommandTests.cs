@@ -1,5 +1,5 @@
-using Ha.Agent.Haproxy;
-using Ha.Agent.Systemd;
+using Ha.Agent.Linux.Systemd;
+using Ha.Agent.LoadBalancing.Haproxy;
 
 namespace Ha.Agent.Tests.Haproxy;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.Health;
+using Ha.Agent.Monitoring.Checks;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests.Health;

@@ -1,6 +1,6 @@
 using System.Text;
-using Ha.Agent.Fencing;
-using Ha.Agent.Resources;
+using Ha.Agent.Resources.Agents;
+using Ha.Agent.Safety.Fencing;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

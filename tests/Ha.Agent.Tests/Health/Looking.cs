@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Agent.Health;
+using Ha.Agent.Monitoring.Checks;
 using Ha.Core.Catalog;
 using Ha.Core.Model;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Health;
+using Ha.Agent.Monitoring.Checks;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 

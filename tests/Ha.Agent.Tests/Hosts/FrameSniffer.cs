@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
+using Ha.Agent.Linux.Interop;
 
 namespace Ha.Agent.Tests.Hosts;
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Programs;
 
 namespace Ha.Agent.Tests.Hosts;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Incidents;
+using Ha.Agent.Monitoring.Incidents;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Incidents;
 

@@ -1,4 +1,4 @@
-using Ha.Agent.Interop;
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Interop;

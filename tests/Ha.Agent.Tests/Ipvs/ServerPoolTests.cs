@@ -1,4 +1,4 @@
-using Ha.Agent.Ipvs;
+using Ha.Agent.LoadBalancing.Ipvs;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Ha.Agent.Journal;
-using Ha.Agent.State;
+using Ha.Agent.Node.Journal;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.State;
 using Ha.Core.Catalog;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Agent.Journal;
+using Ha.Agent.Node.Journal;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

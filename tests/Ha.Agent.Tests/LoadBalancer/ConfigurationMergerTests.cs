@@ -1,5 +1,5 @@
-using Ha.Agent.Control;
-using Ha.Agent.LoadBalancer;
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.Node.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Merges;
 using Ha.Core.Configuration.Documents;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ha.Agent.Haproxy;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.LoadBalancer;

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;

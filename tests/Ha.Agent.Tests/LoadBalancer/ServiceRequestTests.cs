@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using Ha.Agent.LoadBalancer;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
-using Ha.Agent.Haproxy;
-using Ha.Agent.LoadBalancer;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Service;
 using Ha.Core.Configuration.LoadBalancer;

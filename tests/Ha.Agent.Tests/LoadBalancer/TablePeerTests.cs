@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Agent.LoadBalancer;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;

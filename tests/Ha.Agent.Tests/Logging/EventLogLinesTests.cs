@@ -1,4 +1,4 @@
-using Ha.Agent.Logging;
+using Ha.Agent.Node.Logging;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

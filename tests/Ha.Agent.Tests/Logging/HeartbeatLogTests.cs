@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Text;
-using Ha.Agent.Logging;
-using Ha.Agent.State;
+using Ha.Agent.Node.Logging;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Ha.Agent.Logging;
+using Ha.Agent.Node.Logging;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using static Ha.Core.Contracts.ResourceState;

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Ha.Agent.Interop;
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Media;

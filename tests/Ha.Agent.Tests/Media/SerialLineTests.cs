@@ -1,4 +1,4 @@
-using Ha.Agent.Media;
+using Ha.Agent.Node.Media;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Primitives;
 using Ha.Core.Protocol.Packets;

@@ -1,6 +1,6 @@
 using System.Net;
-using Ha.Agent.Interop;
-using Ha.Agent.Media;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Node.Media;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Tests;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Ha.Agent.Certificates;
-using Ha.Agent.Files;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Merges;

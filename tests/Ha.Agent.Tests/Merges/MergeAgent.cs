@@ -1,10 +1,10 @@
 using System.Net;
-using Ha.Agent.Certificates;
-using Ha.Agent.Control;
-using Ha.Agent.Files;
-using Ha.Agent.LoadBalancer;
-using Ha.Agent.Rollouts;
-using Ha.Agent.State;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using Ha.Agent.LoadBalancer;
-using Ha.Agent.Rollouts;
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.ManagedFiles.Rollouts;
 
 namespace Ha.Agent.Tests.Merges;
 

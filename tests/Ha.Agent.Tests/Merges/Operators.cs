@@ -1,7 +1,7 @@
 using System.Text;
-using Ha.Agent.Files;
-using Ha.Agent.LoadBalancer;
-using Ha.Agent.Rollouts;
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;

@@ -1,5 +1,5 @@
-using Ha.Agent.Rollouts;
-using Ha.Agent.State;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.State;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;

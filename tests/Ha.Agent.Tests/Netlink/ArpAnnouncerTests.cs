@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Net;
-using Ha.Agent.Netlink;
+using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Netlink;

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Net;
-using Ha.Agent.Netlink;
+using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Primitives;

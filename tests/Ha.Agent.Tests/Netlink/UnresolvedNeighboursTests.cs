@@ -1,4 +1,4 @@
-using Ha.Agent.Netlink;
+using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Primitives;
 

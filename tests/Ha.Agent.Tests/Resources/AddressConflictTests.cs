@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Ha.Agent.Interop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Vips;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Agent.Fencing;
-using Ha.Agent.Hosting;
-using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
+using Ha.Agent.Safety.Fencing;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Model;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

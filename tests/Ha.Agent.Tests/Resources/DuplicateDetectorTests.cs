@@ -1,5 +1,5 @@
-using Ha.Agent.Netlink;
-using Ha.Agent.Vips;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Netlink;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Agent.Vips;
+using Ha.Agent.Addresses.Vips;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

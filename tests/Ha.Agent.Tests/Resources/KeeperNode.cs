@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Clients;
-using Ha.Agent.Loop;
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
+using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Vips;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Scheduling;

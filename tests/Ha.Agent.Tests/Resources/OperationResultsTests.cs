@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;

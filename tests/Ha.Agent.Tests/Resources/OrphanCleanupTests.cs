@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Interop;
-using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

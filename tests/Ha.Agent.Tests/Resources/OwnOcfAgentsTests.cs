@@ -1,5 +1,5 @@
-using Ha.Agent.Ocf;
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Ocf;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

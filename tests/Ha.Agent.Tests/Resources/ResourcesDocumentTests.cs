@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.Resources;
+using Ha.Agent.Resources.Agents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Primitives;
 

@@ -1,5 +1,5 @@
-using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

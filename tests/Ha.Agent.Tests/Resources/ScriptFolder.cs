@@ -1,4 +1,4 @@
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Programs;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Model;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
-using Ha.Agent.Interop;
-using Ha.Agent.Programs;
-using Ha.Agent.Resources;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Agents;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

@@ -1,6 +1,6 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.Programs;
-using Ha.Agent.Systemd;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Linux.Systemd;
+using Ha.Agent.Node.Configuration;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

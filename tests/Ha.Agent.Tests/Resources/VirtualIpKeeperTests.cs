@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Ha.Agent.Netlink;
+using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

@@ -1,7 +1,7 @@
-using Ha.Agent.Netlink;
-using Ha.Agent.Programs;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Vips;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

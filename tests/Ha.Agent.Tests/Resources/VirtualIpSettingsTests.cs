@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
-using Ha.Agent.Vips;
+using Ha.Agent.Addresses.Vips;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Resources;

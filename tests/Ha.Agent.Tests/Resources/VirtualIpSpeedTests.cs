@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using Ha.Agent.Interop;
-using Ha.Agent.Netlink;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Vips;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;

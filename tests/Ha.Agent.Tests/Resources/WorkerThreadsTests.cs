@@ -1,4 +1,4 @@
-using Ha.Agent.Programs;
+using Ha.Agent.Linux.Programs;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Resources;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Ha.Agent.Programs;
-using Ha.Agent.Respawn;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Resources.Respawn;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;

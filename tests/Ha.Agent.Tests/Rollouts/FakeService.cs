@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Agent.Files;
-using Ha.Agent.Rollouts;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Rollouts;

@@ -1,4 +1,4 @@
-using Ha.Agent.Rollouts;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Contracts;
 using Ha.Tests;
 

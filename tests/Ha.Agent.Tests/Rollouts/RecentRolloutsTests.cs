@@ -1,4 +1,4 @@
-using Ha.Agent.Rollouts;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 

@@ -1,5 +1,5 @@
-using Ha.Agent.Files;
-using Ha.Agent.Rollouts;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Rollouts;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
-using Ha.Agent.Files;
-using Ha.Agent.Rollouts;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

@@ -1,5 +1,5 @@
-using Ha.Agent.Haproxy;
-using Ha.Agent.Service;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

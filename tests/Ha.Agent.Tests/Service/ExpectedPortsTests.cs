@@ -1,4 +1,4 @@
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Probes;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

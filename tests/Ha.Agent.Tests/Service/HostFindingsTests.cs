@@ -1,5 +1,5 @@
-using Ha.Agent.Incidents;
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Incidents;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 

@@ -1,6 +1,6 @@
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Core.Contracts;
-using static Ha.Agent.Service.AttemptOutcome;
+using static Ha.Agent.Monitoring.Probes.AttemptOutcome;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;

@@ -1,4 +1,4 @@
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using static Ha.Agent.Tests.Service.ProbedCluster;

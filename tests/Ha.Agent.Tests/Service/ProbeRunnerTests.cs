@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.Service.ProbedCluster;

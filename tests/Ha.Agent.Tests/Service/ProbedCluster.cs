@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using Ha.Agent.Service;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;

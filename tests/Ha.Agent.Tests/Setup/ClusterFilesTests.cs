@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Configuration;
-using Ha.Agent.Hosting;
-using Ha.Agent.Provisioning;
-using Ha.Agent.State;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;

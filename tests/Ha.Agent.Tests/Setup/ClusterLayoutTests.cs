@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Hosting;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;

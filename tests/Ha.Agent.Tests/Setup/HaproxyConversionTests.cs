@@ -1,8 +1,8 @@
 using System.Text;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Configuration;
-using Ha.Agent.Provisioning;
-using Ha.Agent.State;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Model;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Provisioning;
 
 namespace Ha.Agent.Tests.Setup;
 

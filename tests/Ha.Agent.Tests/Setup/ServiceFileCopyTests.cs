@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Agent.Interop;
-using Ha.Agent.Provisioning;
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.Setup;

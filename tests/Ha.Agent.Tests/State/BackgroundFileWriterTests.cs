@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Ha.Agent.State;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 

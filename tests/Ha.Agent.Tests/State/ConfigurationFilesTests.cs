@@ -1,8 +1,8 @@
-using Ha.Agent.Configuration;
-using Ha.Agent.State;
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Configuration;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Validation;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;

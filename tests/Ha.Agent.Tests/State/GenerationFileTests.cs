@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.State;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.State;

@@ -1,4 +1,4 @@
-using Ha.Agent.State;
+using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 
 namespace Ha.Agent.Tests.State;

@@ -1,8 +1,8 @@
 using System.Text;
+using Ha.Agent.Addresses.Vrrp;
 using Ha.Agent.Commands;
-using Ha.Agent.Hosting;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Tests.Hosts;
-using Ha.Agent.Vrrp;
 using Ha.Core.Compatibility.Vrrp;
 using Ha.Core.Configuration.Documents;
 using Ha.Tests;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ha.Api.Incidents;
+using Ha.Api.Monitoring.Incidents;
 using static Ha.Api.Tests.Incidents.SampleIncidents;
 
 namespace Ha.Api.Tests.Incidents;

@@ -1,4 +1,4 @@
-using Ha.Api.Incidents;
+using Ha.Api.Monitoring.Incidents;
 using static Ha.Api.Tests.Incidents.SampleIncidents;
 
 namespace Ha.Api.Tests.Incidents;

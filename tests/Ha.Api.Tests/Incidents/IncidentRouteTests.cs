@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Api.Incidents;
+using Ha.Api.Monitoring.Incidents;
 using Microsoft.Extensions.DependencyInjection;
 using static Ha.Api.Tests.Incidents.SampleIncidents;
 

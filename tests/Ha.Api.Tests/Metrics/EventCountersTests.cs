@@ -1,4 +1,4 @@
-using Ha.Api.Metrics;
+using Ha.Api.Monitoring.Metrics;
 using Ha.Core.Catalog;
 using static Ha.Core.Catalog.CauseKind;
 using static Ha.Core.Catalog.MoveKind;

@@ -1,4 +1,4 @@
-using Ha.Api.Metrics;
+using Ha.Api.Monitoring.Metrics;
 
 namespace Ha.Api.Tests.Metrics;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Ha.Api.Metrics;
+using Ha.Api.Monitoring.Metrics;
 using static Ha.Api.Tests.Incidents.SampleIncidents;
 
 namespace Ha.Api.Tests.Metrics;

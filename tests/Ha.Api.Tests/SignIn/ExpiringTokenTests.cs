@@ -1,4 +1,4 @@
-using Ha.Api.Users;
+using Ha.Api.Access.Users;
 
 namespace Ha.Api.Tests.SignIn;
 

@@ -1,7 +1,8 @@
 using System.Net;
-using Ha.Api.Audit;
-using Ha.Api.SignIn;
-using Ha.Api.Users;
+using Ha.Api.Access.Audit;
+using Ha.Api.Access.Security;
+using Ha.Api.Access.SignIn;
+using Ha.Api.Access.Users;
 using Ha.Tests;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -229,7 +230,7 @@ public sealed class PasswordTests
             .ReadAsync<Person>();
         var clock = new MovableClock();
         var sessions = ActivatorUtilities.CreateInstance<Sessions>(api.Parts, clock);
-        var holders = ActivatorUtilities.CreateInstance<Security.TokenHolders>(api.Parts, sessions, clock);
+        var holders = ActivatorUtilities.CreateInstance<TokenHolders>(api.Parts, sessions, clock);
         var account = api.Parts.GetRequiredService<AccountStore>().All.Records.Single();
         var (session, challenge) = (sessions.Begin(account).Token!, sessions.Challenge(account).Challenge!);
 

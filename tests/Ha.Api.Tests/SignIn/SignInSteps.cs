@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ha.Api.Audit;
-using Ha.Api.Users;
+using Ha.Api.Access.Audit;
+using Ha.Api.Access.Users;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests.SignIn;

@@ -1,6 +1,6 @@
-using Ha.Api.Hosting;
-using Ha.Api.SignIn;
-using Ha.Api.Users;
+using Ha.Api.Access.SignIn;
+using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Hosting;
 using Ha.Tests;
 using Microsoft.Extensions.DependencyInjection;
 using static Ha.Api.Tests.SignIn.SignInSteps;

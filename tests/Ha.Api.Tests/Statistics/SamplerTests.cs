@@ -1,4 +1,4 @@
-using Ha.Api.Statistics;
+using Ha.Api.Monitoring.Statistics;
 
 namespace Ha.Api.Tests.Statistics;
 

@@ -1,4 +1,5 @@
-using Ha.Api.Statistics;
+using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Monitoring.Statistics;
 using static Ha.Api.Tests.Statistics.StatisticsNode;
 
 namespace Ha.Api.Tests.Statistics;
@@ -85,7 +86,7 @@ public sealed class SeriesTests : IDisposable
         second.Store.Dispose();
         File.WriteAllText(second.Path, new string('x', 8192));
 
-        Assert.True(Storage.SqliteFault.IsStorageFault(Record.Exception(() => second.Rates("1h"))!));
+        Assert.True(SqliteFault.IsStorageFault(Record.Exception(() => second.Rates("1h"))!));
         second.Record(1, Traffic(9));
         second.Pull(first);
 

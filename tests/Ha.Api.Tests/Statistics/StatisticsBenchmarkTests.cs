@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Numerics;
-using Ha.Api.Statistics;
+using Ha.Api.Monitoring.Statistics;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 

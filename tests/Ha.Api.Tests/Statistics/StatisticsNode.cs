@@ -1,5 +1,5 @@
-using Ha.Api.Hosting;
-using Ha.Api.Statistics;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Monitoring.Statistics;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests.Statistics;

@@ -1,5 +1,5 @@
 using System.Net;
-using Ha.Api.Statistics;
+using Ha.Api.Monitoring.Statistics;
 using Ha.Api.Tests.Incidents;
 using Microsoft.Extensions.DependencyInjection;
 

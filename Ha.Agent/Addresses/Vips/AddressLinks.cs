@@ -1,0 +1,190 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>
+/// Tracks what a virtual IP lacks on this node: its interface, a carrier or its network. That is a condition to wait
+/// for, not a failure. An owned address stays with this node, and is restored when its interface returns.
+/// </summary>
+internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
+    VirtualIpResource resource, EventRateLimit rateLimit)
+{
+    /// <summary>A fallback for changes of which the kernel sends no notification.</summary>
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan OrderPause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan WaitingPollInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long an interface that works may be without an address of this host: a slow DHCP server.</summary>
+    private static readonly TimeSpan NetworkTimeout = TimeSpan.FromSeconds(10);
+
+    public static void NoteLink(ManagedAddress vip, in NetworkChange change)
+    {
+        var link = change.Link!;
+        var own = link.Index == vip.PlaceIndex || link.Name == vip.Settings.Interface;
+        if (!own && vip.WaitsFor is { IsNone: true }) return;
+        vip.CheckAt = default;
+        // A carrier loss counts even if it has ended by the next check.
+        if (own && vip.LackedSince == MonotonicTime.Never
+            && (change.Kind == NetworkChangeKind.LinkGone || link is not { IsUp: true, HasCarrier: true }))
+            vip.LackedSince = LoopClocks.Monotonic;
+    }
+
+    /// <summary>
+    /// A restart of the network takes the host's own addresses first, then those that the cluster has put there.
+    /// </summary>
+    public void NoteOwnAddress(in NetworkChange change)
+    {
+        if (change.Kind is not (NetworkChangeKind.Address or NetworkChangeKind.AddressGone)) return;
+        var (address, on) = (change.Address!, change.InterfaceIndex);
+        if (address.IsIPv6LinkLocal || !addresses.IsHostAddress(address)) return;
+        var there = change.Kind == NetworkChangeKind.Address;
+        bool? wasLast = null;
+        foreach (var vip in addresses.All)
+        {
+            if (vip.Settings.Address.AddressFamily != address.AddressFamily) continue;
+            if (vip.PlaceIndex == on)
+            {
+                if (there) (vip.NetworkAwaitedUntil, vip.OrderChecks) = (default, VirtualIpResource.OrderChecks);
+                else if (wasLast ??= !HasOwnAddress(on, address.AddressFamily))
+                    vip.NetworkAwaitedUntil = LoopClocks.Monotonic + NetworkTimeout;
+                vip.CheckAt = default;
+            }
+            else if (there && vip.WaitsFor is not { IsNone: true })
+            {
+                vip.CheckAt = default;
+            }
+        }
+    }
+
+    public void CheckPlacement(ManagedAddress vip, MonotonicTime now)
+    {
+        if (now < vip.CheckAt || vip.Phase is AddressPhase.Unknown or AddressPhase.Probing) return;
+        // Also when the kernel does not answer.
+        vip.CheckAt = now + WaitingPollInterval;
+        var course = vip.Course;
+        var place = resource.Place(vip);
+        WaitCondition lack;
+        lock (vip.Gate)
+        {
+            if (vip.Course != course)
+            {
+                vip.CheckAt = default;
+                return;
+            }
+
+            lack = place.WaitsFor.IsNone ? vip.ForeignCondition : place.WaitsFor;
+            if (place.Link is { } link) vip.PlaceIndex = link.Index;
+            if (!lack.IsNone && vip.NetworkAwaitedUntil != default
+                && place.Link is not { IsUp: true, HasCarrier: true })
+                vip.NetworkAwaitedUntil = now + NetworkTimeout;
+            if (!lack.IsNone && !Lacks(vip, place.Link, now)) return;
+            // A periodic announcement could otherwise be the first frame when the link returns.
+            if (!lack.IsNone && vip.IsServing) resource.Silence(vip);
+            if (vip.Phase == AddressPhase.Held) vip.Link = place.Link ?? vip.Link;
+            if (lack.IsNone) lack = HasAll(vip, now);
+            if (!lack.IsNone && vip.AwayFor is not null) vip.AwaitNetwork(lack);
+            if (vip.WaitsFor == lack) return;
+            vip.WaitsFor = lack;
+        }
+
+        callbacks.Post(new ConditionSeen(vip.Resource, lack));
+    }
+
+    public void AnnounceAfterReturn(ManagedAddress vip, MonotonicTime now)
+    {
+        vip.AnnounceAt = MonotonicTime.Never;
+        lock (vip.Gate)
+        {
+            if (!vip.IsServing) return;
+            // The periodic announcements have stopped with the link, and only this one resumes them.
+            if (!callbacks.MayClaim())
+            {
+                vip.AnnounceAt = now + AddressLeases.NoAuthorityPause;
+                return;
+            }
+
+            vip.AnnouncedAt = now;
+            resource.AnnounceAgain(vip);
+        }
+    }
+
+    private static TimeSpan Debounce(ManagedAddress vip, NetworkInterface? link) => vip.Settings.CarrierDebounce
+        ?? (link?.Kind is "bond" or "team" ? TimeSpan.FromMilliseconds(500) : TimeSpan.Zero);
+
+    private bool HasOwnAddress(int interfaceIndex, AddressFamily family) => routes.ListAddresses().Exists(own =>
+        own.InterfaceIndex == interfaceIndex && own.Address.AddressFamily == family && !own.Address.IsIPv6LinkLocal
+        && addresses.IsHostAddress(own.Address));
+
+    /// <summary>False during the debounce time of a carrier loss.</summary>
+    private static bool Lacks(ManagedAddress vip, NetworkInterface? link, MonotonicTime now)
+    {
+        vip.AnnounceAt = MonotonicTime.Never;
+        if (vip.LackedSince == MonotonicTime.Never) vip.LackedSince = now;
+        var reportAt = vip.LackedSince + Debounce(vip, link);
+        if (vip.WaitsFor is not { IsNone: true } || now >= reportAt) return true;
+        vip.CheckAt = MonotonicTime.Min(vip.CheckAt, reportAt);
+        return false;
+    }
+
+    /// <summary>Restores or announces the address once its link works. Returns any remaining condition.</summary>
+    private WaitCondition HasAll(ManagedAddress vip, MonotonicTime now)
+    {
+        vip.CheckAt = now + PollInterval;
+        var lacked = vip.LackedSince != MonotonicTime.Never;
+        vip.LackedSince = MonotonicTime.Never;
+        if (vip.Phase != AddressPhase.Held) return WaitCondition.None;
+        if (vip.AwayFor is not null) return PutBack(vip, now);
+        if (vip.OrderChecks > 0 && callbacks.MayClaim())
+        {
+            vip.OrderChecks = resource.PutBehindOwn(vip, addresses.IsHostAddress) ? 0 : vip.OrderChecks - 1;
+            if (vip.OrderChecks > 0) vip.CheckAt = now + OrderPause;
+        }
+
+        // A link that flaps is not answered by a storm.
+        if (lacked)
+        {
+            vip.AnnounceAt = MonotonicTime.Max(
+                now + callbacks.ReturnDelay(vip.Resource), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
+        }
+
+        return WaitCondition.None;
+    }
+
+    private WaitCondition PutBack(ManagedAddress vip, MonotonicTime now)
+    {
+        if (!callbacks.MayClaim())
+        {
+            vip.CheckAt = now + AddressLeases.NoAuthorityPause;
+            return WaitCondition.None;
+        }
+
+        var result = resource.Run(vip, OperationKind.Start);
+        if (result.Outcome == OperationOutcome.Succeeded)
+        {
+            vip.AnnouncedAt = now;
+            if (rateLimit.Allows(EventKind.AddressRestored, vip.Resource, out var repeats))
+            {
+                callbacks.Report(EventKind.AddressRestored, EventSeverity.Info, vip.Resource,
+                    VirtualIpMessages.VipRestoredAfterReconfiguration(vip.AddressText, vip.Link!.Name, repeats));
+            }
+        }
+        else if (!result.WaitsFor.IsNone)
+        {
+            vip.CheckAt = now + WaitingPollInterval;
+        }
+        else
+        {
+            vip.MarkLost(result.Output);
+            callbacks.Post(
+                new ResourceDisturbed(vip.Resource, VirtualIpMessages.VipNotRestored(vip.AddressText, result.Output)));
+        }
+
+        return result.WaitsFor;
+    }
+}

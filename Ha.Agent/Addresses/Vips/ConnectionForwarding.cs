@@ -1,0 +1,106 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>
+/// The new owner's side of a drain: it forwards the packets of older connections to the node that serves them. When it
+/// cannot, it has those connections reset, because their clients would wait for ever.
+/// </summary>
+internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocket routes, VirtualIpResource resource,
+    ClientConnections connections, DrainEvents events)
+{
+    private const int MaxEgressInterfaces = 16;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The other node has reported its clients by then.</summary>
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(2);
+
+    public void PassOn(ManagedAddress vip, string from)
+    {
+        if (resource.FindPlacement(vip).Link is not { IsShared: true } link) return;
+        callbacks.Comes(vip.Settings.Address, link.Index);
+        var connected = vip.Left is null ? [] : connections.Read(vip);
+        var (hardware, now) = (HardwareBehind(vip, from), LoopClocks.Monotonic);
+        var problem = hardware is null ? DrainMessages.DrainPeerInterfaceUnknown(from)
+            : !DrainRules.CanName(link) ? DrainMessages.DrainInterfaceNameUnsupported(link.Name)
+            : DrainEvents.AsCause(
+                Track(vip, link, new DrainRules(vip.Settings.Address).Forward(link, hardware, connected)));
+        if (problem is not null) AbandonClients(vip, from, problem);
+        else vip.PassedOn =
+            new PassedOn(from, link, hardware!, now, now + vip.Settings.Drain + ConnectionDrains.TakeoverTimeout);
+    }
+
+    // Of several interfaces of a node, the one that answers for the address.
+    public string? HardwareBehind(ManagedAddress vip, string node)
+    {
+        var hardware = callbacks.HardwareOf(node);
+        return vip.Reported?.Hardware is { Length: > 0 } seen && hardware.Contains(seen) ? seen
+            : hardware is [var only] ? only : null;
+    }
+
+    public void AdvanceForwarding(ManagedAddress vip, PassedOn passed, MonotonicTime now)
+    {
+        passed.NextPoll = now + PollInterval;
+        var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
+            || (now - passed.Since >= ReportTimeout && !callbacks.HasClients(passed.Node, vip.Resource))
+            || callbacks.IsGone(passed.Node);
+        if (isOver) EndForwarding(vip);
+    }
+
+    // Clients of a node that is gone get their reset from this one.
+    public void EndForwarding(ManagedAddress vip)
+    {
+        callbacks.Paths.Remove(new DrainRules(vip.Settings.Address).Forwarding);
+        vip.PassedOn = null;
+    }
+
+    // In two steps: a connection that opened between the listing and the tracking would be forwarded, and break.
+    public void RestoreForwarding(ManagedAddress vip, PassedOn passed)
+    {
+        var problem = DrainEvents.AsCause(Track(vip, passed.Link));
+        var connected = connections.Read(vip);
+        problem ??= connected.Count > DrainRules.MaxKnown
+            ? DrainMessages.DrainTooManyConnections(DrainRules.MaxKnown)
+            : DrainEvents.AsCause(callbacks.Paths.Run(
+                new DrainRules(vip.Settings.Address).Forward(passed.Link, passed.Hardware, connected)));
+        if (problem is null)
+        {
+            events.ReportRestoredRules(vip, wereReset: true);
+            return;
+        }
+
+        EndForwarding(vip);
+        AbandonClients(vip, passed.Node, DrainMessages.DrainRulesLost(problem));
+    }
+
+    private string? Track(ManagedAddress vip, NetworkInterface link, string commands = "")
+    {
+        var rules = new DrainRules(vip.Settings.Address);
+        // Before Linux 5.16 the first attempt fails.
+        return callbacks.Paths.Install(
+            rules.Tracking(link, EgressInterfaces(link), vip.Settings.Drain), commands) is null
+            ? null
+            : callbacks.Paths.Install(rules.Tracking(link, [], vip.Settings.Drain), commands);
+    }
+
+    // A request from the address may leave by another interface than the one that its reply arrives on.
+    private List<NetworkInterface> EgressInterfaces(NetworkInterface link) =>
+    [
+        .. routes.ListInterfaces()
+            .Where(other => other is { IsUp: true, IsLoopback: false, IsPort: false } && other.Index != link.Index
+                && DrainRules.CanName(other))
+            .OrderBy(static other => other.Kind == "veth").Prepend(link).Take(MaxEgressInterfaces),
+    ];
+
+    private void AbandonClients(ManagedAddress vip, string node, Message problem)
+    {
+        callbacks.AbandonClients(node, vip.Settings.Address);
+        events.ReportDrain(
+            vip, EventSeverity.Warning, DrainMessages.DrainForwardingFailed(vip.AddressText, node, problem));
+    }
+}

@@ -1,0 +1,157 @@
+using Ha.Agent.Linux.Netlink;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>An nftables table of the agent.</summary>
+internal sealed record FilterTable(string Family, string Name, string Body = "")
+{
+    /// <summary>Deletes the table, whether or not it exists.</summary>
+    public string Removal => $"add table {Family} {Name}\ndelete table {Family} {Name}\n";
+
+    /// <summary>Creates the table, or adds to it.</summary>
+    public string Definition => $"table {Family} {Name} {{\n{Body}\n}}\n";
+}
+
+/// <summary>
+/// The nftables rules that keep connections apart while a virtual IP is on two nodes. The syntax is that of nft 0.9.8,
+/// except for the egress hook.
+/// </summary>
+internal sealed class DrainRules(IPAddress vip)
+{
+    public const string SilentPrefix = "ha_silent_";
+    public const string ForwardingPrefix = "ha_pass_";
+    public const string LocalPrefix = "ha_local_";
+    public const string ReturningPrefix = "ha_return_";
+
+    /// <summary>nft needs a fifth of a second for so many set elements, and its timeout is one second.</summary>
+    public const int MaxKnown = 16_384;
+
+    /// <summary>Five minutes of 3,000 connections a second. The kernel allocates about 100 bytes for each.</summary>
+    private const int MaxNew = 1 << 20;
+
+    private readonly IPAddress address = WithoutZone(vip);
+    private readonly bool isFour = vip.AddressFamily == AddressFamily.InterNetwork;
+
+    private string Ip => isFour ? "ip" : "ip6";
+
+    /// <summary>The address as it appears in table names.</summary>
+    public string Suffix => Convert.ToHexStringLower(address.GetAddressBytes());
+
+    /// <summary>Whether an interface name is safe between quotes.</summary>
+    public static bool CanName(NetworkInterface link) =>
+        link.Name.All(static letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_' or ':' or '@');
+
+    /// <summary>
+    /// Old node: ignores ARP and neighbour solicitations for the address. Its own queries get another source, because
+    /// the neighbours would learn the address from them.
+    /// </summary>
+    /// <param name="linkLocal">The interface's own IPv6 address; null for IPv4, or if there is none.</param>
+    public FilterTable Silence(IPAddress? linkLocal = null) => isFour
+        ? new("arp", SilentPrefix + Suffix, $$"""
+            chain incoming { type filter hook input priority 0; arp daddr ip {{address}} drop; }
+            chain outgoing { type filter hook output priority 0; arp saddr ip {{address}} arp saddr ip set 0.0.0.0; }
+            """)
+        : new("ip6", SilentPrefix + Suffix, $$"""
+            chain incoming { type filter hook input priority 0;
+              icmpv6 type nd-neighbor-solicit @th,64,128 0x{{Suffix}} drop; }
+            chain outgoing { type filter hook output priority 0; {{HideSource(linkLocal)}}; }
+            """);
+
+    /// <summary>The rule that gives this node's own queries from the address another source.</summary>
+    /// <param name="linkLocal">The interface's own IPv6 address; null for IPv4, or if there is none.</param>
+    public string HideSource(IPAddress? linkLocal) => isFour
+        ? $"arp operation request arp saddr ip {address} arp saddr ip set 0.0.0.0"
+        : $"icmpv6 type nd-neighbor-solicit ip6 saddr {address} "
+            + (linkLocal is null ? "drop" : $"ip6 saddr set {WithoutZone(linkLocal)}");
+
+    /// <summary>
+    /// New node: records its own connections in a set, whichever side opens them. The egress hook sees packets after
+    /// any NAT. Without that hook (before Linux 5.16) every SYN-ACK counts as the reply to this node.
+    /// </summary>
+    /// <param name="egress">The interfaces that packets from the address may leave by; empty: no egress hook.</param>
+    public FilterTable Tracking(NetworkInterface link, IReadOnlyList<NetworkInterface> egress, TimeSpan drain)
+    {
+        var opens = egress.Count > 0 ? "tcp flags & (syn|ack) == syn" : "tcp flags & syn == syn";
+        var body = new StringBuilder($$"""
+            set met { {{SetType(drain)}} size {{MaxNew}}; }
+            chain incoming { type filter hook ingress device "{{link.Name}}" priority -500;
+              {{ToAddress}} {{opens}} update @met { {{Inbound}} } accept
+              {{ToAddress}} {{Inbound}} @met accept
+            }
+            """);
+        foreach (var device in egress)
+        {
+            body.Append(CultureInfo.InvariantCulture, $$"""
+
+                chain outgoing{{device.Index}} { type filter hook egress device "{{device.Name}}" priority 500;
+                  {{Ip}} saddr {{address}} meta l4proto tcp update @met { {{Ip}} daddr . tcp dport . tcp sport }
+                }
+                """);
+        }
+
+        return Forwarding with { Body = body.ToString() };
+    }
+
+    /// <summary>The table of <see cref="Tracking"/>, without content.</summary>
+    public FilterTable Forwarding => new("netdev", ForwardingPrefix + Suffix);
+
+    /// <summary>New node: completes <see cref="Tracking"/>, so that all other TCP packets go to the old node.</summary>
+    /// <param name="hardware">The old node's hardware address, as <c>02:00:00:00:00:01</c>.</param>
+    /// <param name="known">Connections that this node had before the tracking began.</param>
+    public string Forward(NetworkInterface link, string hardware, IReadOnlyCollection<ClientConnection> known)
+    {
+        var table = $"netdev {Forwarding.Name}";
+        var elements = string.Join(", ", known.Take(MaxKnown).Select(static connection => string.Create(
+            CultureInfo.InvariantCulture,
+            $"{ClientConnection.Show(connection.Client)} . {connection.ClientPort} . {connection.OwnPort}")));
+        // After a switchover and a failback both nodes forward: a packet that neither knows must not circle.
+        return (known.Count == 0 ? "" : $"add element {table} met {{ {elements} }}\n")
+            + $"add rule {table} incoming {ToAddress} ether saddr != {hardware} ether saddr set {link.HardwareText} "
+            + $"ether daddr set {hardware} fwd to \"{link.Name}\"\n";
+    }
+
+    /// <summary>The table of <see cref="LocalClients"/>, without content.</summary>
+    public FilterTable Local => new("netdev", LocalPrefix + Suffix);
+
+    /// <summary>
+    /// Old node: sends the new connections of its own programs to the new node. The address is still local, so they
+    /// arrive on the loopback interface. A client that uses the virtual IP as its source gets the node's own address.
+    /// </summary>
+    /// <param name="own">This node's own address on that interface.</param>
+    public FilterTable LocalClients(NetworkInterface link, IPAddress own, string hardware, TimeSpan drain)
+    {
+        var (to, flow) = ($"{Ip} daddr {address}", $"{Ip} saddr . th sport . th dport");
+        // "ether" does not match on the loopback interface, although its frames have an Ethernet header.
+        static string Raw(string mac) => "0x" + mac.Replace(":", "", StringComparison.Ordinal);
+        return Local with
+        {
+            Body = $$"""
+                set fresh { {{SetType(drain)}} size {{MaxNew}}; }
+                chain away {
+                  {{Ip}} saddr {{address}} {{Ip}} saddr set {{WithoutZone(own)}}
+                  @ll,0,48 set {{Raw(hardware)}} @ll,48,48 set {{Raw(link.HardwareText)}} fwd to "{{link.Name}}"
+                }
+                chain outgoing { type filter hook ingress device "lo" priority -500;
+                  {{to}} tcp flags & (syn|ack) == syn update @fresh { {{flow}} } goto away
+                  {{to}} meta l4proto udp update @fresh { {{flow}} } goto away
+                  {{to}} meta l4proto tcp {{flow}} @fresh goto away
+                }
+                chain incoming { type filter hook ingress device "{{link.Name}}" priority -490;
+                  {{Ip}} daddr {{WithoutZone(own)}} meta l4proto { tcp, udp } {{Ip}} saddr {{address}} {{Ip
+                      }} saddr . th dport . th sport @fresh {{Ip}} daddr set {{address}}
+                }
+                """,
+        };
+    }
+
+    private string ToAddress => $"{Ip} daddr {address} meta l4proto tcp";
+
+    // A client may use one port of its own for several services at once.
+    private string Inbound => $"{Ip} saddr . tcp sport . tcp dport";
+
+    private string SetType(TimeSpan drain) => string.Create(CultureInfo.InvariantCulture,
+        $"type {(isFour ? "ipv4_addr" : "ipv6_addr")} . inet_service . inet_service; flags dynamic,timeout; "
+        + $"timeout {(long)drain.TotalSeconds + 60}s;");
+
+    private static IPAddress WithoutZone(IPAddress address) => new(address.GetAddressBytes());
+}

@@ -1,0 +1,72 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>
+/// Keeps the kernel from claiming the virtual IPs whose link was lost, until this node announces or releases them.
+/// </summary>
+/// <remarks>
+/// When the link returns, another node may serve the address. An old connection that retransmits then makes the kernel
+/// resolve its client with the virtual IP as the source. The client would learn this node's MAC address from that, and
+/// its connections to the other node would be reset. Belongs to the keeper's thread.
+/// </remarks>
+internal sealed class ReturningAddresses(ClientPaths paths, RouteSocket routes)
+{
+    /// <summary>If heartbeats use another link, the address has moved by then, and nft has not delayed that.</summary>
+    private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(100);
+
+    private readonly List<ManagedAddress> hidden = [];
+
+    public MonotonicTime Next { get; private set; } = MonotonicTime.Never;
+
+    public void Advance(ManagedAddress[] managed, MonotonicTime now)
+    {
+        Next = MonotonicTime.Never;
+        var hasChanged = hidden.RemoveAll(static vip => vip.Phase is not (AddressPhase.Held or AddressPhase.Draining)
+            || (vip.LackedSince == MonotonicTime.Never && vip.AnnounceAt == MonotonicTime.Never)) > 0;
+        foreach (var vip in managed)
+        {
+            if (!vip.IsServing || vip.LackedSince == MonotonicTime.Never || hidden.Contains(vip)) continue;
+            if (now < vip.LackedSince + Delay)
+            {
+                Next = MonotonicTime.Min(Next, vip.LackedSince + Delay);
+                continue;
+            }
+
+            hidden.Add(vip);
+            hasChanged = true;
+        }
+
+        if (hasChanged) Install();
+    }
+
+    /// <summary>Removes the rules, because no later agent would.</summary>
+    public void End()
+    {
+        if (hidden.Count == 0) return;
+        hidden.Clear();
+        Install();
+    }
+
+    // A failure is not retried: without the rules, only the clients of a rare race are reset.
+    private void Install()
+    {
+        if (PacketFilter.Lack is not null) return;
+        var own = hidden.Count == 0 ? [] : routes.ListAddresses();
+        var script = new StringBuilder();
+        foreach (var (family, name, version) in (ReadOnlySpan<(string, string, AddressFamily)>)
+            [("arp", "4", AddressFamily.InterNetwork), ("ip6", "6", AddressFamily.InterNetworkV6)])
+        {
+            var rules = string.Concat(hidden.Where(vip => vip.Settings.Address.AddressFamily == version).Select(vip =>
+                new DrainRules(vip.Settings.Address).HideSource(own.Find(found =>
+                    found.InterfaceIndex == vip.PlaceIndex && found.Address.IsIPv6LinkLocal)?.Address) + ";\n"));
+            var table = new FilterTable(family, DrainRules.ReturningPrefix + name,
+                $"chain outgoing {{ type filter hook output priority 0;\n{rules}}}");
+            script.Append(table.Removal).Append(rules.Length > 0 ? table.Definition : "");
+        }
+
+        _ = paths.Run(script.ToString());
+    }
+}

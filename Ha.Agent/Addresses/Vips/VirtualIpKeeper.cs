@@ -1,0 +1,387 @@
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>
+/// The thread that maintains this node's virtual IPs: leases, link changes, conflicts and drains. The kernel's network
+/// tables have one lock for the whole machine, and waiting for it here keeps the heartbeat loop responsive.
+/// </summary>
+internal sealed class VirtualIpKeeper : IDisposable
+{
+    private static readonly TimeSpan MaxMoveTime = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MaxSleep = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StrayTimeout = TimeSpan.FromMilliseconds(300);
+
+    private readonly KeeperCallbacks callbacks;
+    private readonly RouteSocket routes = new();
+    private readonly FrameSocket frames = new("address probes");
+    private readonly NetworkWatch network = new();
+    private readonly NeighbourWatch neighbours = new();
+    private readonly VirtualIpResource resource;
+    private readonly ConflictProbes probes;
+    private readonly InterfaceWatch interfaces;
+    private readonly UnresolvedNeighbours awaited;
+    private readonly HealAnnouncements heals;
+    private readonly ReturningAddresses returning;
+    private readonly EventRateLimit rateLimit = new();
+    private readonly ManagedAddresses addresses = new();
+    private readonly AddressLeases leases;
+    private readonly AddressLinks links;
+    private readonly OwnerDiscovery owners;
+    private readonly RouterUpdates routers;
+    private readonly AddressDefence defence;
+    private readonly ClientConnections connections;
+    private readonly ConnectionForwarding forwarding;
+    private readonly DrainFilter filter;
+    private readonly ConnectionDrains drains;
+    private readonly ConcurrentQueue<Action> moves = new();
+    private readonly List<NetworkChange> changes = [];
+    private readonly List<NeighbourClaim> claims = [];
+    private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
+    private readonly Thread thread;
+    private LeaseExtension? extension;
+    private volatile bool leaving;
+    private volatile bool guardChanged;
+    private volatile bool closed;
+
+    /// <summary>Starts the thread, on the calling thread's network.</summary>
+    /// <param name="prepareThread">Called on the thread first: its scheduling.</param>
+    /// <exception cref="NetlinkException">The kernel refuses a socket.</exception>
+    public VirtualIpKeeper(
+        ArpAnnouncer announcer, IEnumerable<string> mediaInterfaces, KeeperCallbacks callbacks,
+        Action? prepareThread = null)
+    {
+        this.callbacks = callbacks;
+        resource = new VirtualIpResource(routes, announcer);
+        probes = new ConflictProbes(resource, frames, callbacks.NodeOf);
+        leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
+        links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
+        owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
+        routers = new RouterUpdates(callbacks, routes, frames);
+        defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
+        connections = new ClientConnections(callbacks, routes);
+        var events = new DrainEvents(callbacks, rateLimit);
+        forwarding = new ConnectionForwarding(callbacks, routes, resource, connections, events);
+        filter = new DrainFilter(addresses, callbacks, routes, forwarding, events);
+        drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
+        Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
+        interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
+        heals = new HealAnnouncements(callbacks.Cluster);
+        returning = new ReturningAddresses(callbacks.Paths, routes);
+        awaited = new UnresolvedNeighbours(routes, frames);
+        thread = new Thread(() =>
+        {
+            prepareThread?.Invoke();
+            Run();
+        })
+        { IsBackground = true, Name = "vip keeper" };
+        thread.Start();
+    }
+
+    public IReadOnlyList<ManagedAddress> Managed => addresses.All;
+
+    public DuplicateDetector Duplicates { get; }
+
+    /// <summary>Loop: these are all virtual IPs from now on.</summary>
+    public void Manage(ManagedAddress[] all) => addresses.All = all;
+
+    /// <summary>Loop: these virtual IPs are removed if they appear without a start.</summary>
+    public void Guard(ImmutableArray<string> resources)
+    {
+        addresses.Guarded = [.. resources];
+        guardChanged = true;
+        Changed();
+    }
+
+    /// <summary>Loop: a virtual IP was claimed or given back.</summary>
+    public void Changed()
+    {
+        LoopCalls.Signal(wake);
+        callbacks.Changed();
+    }
+
+    /// <summary>Loop: a partition has healed, so the addresses that stay here are announced again.</summary>
+    public void NoteHeal()
+    {
+        heals.NoteHeal();
+        LoopCalls.Signal(wake);
+    }
+
+    /// <summary>Loop: probes for another owner, and then starts the address.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
+    public void ProbeThenStart(ManagedAddress vip, Action<OperationResult> done)
+    {
+        probes.Begin(vip, result =>
+        {
+            done(result);
+            callbacks.Changed();
+        });
+        Changed();
+    }
+
+    public void Dispose()
+    {
+        if (closed) return;
+        closed = true;
+        Changed();
+        thread.Join();
+        connections.Dispose();
+        probes.Dispose();
+        neighbours.Dispose();
+        network.Dispose();
+        callbacks.Paths.Dispose();
+        frames.Dispose();
+        routes.Dispose();
+        wake.Dispose();
+    }
+
+    /// <summary>Renews each lease once for longer, and waits until that is done.</summary>
+    /// <param name="hold">How long no usual renewal shortens it again.</param>
+    public void ExtendLeases(TimeSpan extra, TimeSpan hold)
+    {
+        var request = new LeaseExtension(extra, LoopClocks.Monotonic + hold);
+        Volatile.Write(ref extension, request);
+        LoopCalls.Signal(wake);
+        SpinWait.SpinUntil(() => !ReferenceEquals(Volatile.Read(ref extension), request), hold);
+    }
+
+    /// <summary>Ends the keeper, and makes the owned addresses permanent.</summary>
+    public void LeaveHeld()
+    {
+        leaving = true;
+        Dispose();
+    }
+
+    /// <summary>Loop: stops an address for a move to another node, and drains its connections.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
+    public void LeaveClients(ManagedAddress vip, string to, Action<OperationResult> done) =>
+        Move(() => done(drains.Leave(vip, to)));
+
+    /// <summary>Loop: starts an address, and forwards older connections to its former owner.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
+    public void PassOnThenStart(ManagedAddress vip, string from, Action<OperationResult> done) => Move(() =>
+    {
+        forwarding.PassOn(vip, from);
+        done(resource.Run(vip, OperationKind.Start));
+    });
+
+    /// <summary>Runs an operation that may take too long for the loop.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
+    public void Run(ManagedAddress vip, OperationKind kind, Action<OperationResult> done) =>
+        Move(() => done(resource.Run(vip, kind)));
+
+    /// <summary>Announces the addresses again, at most ten times a second.</summary>
+    public void Announce(List<ManagedAddress> vips)
+    {
+        foreach (var vip in vips) vip.AnnounceAt = vip.AnnouncedAt + TimeSpan.FromMilliseconds(100);
+        LoopCalls.Signal(wake);
+    }
+
+    /// <summary>Sends one frame from each virtual MAC address of these, so that switches learn this port.</summary>
+    public void ClaimVirtualMacs(List<ManagedAddress> vips)
+    {
+        foreach (var vip in vips.Where(static vip => vip.Settings.Mac is not null)
+            .DistinctBy(static vip => vip.Settings.Mac))
+        {
+            vip.DefendAt = default;
+            LoopCalls.Signal(wake);
+        }
+    }
+
+    private void Move(Action move)
+    {
+        moves.Enqueue(() =>
+        {
+            move();
+            callbacks.Changed();
+        });
+        LoopCalls.Signal(wake);
+    }
+
+    // Each may wait for the packet filter, and hundreds may move at once: what is left waits until leases are renewed.
+    private void MoveAddresses()
+    {
+        var until = LoopClocks.Monotonic + MaxMoveTime;
+        while (LoopClocks.Monotonic < until && moves.TryDequeue(out var move)) move();
+        foreach (var vip in addresses.All)
+        {
+            if (vip is { Left: null, PassedOn: null }) continue;
+            var now = LoopClocks.Monotonic;
+            if (now < until) drains.AdvanceClients(vip, now);
+        }
+
+        filter.CheckRules(until);
+    }
+
+    private void ReadNeighbourClaims()
+    {
+        var listen = probes.Any || Array.Exists(addresses.All, vip => vip.Phase != AddressPhase.Unknown);
+        if (!listen)
+        {
+            neighbours.Close();
+            return;
+        }
+
+        neighbours.Open();
+        claims.Clear();
+        neighbours.Read(addresses.IsManaged, claims, defence.NoteReply);
+        foreach (var claim in claims)
+        {
+            if (probes.TakeClaim(claim)) continue;
+            foreach (var vip in addresses.All)
+                if (vip.Settings.Address.Equals(claim.Address)) Duplicates.Observe(vip, claim);
+            // A response to this node's probe misleads no client, so it needs no defence.
+            if (claim.Kind != ClaimKind.Response) defence.NoteConflict(claim);
+            owners.NoteHolder(claim);
+        }
+    }
+
+    private void Run()
+    {
+        Span<PollEntry> waits = stackalloc PollEntry[4];
+        while (!closed)
+        {
+            waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
+            waits[1] = new PollEntry { Descriptor = network.Descriptor, Events = Libc.PollIn };
+            waits[2] = new PollEntry { Descriptor = neighbours.Arp, Events = Libc.PollIn };
+            waits[3] = new PollEntry { Descriptor = neighbours.Discovery, Events = Libc.PollIn };
+            var now = LoopClocks.Monotonic;
+            LoopCalls.Poll(waits, MonotonicTime.Min(NextDeadline(), now + MaxSleep) - now);
+            if (waits[0].Returned != 0) LoopCalls.Clear(wake);
+            try
+            {
+                Turn();
+            }
+            catch (NetlinkException failure)
+            {
+                if (!rateLimit.Allows(EventKind.NetworkChanged, "network", out var repeats)) continue;
+                callbacks.Report(EventKind.NetworkChanged, EventSeverity.Warning, "network",
+                    InterfaceMessages.InterfaceTablesUnreadable(failure.Message, repeats));
+            }
+        }
+
+        drains.ForgetClients();
+        returning.End();
+        while (moves.TryDequeue(out var move)) move();
+        if (leaving) leases.MakePermanent();
+    }
+
+    private void Turn()
+    {
+        ReadKernelEvents();
+        ReadNeighbourClaims();
+        MoveAddresses();
+        var now = LoopClocks.Monotonic;
+        if (Volatile.Read(ref extension) is { } request)
+        {
+            leases.Extend(request.Extra, request.Until, now);
+            Interlocked.CompareExchange(ref extension, null, request);
+        }
+
+        probes.Advance(now);
+        foreach (var vip in heals.TakeDue(addresses.All, now))
+            vip.AnnounceAt = now + callbacks.ReturnDelay(vip.Resource);
+        var mustCheck = guardChanged;
+        guardChanged = false;
+        foreach (var vip in addresses.All)
+        {
+            if (mustCheck && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
+            links.CheckPlacement(vip, now);
+            leases.Renew(vip, now);
+            if (now >= vip.StrayCheckAt) leases.RemoveStray(vip);
+            if (now >= vip.DefendAt) defence.Defend(vip, now);
+            if (now >= vip.AnnounceAt) links.AnnounceAfterReturn(vip, now);
+            if (now >= vip.RouterUpdateAt) routers.UpdateRouters(vip, now);
+            owners.FindHolder(vip, now);
+        }
+
+        returning.Advance(addresses.All, now);
+        owners.ReportOwners();
+        interfaces.Advance(now);
+        awaited.Advance(now);
+        Duplicates.Advance(addresses.All, now);
+    }
+
+    private MonotonicTime NextDeadline()
+    {
+        if (!moves.IsEmpty) return default;
+        var next = MonotonicTime.Min(
+            probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next, Duplicates.Next, returning.Next);
+        foreach (var vip in addresses.All)
+        {
+            next = MonotonicTime.Min(
+                next, vip.NextRenewal, vip.StrayCheckAt, vip.DefendAt, vip.AnnounceAt, vip.RouterUpdateAt);
+            if (vip.Phase == AddressPhase.Absent) next = MonotonicTime.Min(next, vip.NextRequestAt);
+            if (vip.Phase is AddressPhase.Held or AddressPhase.Absent) next = MonotonicTime.Min(next, vip.CheckAt);
+            if (vip.Left is { } left)
+                next = vip.Phase == AddressPhase.Draining ? MonotonicTime.Min(next, left.NextPoll) : default;
+            if (vip.PassedOn is { } passed) next = MonotonicTime.Min(next, passed.NextPoll);
+        }
+
+        return next;
+    }
+
+    private void ReadKernelEvents()
+    {
+        changes.Clear();
+        network.Read(changes);
+        foreach (var change in changes)
+        {
+            if (change.Kind == NetworkChangeKind.Overrun) RescanInterfaces();
+            Dispatch(change);
+        }
+    }
+
+    private void RescanInterfaces()
+    {
+        var present = routes.ListInterfaces();
+        foreach (var link in present) Dispatch(new(NetworkChangeKind.Link, link.Index, link, null, 0));
+        interfaces.Compare(present, routes.ListAddresses(), Dispatch);
+    }
+
+    private void Dispatch(NetworkChange change)
+    {
+        interfaces.Receive(change, addresses.All);
+        awaited.OnLinkChanged(change, LoopClocks.Monotonic);
+        links.NoteOwnAddress(change);
+        foreach (var vip in addresses.All) Apply(change, vip);
+    }
+
+    private void Apply(in NetworkChange change, ManagedAddress vip)
+    {
+        switch (change.Kind)
+        {
+            case NetworkChangeKind.Link or NetworkChangeKind.LinkGone:
+                AddressLinks.NoteLink(vip, change);
+                break;
+            case NetworkChangeKind.Address when change.Address!.Equals(vip.Settings.Address):
+                if (vip.Phase == AddressPhase.Absent && vip.StrayCheckAt == MonotonicTime.Never)
+                    vip.StrayCheckAt = LoopClocks.Monotonic + StrayTimeout;
+                break;
+            case NetworkChangeKind.AddressGone when change.Address!.Equals(vip.Settings.Address):
+                leases.NoteLoss(vip, change.InterfaceIndex);
+                break;
+            case NetworkChangeKind.Overrun:
+                NoteOverrun(vip);
+                break;
+            default:
+                break;
+        }
+    }
+
+    private void NoteOverrun(ManagedAddress vip)
+    {
+        var here = resource.Find(vip);
+        if (vip.Phase == AddressPhase.Absent && here is not null) vip.StrayCheckAt = LoopClocks.Monotonic;
+        vip.CheckAt = default;
+        if (here is null && vip.Link is { } link) leases.NoteLoss(vip, link.Index);
+    }
+
+    private sealed record LeaseExtension(TimeSpan Extra, MonotonicTime Until);
+}

@@ -1,7 +1,0 @@
-namespace Ha.Agent.Backups;
-
-/// <summary>A backup, restore or support bundle failed. The message states the cause and the remedy.</summary>
-internal sealed class BackupException(string message, int code = ExitCode.Failed) : Exception(message)
-{
-    public int Code => code;
-}

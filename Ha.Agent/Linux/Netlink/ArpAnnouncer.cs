@@ -1,0 +1,151 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
+
+namespace Ha.Agent.Linux.Netlink;
+
+/// <summary>
+/// Announces virtual IPs. The first frames are sent on the caller's thread; a dedicated thread repeats them because a
+/// switch or neighbour may miss one. No frame is sent after <see cref="Cancel"/> returns (S17).
+/// </summary>
+internal sealed class ArpAnnouncer : IDisposable
+{
+    private const int Forever = Timeout.Infinite;
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<IPAddress, Announcement> running = [];
+    private readonly AutoResetEvent changed = new(initialState: false);
+    private readonly Thread repeater;
+    private readonly FrameSocket socket = new("gratuitous ARP");
+    private bool closed;
+
+    private readonly Func<bool> mayRepeat;
+
+    /// <param name="mayRepeat">Checked before each repeat: whether this node may still claim addresses.</param>
+    public ArpAnnouncer(Func<bool>? mayRepeat = null)
+    {
+        this.mayRepeat = mayRepeat ?? (static () => true);
+        repeater = BackgroundThread.Start("announcer", Repeat);
+    }
+
+    /// <summary>Announces immediately and schedules the repeats.</summary>
+    /// <param name="link">Nothing is sent if it has no Ethernet address.</param>
+    /// <returns>0, or the errno of the first frames. The repeats are sent either way.</returns>
+    public int AnnounceNow(NetworkInterface link, IPAddress address, AnnouncementSchedule rhythm)
+    {
+        if (link.HardwareAddress.IsEmpty || link.IsLoopback) return Errno.None;
+        var frames = NeighbourFrames.Announcement(link, address);
+        var announcement = new Announcement(link.Index, frames, rhythm);
+        int errno;
+        lock (gate)
+        {
+            ObjectDisposedException.ThrowIf(closed, this);
+            errno = Send(announcement);
+            announcement.Left = rhythm.Count - 1;
+            running[KeyOf(address, link.Index)] = announcement;
+            Plan(KeyOf(address, link.Index), announcement, Stopwatch.GetTimestamp());
+        }
+
+        changed.Set();
+        return errno;
+    }
+
+    /// <param name="interfaceIndex">Only relevant for a link-local address.</param>
+    public void Cancel(IPAddress address, int interfaceIndex = 0)
+    {
+        lock (gate) running.Remove(KeyOf(address, interfaceIndex));
+    }
+
+    public void Dispose()
+    {
+        lock (gate)
+        {
+            if (closed) return;
+            closed = true;
+            running.Clear();
+        }
+
+        changed.Set();
+        repeater.Join();
+        changed.Dispose();
+        socket.Dispose();
+    }
+
+    private static IPAddress KeyOf(IPAddress address, int interfaceIndex) =>
+        address.IsIPv6LinkLocal ? new IPAddress(address.GetAddressBytes(), interfaceIndex) : address;
+
+    private static long Ticks(TimeSpan time) => (long)(time.TotalSeconds * Stopwatch.Frequency);
+
+    // A dictionary allows removal during enumeration.
+    private void Plan(IPAddress address, Announcement announcement, long now)
+    {
+        var pause = announcement.Left > 0 ? announcement.Rhythm.Interval : announcement.Rhythm.Refresh;
+        if (pause == TimeSpan.Zero) running.Remove(address);
+        else announcement.Due = now + Ticks(pause);
+    }
+
+    private void Repeat()
+    {
+        while (true)
+        {
+            int wait;
+            lock (gate)
+            {
+                if (closed) return;
+                wait = SendDue_NeedsLock();
+            }
+
+            changed.WaitOne(wait);
+        }
+    }
+
+    /// <summary>Returns the milliseconds until the next announcement is due.</summary>
+    private int SendDue_NeedsLock()
+    {
+        var now = Stopwatch.GetTimestamp();
+        var next = long.MaxValue;
+        foreach (var (address, announcement) in running)
+        {
+            if (announcement.Due <= now)
+            {
+                // Only the result of the first frames is reported.
+                if (mayRepeat()) _ = Send(announcement);
+                if (announcement.Left > 0) announcement.Left--;
+                Plan(address, announcement, now);
+            }
+
+            if (running.ContainsKey(address)) next = Math.Min(next, announcement.Due);
+        }
+
+        return next == long.MaxValue ? Forever : (int)Stopwatch.GetElapsedTime(now, next).TotalMilliseconds + 1;
+    }
+
+    private int Send(Announcement announcement)
+    {
+        var result = Errno.None;
+        foreach (var frame in announcement.Frames)
+        {
+            var errno = socket.Send(announcement.InterfaceIndex, frame);
+            if (errno != Errno.None) result = errno;
+        }
+
+        return result;
+    }
+
+    private sealed class Announcement(int interfaceIndex, byte[][] frames, AnnouncementSchedule rhythm)
+    {
+        public AnnouncementSchedule Rhythm { get; } = rhythm;
+
+        public int InterfaceIndex { get; } = interfaceIndex;
+
+        public byte[][] Frames { get; } = frames;
+
+        public int Left { get; set; }
+
+        public long Due { get; set; }
+    }
+}
+
+/// <summary>How often an address is announced.</summary>
+/// <param name="Count">Announcements per claim, including the first.</param>
+/// <param name="Refresh">The period of later announcements; zero disables them.</param>
+internal sealed record AnnouncementSchedule(int Count, TimeSpan Interval, TimeSpan Refresh);

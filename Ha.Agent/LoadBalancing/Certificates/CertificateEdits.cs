@@ -1,0 +1,74 @@
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.Certificates;
+
+/// <summary>
+/// Collects the edits of one change. Each expects its file as the inventory has it, so that of two concurrent changes
+/// of a certificate the second fails. Nothing is stored before <see cref="ToChange"/>.
+/// </summary>
+internal sealed class CertificateEdits(CertificateInventory inventory)
+{
+    private readonly Dictionary<string, string?> contents = [];
+    private readonly Dictionary<string, AcmeRecord?> records =
+        inventory.All.ToDictionary(static stored => stored.Name, static stored => stored.Acme);
+
+    private AcmeAccount? account = inventory.Account;
+
+    /// <summary>Writes a certificate's PEM file; null deletes it.</summary>
+    public void SetPem(string name, string? pem) => contents[inventory.Layout.Certificate(name)] = pem;
+
+    /// <summary>The PEM file that this change writes.</summary>
+    public string? PemOf(string name) => contents[inventory.Layout.Certificate(name)];
+
+    /// <summary>Writes a certificate's ACME record; null deletes it.</summary>
+    public void SetRecord(string name, AcmeRecord? record)
+    {
+        contents[inventory.RecordPath(name)] = record?.ToJson();
+        records[name] = record;
+    }
+
+    public void SetAccount(AcmeAccount created) =>
+        (account, contents[inventory.AccountPath]) = (created, created.KeyPem);
+
+    public void SetDashboard(string? name) => contents[inventory.DashboardPath] = name is null ? null : name + "\n";
+
+    /// <summary>Whether HAProxy responds to HTTP-01 challenges for the names of all certificates.</summary>
+    public bool AreChallengeFilesCurrent() => ChallengeFiles().All(file => inventory.HashOf(file.Key)
+        == (file.Value is null ? null : BlobStore.HashOf(Encoding.UTF8.GetBytes(file.Value))));
+
+    /// <summary>Stores the new contents, and returns the change to submit.</summary>
+    public FileChange ToChange(BlobStore blobs, string author, string reason)
+    {
+        var own = contents.Select(file => new FileEdit(file.Key, Store(file, file.Key != inventory.DashboardPath),
+            inventory.HashOf(file.Key) ?? FileEdit.Absent));
+        // Changes of different certificates must not conflict here. The leader corrects these files before an order.
+        var shared = ChallengeFiles().Select(file => new FileEdit(file.Key, Store(file, isSecret: false)));
+        return new(inventory.Content.Name, author, reason,
+            [.. own.Concat(shared).Where(edit => edit.File?.Hash != inventory.HashOf(edit.Path))]);
+
+        ManagedFile? Store(KeyValuePair<string, string?> file, bool isSecret)
+        {
+            if (file.Value is null) return null;
+            var bytes = Encoding.UTF8.GetBytes(file.Value);
+            return new()
+            {
+                Path = file.Key, Hash = blobs.Add(bytes), Size = bytes.Length, Origin = FileOrigin.Certificates,
+                IsSecret = isSecret,
+            };
+        }
+    }
+
+    // These files open port 80, so they exist only while a certificate needs them.
+    private Dictionary<string, string?> ChallengeFiles()
+    {
+        var names = records.Values.Where(static record => record?.Settings.Challenge == AcmeChallenge.Http)
+            .SelectMany(static record => record!.Names).Distinct().Order(StringComparer.Ordinal).ToList();
+        return new()
+        {
+            [inventory.Layout.ThumbprintFile] = names.Count == 0 ? null : account?.Thumbprint(),
+            [inventory.HttpNamesPath] = names.Count == 0 ? null : string.Join('\n', names) + "\n",
+        };
+    }
+}

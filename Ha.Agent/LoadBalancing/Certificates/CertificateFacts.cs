@@ -1,0 +1,56 @@
+using System.Security.Cryptography.X509Certificates;
+
+namespace Ha.Agent.LoadBalancing.Certificates;
+
+/// <summary>What the list and the renewal schedule need to know of a certificate file.</summary>
+internal sealed record CertificateFacts(
+    ImmutableArray<string> Names, string Issuer, DateTimeOffset NotBefore, DateTimeOffset NotAfter, string Fingerprint)
+{
+    /// <summary>The first line of a file that the cluster has signed. It is part of the stored format.</summary>
+    public const string SelfSignedMark = "# ha-appliance: self-signed\n";
+
+    /// <summary>The first line of a file that waits for its first ACME order.</summary>
+    public const string PlaceholderMark = "# ha-appliance: placeholder\n";
+
+    public bool IsSelfSigned { get; init; }
+
+    public bool IsPlaceholder { get; init; }
+
+    /// <summary>Whether an authority has signed it, and the file has no further certificate.</summary>
+    public bool LacksIssuer { get; init; }
+
+    public TimeSpan Lifetime => NotAfter - NotBefore;
+
+    public static CertificateFacts Parse(byte[] file)
+    {
+        var text = Encoding.ASCII.GetString(file);
+        using var leaf = X509Certificate2.CreateFromPem(text);
+        return Of(leaf) with
+        {
+            IsSelfSigned = text.StartsWith(SelfSignedMark, StringComparison.Ordinal),
+            IsPlaceholder = text.StartsWith(PlaceholderMark, StringComparison.Ordinal),
+            LacksIssuer = leaf.Subject != leaf.Issuer && text.AsSpan().Count("-----BEGIN CERTIFICATE-----") == 1,
+        };
+    }
+
+    public static CertificateFacts Of(X509Certificate2 leaf)
+    {
+        var names = leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>()
+            .SelectMany(static extension => extension.EnumerateDnsNames()
+                .Concat(extension.EnumerateIPAddresses().Select(static address => address.ToString())))
+            .DefaultIfEmpty(leaf.GetNameInfo(X509NameType.SimpleName, forIssuer: false));
+        var issuer = leaf.GetNameInfo(X509NameType.SimpleName, forIssuer: true);
+        // Common names such as "R11" mean little without the organization.
+        var organization = leaf.IssuerName.EnumerateRelativeDistinguishedNames()
+            .FirstOrDefault(static part => !part.HasMultipleElements && part.GetSingleElementType().Value == "2.5.4.10")
+            ?.GetSingleElementValue() ?? "";
+        return new([.. names.Select(Printable)],
+            Printable(issuer.Contains(organization) ? issuer : $"{issuer} ({organization})"),
+            new(leaf.NotBefore.ToUniversalTime()), new(leaf.NotAfter.ToUniversalTime()),
+            leaf.GetCertHashString(HashAlgorithmName.SHA256));
+    }
+
+    // A subject may contain line breaks and a terminal's escape sequences.
+    private static string Printable(string text) => string.Concat(text.Select(static c =>
+        char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format ? '?' : c));
+}

@@ -1,0 +1,210 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.Certificates;
+
+/// <summary>Responds to users' requests with the list of certificates, or with a rollout. Thread-safe.</summary>
+internal sealed class CertificateRequests(CertificateSources sources, CertificateStore store, Renewals renewals)
+{
+    // Requests that arrive before the first one is committed must propose the same key.
+    private readonly Lazy<AcmeAccount> newAccount = new(AcmeAccount.Create, LazyThreadSafetyMode.PublicationOnly);
+
+    private DateTimeOffset Now => sources.Clock.GetUtcNow();
+
+    public ControlReply Respond(ControlRequest request, string actor)
+    {
+        var reply = new ControlReply { Id = request.Id };
+        try
+        {
+            if (request.Certificates is not { } message || !Enum.IsDefined(message.Action))
+                throw new CertificateException(ChangeRejectionKind.Invalid, "the request names no certificate action");
+            if (message.Action == CertificateAction.List) return reply with { Certificates = List() };
+            if (message.Action == CertificateAction.Preview)
+                return reply with { CertificatePreview = Preview(message) };
+            var result = sources.Submit(Edit(message).ToChange(sources.Blobs, actor, message.Reason ?? ""));
+            return reply with { Rollout = result.Rollout, Rejection = result.Rejection };
+        }
+        catch (CertificateException rejected)
+        {
+            return reply with { Rejection = rejected.Rejection };
+        }
+        catch (Exception error) when (CertificateStore.IsStorageError(error))
+        {
+            var detail = CertificateMessages.CertificateStorageFailed(sources.Node, error.Message).Text;
+            return reply with { Rejection = new() { Kind = ChangeRejectionKind.Unavailable, Detail = detail } };
+        }
+    }
+
+    private ImmutableArray<ManagedCertificate> List()
+    {
+        if (store.Read() is not { } inventory) return [];
+        var (users, now) = (Users(), Now);
+        return [.. inventory.All.Select(stored =>
+        {
+            var (facts, acme, problem) = (stored.Facts, stored.Acme, renewals.ProblemOf(stored));
+            DateTimeOffset? next = acme is null ? null : RenewalSchedule.NextOrder(facts, acme, now);
+            return new ManagedCertificate
+            {
+                Name = stored.Name, Source = stored.Source, State = stored.State(now, problem is not null),
+                Path = stored.File.Path, Names = acme?.Names ?? facts.Names, Issuer = facts.Issuer,
+                NotBefore = facts.NotBefore, NotAfter = facts.NotAfter, Fingerprint = facts.Fingerprint,
+                LacksChain = facts.LacksIssuer,
+                Services = [.. users[stored.Name]], IsDashboard = inventory.Dashboard?.Name == stored.Name,
+                Acme = acme is null ? null : acme.Settings with { DnsCredentials = [] },
+                IsOrdering = next <= now, NextOrder = next, Problem = problem,
+            };
+        })];
+    }
+
+    private CertificatePreview Preview(CertificateRequestMessage message)
+    {
+        var edits = Edit(message with { Action = CertificateAction.Put, Batch = [] });
+        var warning = message.Settings switch
+        {
+            { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
+                when sources.FindLego() is { } lego && LegoProviders.Lacks(lego, provider) =>
+                CertificateMessages.CertificateProviderMissing(sources.Node, provider),
+            { Source: CertificateSource.Upload } when CertificateFacts
+                .Parse(Encoding.ASCII.GetBytes(edits.PemOf(SettingsValidation.Name(message.Name))!)).LacksIssuer =>
+                CertificateMessages.CertificateLacksChain(),
+            _ => null,
+        };
+        return new(warning is null ? [] : [$"{warning.Text}."]);
+    }
+
+    private string Uploaded(CertificateSettings? settings) => settings switch
+    {
+        { Pem: { Length: > 0 } pem, Pkcs12: null or [] } => CertificateBundle.FromPem(pem, settings.Password, Now),
+        { Pem: null or "", Pkcs12: { Length: > 0 } file } => CertificateBundle.FromPkcs12(file, settings.Password, Now),
+        _ => throw new CertificateException("/pem", "an upload needs either PEM text or a PKCS#12 file"),
+    };
+
+    private ILookup<string, string> Users() => sources.Services().Concat(sources.UnusedServices())
+        .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id))).Distinct()
+        .ToLookup(static use => use.Name, static use => use.Id);
+
+    private CertificateEdits Edit(CertificateRequestMessage message)
+    {
+        var inventory = store.ReadForChange();
+        var edits = new CertificateEdits(inventory);
+        var mayReplace = message.Action == CertificateAction.Put;
+        switch (message.Action)
+        {
+            case CertificateAction.Add or CertificateAction.Put when message.Batch.IsEmpty:
+                Create(inventory, edits, SettingsValidation.Name(message.Name), message.Settings, mayReplace);
+                break;
+            case CertificateAction.Add or CertificateAction.Put:
+                CreateAll(inventory, edits, message.Batch, mayReplace);
+                break;
+            case CertificateAction.Renew:
+                Renew(edits, Existing());
+                break;
+            case CertificateAction.Remove:
+                Remove(inventory, edits, Existing().Name);
+                break;
+            case CertificateAction.UseForDashboard:
+                edits.SetDashboard(message.Name is null ? null : Existing().Name);
+                break;
+        }
+
+        return edits;
+
+        StoredCertificate Existing() => inventory.Find(SettingsValidation.Name(message.Name))
+            ?? throw new CertificateException(ChangeRejectionKind.NotFound, $"there is no certificate {message.Name}");
+    }
+
+    private void CreateAll(
+        CertificateInventory inventory, CertificateEdits edits, ImmutableArray<NamedCertificate> batch, bool mayReplace)
+    {
+        if (batch.Length > CertificateRequestMessage.MaxBatch)
+        {
+            throw new CertificateException(ChangeRejectionKind.TooLarge,
+                $"one request can create at most {CertificateRequestMessage.MaxBatch} certificates");
+        }
+
+        HashSet<string> seen = [];
+        foreach (var entry in batch)
+        {
+            try
+            {
+                var name = SettingsValidation.Name(entry?.Name);
+                if (!seen.Add(name)) throw new CertificateException("/name", "the name is used twice");
+                Create(inventory, edits, name, entry?.Settings, mayReplace);
+            }
+            catch (CertificateException rejected)
+            {
+                throw new CertificateException(rejected.Rejection.Kind, $"{entry?.Name}: {rejected.Message}");
+            }
+        }
+    }
+
+    private void Create(CertificateInventory inventory, CertificateEdits edits, string name,
+        CertificateSettings? settings, bool mayReplace)
+    {
+        if (!mayReplace && inventory.Find(name) is not null)
+        {
+            throw new CertificateException(
+                ChangeRejectionKind.Conflict, $"certificate {name} already exists; replace it, or use another name");
+        }
+
+        if (settings?.Source == CertificateSource.Acme)
+        {
+            CreateAcme(inventory, edits, name, settings);
+            return;
+        }
+
+        edits.SetRecord(name, null);
+        edits.SetPem(name, settings?.Source != CertificateSource.SelfSigned ? Uploaded(settings)
+            : SelfSignedCertificate.CreateFile(SettingsValidation.Names(settings.Names), Now, isPlaceholder: false));
+    }
+
+    private void CreateAcme(
+        CertificateInventory inventory, CertificateEdits edits, string name, CertificateSettings settings)
+    {
+        var existing = inventory.Find(name);
+        var names = SettingsValidation.Names(settings.Names);
+        var acme = SettingsValidation.Acme(settings.Acme, names, existing?.Acme?.Settings);
+        if (sources.FindLego() is null)
+        {
+            throw new CertificateException(ChangeRejectionKind.Conflict,
+                $"{CertificateMessages.CertificateClientMissing(sources.Node)}; "
+                + CertificateMessages.CertificateClientRemedy().Text);
+        }
+
+        // Automation repeats its requests, and authorities limit duplicate certificates.
+        if (existing?.Acme is { Failures: 0 } record
+            && record.ToJson() == (record with { Names = names, Settings = acme }).ToJson()) return;
+
+        if (inventory.Account is null) edits.SetAccount(newAccount.Value);
+        edits.SetRecord(name, new AcmeRecord(Guid.NewGuid(), names, acme) { IsRequested = true });
+        // A real certificate stays in service until its successor is issued.
+        if (existing is null || existing.Facts.IsPlaceholder)
+            edits.SetPem(name, SelfSignedCertificate.CreateFile(names, Now, isPlaceholder: true));
+    }
+
+    private void Renew(CertificateEdits edits, StoredCertificate stored)
+    {
+        if (stored.Source == CertificateSource.Upload)
+        {
+            throw new CertificateException(ChangeRejectionKind.Conflict,
+                $"certificate {stored.Name} was uploaded, so the cluster cannot renew it; replace it with a new one");
+        }
+
+        if (stored.Acme is { } record) edits.SetRecord(stored.Name, record with { IsRequested = true });
+        else edits.SetPem(stored.Name, SelfSignedCertificate.CreateFile(stored.Facts.Names, Now, isPlaceholder: false));
+    }
+
+    private void Remove(CertificateInventory inventory, CertificateEdits edits, string name)
+    {
+        var users = Users()[name].Select(static id => $"service {id}").ToList();
+        if (inventory.Dashboard?.Name == name) users.Add("the dashboard");
+        if (users.Count > 0)
+        {
+            throw new CertificateException(ChangeRejectionKind.Conflict,
+                $"certificate {name} is used by {string.Join(", ", users)}; select another one there first");
+        }
+
+        edits.SetPem(name, null);
+        edits.SetRecord(name, null);
+    }
+}

@@ -1,0 +1,72 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.Certificates;
+
+/// <summary>
+/// The files, arguments and environment of lego for one order. Every order is a <c>run</c> in an empty directory, so
+/// lego keeps no state that another node would lack.
+/// </summary>
+internal sealed class LegoCall(AcmeOrder order, string directory)
+{
+    private const string LetsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
+
+    private static readonly string[] ProxyVariables =
+        ["HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY", "https_proxy", "http_proxy", "no_proxy"];
+
+    private AcmeSettings Settings => order.Record.Settings;
+
+    private string Server => Settings.Directory ?? LetsEncrypt;
+
+    private string AuthorityFile => Path.Join(directory, "authority.pem");
+
+    /// <summary>Creates the directory, with the account key where lego expects it.</summary>
+    public void Prepare()
+    {
+        Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        var host = new Uri(Server).Authority.Replace(':', '_');
+        var keys = Directory.CreateDirectory(Path.Join(directory, "accounts", host, Settings.Email, "keys"));
+        File.WriteAllText(Path.Join(keys.FullName, Settings.Email + ".key"), order.Account.KeyPem);
+        if (Settings.DirectoryCa is { } authority) File.WriteAllText(AuthorityFile, authority);
+    }
+
+    /// <summary>The arguments, which every local user can read.</summary>
+    public List<string> Arguments()
+    {
+        List<string> arguments =
+        [
+            $"--server={Server}", $"--email={Settings.Email}", "--accept-tos", $"--path={directory}", "--pem",
+            "--key-type=ec256", .. order.Record.Names.Select(static name => $"--domains={name}"),
+            .. Settings.DnsResolvers.Select(static resolver => $"--dns.resolvers={resolver}"),
+        ];
+        // HAProxy responds to the challenge. Nothing serves this web root: it only keeps lego from listening.
+        if (Settings.Challenge == AcmeChallenge.Http) arguments.AddRange("--http", $"--http.webroot={directory}");
+        else arguments.Add($"--dns={Settings.DnsProvider}");
+        if (Settings.SkipPropagationCheck) arguments.Add("--dns.disable-cp");
+        return [.. arguments, "run"];
+    }
+
+    /// <summary>The whole environment, which only root can read.</summary>
+    public List<string> Variables()
+    {
+        List<string> variables =
+        [
+            "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", $"HOME={directory}",
+            .. Settings.DnsCredentials,
+        ];
+        if (Settings.DirectoryCa is not null) variables.Add($"LEGO_CA_CERTIFICATES={AuthorityFile}");
+        foreach (var name in ProxyVariables)
+        {
+            if (Credential(name) is null && Environment.GetEnvironmentVariable(name) is { } value)
+                variables.Add($"{name}={value}");
+        }
+
+        return variables;
+    }
+
+    public string? Credential(string name) => Settings.DnsCredentials
+        .FirstOrDefault(entry => entry.StartsWith(name + "=", StringComparison.Ordinal))?[(name.Length + 1)..];
+
+    /// <summary>The chain and key that a successful run has written.</summary>
+    public string ReadIssued() =>
+        string.Concat(Directory.GetFiles(Path.Join(directory, "certificates"), "*.pem").Select(File.ReadAllText));
+}

@@ -1,0 +1,90 @@
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.Haproxy;
+
+/// <summary>Finds the backends whose clients get errors: no server is available, or every request fails.</summary>
+internal sealed class EmptyBackendSearch
+{
+    /// <summary>Fewer readings with only failed requests may be those of one client, or of one broken page.</summary>
+    private const int MinFailingReadings = 3;
+
+    private const int MaxDetectionSeconds = 60;
+
+    /// <summary>Without clients, nothing shows whether requests still fail.</summary>
+    private static readonly TimeSpan FailureMemory = TimeSpan.FromMinutes(1);
+
+    private Dictionary<(string Resource, string Backend), History> histories = [];
+
+    public List<EmptyBackend> In(IEnumerable<HaproxyStatus> haproxies, DateTimeOffset now)
+    {
+        var before = histories;
+        histories = [];
+        foreach (var haproxy in haproxies)
+        {
+            // An HAProxy that does not respond says nothing about its servers.
+            if (haproxy is { IsRunning: true, Problem: not null })
+            {
+                foreach (var (key, history) in before.Where(entry => entry.Key.Resource == haproxy.Resource))
+                    histories[key] = history;
+            }
+
+            var isOneLeft = haproxy.Backends.Any(static other => other is { IsUp: true, Servers.IsEmpty: false });
+            foreach (var backend in haproxy.Backends.Where(static backend => !backend.Servers.IsEmpty))
+            {
+                var key = (haproxy.Resource, backend.Name);
+                (histories[key] = before.GetValueOrDefault(key) ?? new(backend.Traffic, now))
+                    .Read(new(haproxy.Node, haproxy.Resource, backend.Name), backend, isOneLeft, now);
+            }
+        }
+
+        return [.. histories.Values.Select(static history => history.Finding).OfType<EmptyBackend>()];
+    }
+
+    private sealed class History(HaproxyTraffic first, DateTimeOffset since)
+    {
+        private HaproxyTraffic last = first;
+        private DateTimeOffset healthyAt = since, failedAt;
+        private int failingReadings;
+        private bool wasEmpty, hasHadClients;
+
+        public EmptyBackend? Finding { get; private set; }
+
+        public void Read(EmptyBackend name, HaproxyBackend backend, bool isOneLeft, DateTimeOffset now)
+        {
+            var isService = ProxyNames.ServiceOf(backend.Name) is not null;
+            // A new worker counts from zero, which must not end the finding.
+            hasHadClients = !backend.IsUp && wasEmpty
+                && (hasHadClients || backend.Traffic.SessionsTotal > last.SessionsTotal);
+            if (isService) CountFailures(backend, now);
+            (last, wasEmpty) = (backend.Traffic, !backend.IsUp);
+            // HAProxy shows the first failed checks as "UP 2/3".
+            if (failingReadings == 0 && backend.Servers.Any(static server => server.Status is "UP" or "no check"))
+                healthyAt = now;
+            // A backend of the user's own files that is disabled on purpose, beside one that serves, gets no clients.
+            var isFailing = backend.IsUp
+                ? failingReadings >= MinFailingReadings : isService || !isOneLeft || hasHadClients;
+            Finding = !isFailing ? null : name with
+            {
+                IsPartial = isService || isOneLeft, FailsRequests = backend.IsUp,
+                DetectionSeconds = Finding?.DetectionSeconds
+                    ?? (int)Math.Clamp((now - healthyAt).TotalSeconds, 0, MaxDetectionSeconds),
+            };
+        }
+
+        // The probes do not reach a service's servers, and its check may be absent or only open a connection.
+        private void CountFailures(HaproxyBackend backend, DateTimeOffset now)
+        {
+            var (traffic, isHttp) = (backend.Traffic, backend.Mode == "http");
+            if (traffic.SessionsTotal < last.SessionsTotal) return;
+            if (!backend.IsUp || Successes(traffic) > Successes(last)) failingReadings = 0;
+            else if (Failures(traffic) > Failures(last)) (failingReadings, failedAt) = (failingReadings + 1, now);
+            else if (now - failedAt > FailureMemory) failingReadings = 0;
+
+            long Failures(HaproxyTraffic of) => of.ConnectionErrors + (isHttp ? of.ResponseErrors : 0);
+
+            // HTTP responses below 500. A TCP server that works sends something.
+            long Successes(HaproxyTraffic of) => isHttp ? of.Responses.Take(4).Sum() : of.BytesOut;
+        }
+    }
+}

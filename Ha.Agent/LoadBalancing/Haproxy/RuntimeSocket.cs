@@ -1,0 +1,113 @@
+using System.Buffers;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.Haproxy;
+
+/// <summary>A response of HAProxy or a backend, or the reason for its absence.</summary>
+/// <param name="Problem">What went wrong, without a full stop; null when nothing.</param>
+/// <param name="IsLate">Whether that is only that no answer came in time.</param>
+internal readonly record struct SocketResponse(string Text, string? Problem, bool IsLate = false)
+{
+    /// <summary>Whether the other side is there: it took the connection, or refused it.</summary>
+    public bool IsReached { get; init; }
+}
+
+/// <summary>Request and response over non-blocking sockets, bounded in time and size.</summary>
+internal static class RuntimeSocket
+{
+    /// <summary>Longest answer that is read: some ten thousand servers.</summary>
+    public const int MaxResponseLength = 16 * 1024 * 1024;
+
+    private const int Buffer = 64 * 1024;
+
+    public static SocketResponse QueryMaster(string path, TimeSpan limit, string line) =>
+        Query(path, limit, line, static socket => socket.Dispose());
+
+    public static SocketResponse Late(string name, TimeSpan limit) =>
+        new("", $"{name} did not respond within {limit.TotalSeconds:0.###} s", IsLate: true);
+
+    /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
+    public static SocketResponse Query(string path, TimeSpan limit, string line, Action<Socket> late)
+    {
+        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        var response = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
+            static _ => false, MaxResponseLength);
+        if (response.IsLate) late(socket);
+        else socket.Dispose();
+        return response;
+    }
+
+    /// <summary>One exchange: connects, sends, reads until the other side closes or enough was read.</summary>
+    /// <param name="name">The destination as error messages name it.</param>
+    public static SocketResponse Exchange(Socket socket, System.Net.EndPoint place, string request, TimeSpan limit,
+        string name, Func<ReadOnlyMemory<byte>, bool> isEnough, int longest)
+    {
+        var begin = Stopwatch.GetTimestamp();
+        bool InTime(SelectMode mode)
+        {
+            var left = limit - Stopwatch.GetElapsedTime(begin);
+            return left > TimeSpan.Zero && socket.Poll(left, mode);
+        }
+
+        var late = Late(name, limit);
+        var buffer = ArrayPool<byte>.Shared.Rent(Buffer);
+        try
+        {
+            socket.Blocking = false;
+            if (!Connect(socket, place))
+            {
+                if (!InTime(SelectMode.SelectWrite)) return late;
+                if (socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error) is int code and not 0)
+                    throw new SocketException(code);
+            }
+
+            var rest = Encoding.UTF8.GetBytes(request).AsMemory();
+            while (rest.Length > 0)
+            {
+                if (!InTime(SelectMode.SelectWrite)) return late;
+                rest = rest[socket.Send(rest.Span)..];
+            }
+
+            // The master takes the end of our side for "that was all", and a web server for a client that went away.
+            if (socket.AddressFamily == AddressFamily.Unix) socket.Shutdown(SocketShutdown.Send);
+            using var response = new MemoryStream();
+            while (!isEnough(response.GetBuffer().AsMemory(0, (int)response.Length)))
+            {
+                if (!InTime(SelectMode.SelectRead)) return late;
+                var length = socket.Receive(buffer);
+                if (length == 0) break;
+                if (response.Length + length > longest)
+                    return new("", $"{name} returned more than {longest / 1024} KiB");
+                response.Write(buffer, 0, length);
+            }
+
+            return new(Encoding.UTF8.GetString(response.GetBuffer(), 0, (int)response.Length), null);
+        }
+        catch (SocketException refused)
+        {
+            return new("", $"{name} did not respond: {refused.Message}")
+            {
+                IsReached = refused.SocketErrorCode is SocketError.ConnectionRefused or SocketError.ConnectionReset,
+            };
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+
+    // A listener whose queue is full is as silent as one that does not read.
+    private static bool Connect(Socket socket, System.Net.EndPoint place)
+    {
+        try
+        {
+            socket.Connect(place);
+            return true;
+        }
+        catch (SocketException waits) when (waits.SocketErrorCode is SocketError.WouldBlock or SocketError.InProgress)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,204 @@
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.LoadBalancing.Services;
+
+/// <summary>Checks services against this node and the file set, and generates their files. Thread-safe.</summary>
+/// <param name="collectPeers">Updates the stored peers of an HAProxy resource; may block briefly.</param>
+internal sealed class ServiceGenerator(
+    ServiceHost host, Func<string, ImmutableArray<TablePeer>, ImmutableArray<TablePeer>> collectPeers)
+{
+    private const int MaxErrors = 20;
+
+    /// <summary>Half of HAProxy's buffer, which must also hold the message's own headers.</summary>
+    private const int MaxHeaderBytes = 8 << 10;
+
+    /// <summary>The system's authorities on Debian, Red Hat and SUSE.</summary>
+    private static readonly string[] AuthorityBundles =
+        ["/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem"];
+
+    private volatile CertificateInventory? certificates;
+
+    /// <summary>The generated files of a set, or why a service conflicts with its other files.</summary>
+    public Generation Generate(ConfigurationDocument document, FileSetContent proposed)
+    {
+        if (document.Services.IsEmpty && proposed.Files.All(static file => file.Origin == FileOrigin.User))
+            return new([], []);
+        if (host.Haproxy(proposed.Name) is not { } haproxy)
+            return new([], [new() { Node = host.Node, Message = UnknownFiles(proposed.Name) }]);
+        var topology = new ServiceTopology(document);
+        var services = topology.ServicesOf(proposed.Name);
+        ImmutableArray<FileError> errors = [.. FindConflicts(services, haproxy, proposed).Take(MaxErrors)
+            .Select(conflict => new FileError
+            {
+                Node = host.Node, Path = conflict.Bind?.Path, Line = conflict.Bind?.Line,
+                Message = $"service {conflict.Service.Id}: {conflict.Problem}; {conflict.Advice}",
+            })];
+        if (!errors.IsEmpty) return new([], errors);
+        var context = ContextOf(topology, haproxy, proposed);
+        var rendered = ServiceRenderer.Render(services, context);
+        var mode = services.SelectMany(ServiceMasks.Secrets).Any() ? FileModes.Text(FileModes.Private) : null;
+        return new([.. FilesOf(rendered, context, haproxy.Layout, proposed)
+            .Select(file => file.Path == haproxy.Layout.ServicesFile ? file with { Mode = mode } : file)], []);
+    }
+
+    /// <summary>The errors of the services that differ from an earlier configuration.</summary>
+    public IEnumerable<DocumentFinding> Check(ConfigurationDocument document, ConfigurationDocument? earlier)
+    {
+        var (topology, unchanged) = (new ServiceTopology(document), ServiceEquality.Unchanged(earlier, document));
+        foreach (var services in document.Services.Where(service => !unchanged.ContainsKey(service.Id))
+            .GroupBy(service => topology.HaproxyOf(service)!))
+        {
+            if (host.Haproxy(services.Key) is not { } haproxy || host.Committed(services.Key) is not { } content)
+                continue;
+            var sockets = ForeignSockets(haproxy);
+            var taken = services.SelectMany(ServiceListener.Of).Where(listener => sockets(listener.Address))
+                .Select(listener => new Conflict(listener.Service, listener.Field,
+                    $"another process, such as the dashboard or the API, uses port {listener.Address.Port} on all "
+                        + $"addresses of {host.Node}", "choose another port, or bind that process to one address"));
+            foreach (var conflict in FindConflicts(services, haproxy, content).Concat(taken)
+                .Concat(services.SelectMany(FindLargeHeaders))
+                .Concat(services.SelectMany(service => FindShortNames(service, earlier))).Take(MaxErrors))
+            {
+                yield return new(FindingSeverity.Error,
+                    $"/services/{document.Services.IndexOf(conflict.Service)}{conflict.Field}",
+                    conflict.Problem, conflict.Advice);
+            }
+        }
+    }
+
+    /// <summary>Like <see cref="Check"/>, but a failing disk does not block a change of the configuration.</summary>
+    public IEnumerable<DocumentFinding> CheckIfReadable(ConfigurationDocument document, ConfigurationDocument? earlier)
+    {
+        try
+        {
+            return [.. Check(document, earlier)];
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return [new(FindingSeverity.Warning, "/services",
+                $"the ports and certificates were not checked: {e.Message}", "check the result of the rollout")];
+        }
+    }
+
+    public string UnknownFiles(string resource) =>
+        $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";
+
+    /// <summary>What the renderer needs besides the services.</summary>
+    public RenderContext ContextOf(ServiceTopology topology, LocalHaproxy haproxy, FileSetContent content)
+    {
+        var (layout, user) = (haproxy.Layout, UserConfiguration.Read(haproxy, content.Files, host.Blobs));
+        return new(layout.Directory, layout.Certificate, layout.ServerStateFile)
+        {
+            HasLog = user.HasLog,
+            LimitsOldWorkers = user.LimitsOldWorkers,
+            Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
+                ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],
+            Acme = AcmeOf(topology, haproxy, content, user),
+            Certificates = CertificatesOf(content, layout),
+            SystemAuthorities = AuthorityBundles.FirstOrDefault(File.Exists),
+        };
+    }
+
+    /// <summary>The warnings for the services of an HAProxy, given its committed certificates.</summary>
+    public ServiceWarnings? WarningsOf(ServiceTopology topology, string resource) =>
+        host.Haproxy(resource) is { } haproxy && host.Committed(resource) is { } content
+            ? new(topology.ServicesOf(resource), CertificatesOf(content, haproxy.Layout), DateTimeOffset.UtcNow) : null;
+
+    public ImmutableArray<GeneratedFile> FilesOf(
+        RenderedServices rendered, RenderContext context, GeneratedLayout layout, FileSetContent content) =>
+        rendered.Sections.IsEmpty ? [] :
+        [
+            .. rendered.Files.Add(layout.ServicesFile, rendered.ToText())
+                .Select(static file =>
+                    new GeneratedFile(file.Key, Encoding.UTF8.GetBytes(file.Value), IsSecret: false)),
+            .. PeerFiles.Write(context, content, host.Blobs),
+        ];
+
+    // These two are not rules of the configuration's reader, which must accept what earlier releases have stored.
+    private static IEnumerable<Conflict> FindLargeHeaders(ServiceDefinition service) =>
+        from list in new[]
+        {
+            (Field: "/requestHeaders", Headers: service.RequestHeaders),
+            (Field: "/responseHeaders", Headers: service.ResponseHeaders),
+        }
+        where list.Headers.Sum(static header => header.Name.Length + (header.Value?.Length ?? 0)) > MaxHeaderBytes
+        select new Conflict(service, list.Field,
+            $"the headers exceed {MaxHeaderBytes} bytes, so HAProxy would respond with errors", "shorten them");
+
+    private static IEnumerable<Conflict> FindShortNames(ServiceDefinition service, ConfigurationDocument? earlier) =>
+        from server in service.Servers.Index()
+        let address = HostPort.Parse(server.Item.Address)
+        where address.IsName && !address.Host.Contains('.', StringComparison.Ordinal) && earlier?.Services.Any(known =>
+            known.Id == service.Id && known.Servers.Any(other => other.Address == server.Item.Address)) != true
+        select new Conflict(service, $"/servers/{server.Index}/address",
+            $"HAProxy cannot resolve {address.Host}, because it uses neither /etc/hosts nor search domains",
+            "use the fully qualified name or the IP address");
+
+    private ImmutableDictionary<string, ServedCertificate> CertificatesOf(
+        FileSetContent content, GeneratedLayout layout)
+    {
+        var inventory = new CertificateInventory(content, layout, host.Blobs, certificates);
+        if (inventory.All.Any()) certificates = inventory;
+        return inventory.Served;
+    }
+
+    private AcmeResponse? AcmeOf(
+        ServiceTopology topology, LocalHaproxy haproxy, FileSetContent content, UserConfiguration user)
+    {
+        if (content.Files.FirstOrDefault(file => file.Path == haproxy.Layout.ThumbprintFile) is not { } thumbprint)
+            return null;
+        IEnumerable<HostPort> Ports(string resource) =>
+            topology.ServicesOf(resource).SelectMany(ServiceListener.Of).Select(static listener => listener.Address);
+        var isTaken = ForeignSockets(haproxy);
+        var addresses = topology.AddressesOf(content.Name).Concat(Ports(content.Name).Select(static port => port.Host))
+            .Where(static address => !IPAddress.Parse(address).IsIPv6LinkLocal)
+            .Select(static address => new HostPort(address, ServiceListener.HttpPort))
+            .Except(topology.Haproxies.Remove(content.Name).SelectMany(Ports))
+            .Where(address => user.FindBind(address) is null && !isTaken(address));
+        var names = Path.Join(haproxy.Layout.AcmeDirectory, "http-names");
+        return new(Encoding.ASCII.GetString(host.Blobs.Read(thumbprint.Hash)).Trim(), [.. addresses],
+            content.Files.Any(file => file.Path == names) ? names : null);
+    }
+
+    // Generated frontends bind no wildcard, so one that the files on disk do not explain is another process's.
+    private Func<HostPort, bool> ForeignSockets(LocalHaproxy haproxy)
+    {
+        var (sockets, installed) = (host.Listeners().ToList(), UserConfiguration.Read(haproxy, [], host.Blobs));
+        return address => installed.FindBind(address) is null && sockets.Exists(socket => socket.Port == address.Port
+            && UserConfiguration.IsWildcardFor(socket.Address, IPAddress.Parse(address.Host), isV6Only: false));
+    }
+
+    private IEnumerable<Conflict> FindConflicts(
+        IEnumerable<ServiceDefinition> services, LocalHaproxy haproxy, FileSetContent content)
+    {
+        var user = UserConfiguration.Read(haproxy, content.Files, host.Blobs);
+        var paths = content.Files.Select(static file => file.Path).ToHashSet(StringComparer.Ordinal);
+        foreach (var service in services)
+        {
+            foreach (var (index, name) in service.Certificates.Index())
+            {
+                if (paths.Contains(haproxy.Layout.Certificate(name))) continue;
+                yield return new(service, $"/certificates/{index}", $"the certificate {name} does not exist",
+                    "add it first, or choose one from `ha-agent certificate list`");
+            }
+
+            foreach (var listener in ServiceListener.Of(service))
+            {
+                if (user.FindBind(listener.Address) is not { } bind) continue;
+                yield return new(service, listener.Field, $"{bind.Path}:{bind.Line} also binds {listener.Address}",
+                    "choose another port, or change that line", bind);
+            }
+        }
+    }
+
+    private sealed record Conflict(
+        ServiceDefinition Service, string Field, string Problem, string Advice, UserBind? Bind = null);
+}

@@ -1,0 +1,55 @@
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.Services;
+
+/// <summary>An HAProxy as it is installed on this node.</summary>
+internal sealed record LocalHaproxy(
+    HaproxySettings Settings, GeneratedLayout Layout, IReadOnlyList<string> Environment);
+
+/// <summary>The boundary between the services and the rest of this node. All members are thread-safe.</summary>
+internal sealed record ServiceHost
+{
+    public required string Node { get; init; }
+
+    /// <summary>The health of the services in use.</summary>
+    public Func<ImmutableArray<ServiceHealth>> States { get; init; } = static () => [];
+
+    public required BlobStore Blobs { get; init; }
+
+    /// <summary>An HAProxy by its resource id; null while its files are unknown.</summary>
+    public required Func<string, LocalHaproxy?> Haproxy { get; init; }
+
+    public required Func<string, FileSetContent?> Committed { get; init; }
+
+    /// <summary>Validates a version without installing it. Blocks.</summary>
+    public required Func<FileSetContent, ImmutableArray<FileError>> Validate { get; init; }
+
+    /// <summary>Checks the servers of a proposed service once; empty if that is not possible. Blocks.</summary>
+    public required Func<LocalHaproxy, ServiceDefinition, RenderContext, ImmutableArray<HaproxyServer>> CheckServers
+    {
+        get;
+        init;
+    }
+
+    /// <summary>The mount point of SELinux's file system.</summary>
+    public string SelinuxDirectory { get; init; } = "/sys/fs/selinux";
+
+    /// <summary>Why the cluster cannot roll out changes; null if it can.</summary>
+    public required Func<ChangeRejection?> Unavailable { get; init; }
+
+    /// <summary>The rollout of the files that a configuration generates for a set.</summary>
+    public required Func<string, ConfigurationVersion, Rollout> RolloutOf { get; init; }
+
+    /// <summary>The TCP listeners of all processes.</summary>
+    public required Func<IEnumerable<IPEndPoint>> Listeners { get; init; }
+
+    /// <summary>The addresses of this node, and those of the other nodes that it knows.</summary>
+    public required Func<IEnumerable<IPAddress>> NodeAddresses { get; init; }
+
+    /// <summary>Why an address cannot become a virtual IP, with the remedy; null if it can.</summary>
+    public required Func<IPAddress, string?> CheckNewAddress { get; init; }
+}

@@ -1,0 +1,137 @@
+using Ha.Core.Catalog;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.LoadBalancing.Services;
+
+/// <summary>Turns a request into the next configuration, or rejects it.</summary>
+internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, ClusterFacts facts)
+{
+    /// <summary>
+    /// A value that changes with a service. A hash of masked values would let a reader test guesses, so the
+    /// configuration's version stands for them.
+    /// </summary>
+    public static string TagOf(ServiceDefinition service, ConfigurationVersion version) =>
+        ConfigurationText.Hash(new ConfigurationDocument
+        {
+            Version = ServiceMasks.Secrets(service).Any() ? version : default, Services = [ServiceMasks.Hide(service)],
+        })[..32];
+
+    public static string? IdOf(ServiceRequest request) =>
+        request.Action == ServiceAction.Remove ? request.Id : request.Service?.Id;
+
+    /// <summary>Plans an add, put or remove.</summary>
+    public EditPlan Plan(ServiceRequest request, ConfigurationDocument document)
+    {
+        if (IdOf(request) is not { } id) return Reject(ChangeRejectionKind.Invalid, "the request names no service");
+        if (document.Conflicts.FirstOrDefault(unused => unused.Name == $"services/{id}") is { } disputed)
+        {
+            return Reject(ChangeRejectionKind.Conflict, $"{MergeMessages.MergeObjectLocked(disputed.Name)}; "
+                + MergeMessages.MergeConflictRemedy(disputed.Node, disputed.InUse).Text);
+        }
+
+        var current = document.Services.FirstOrDefault(service => service.Id == id);
+        if (request.Action == ServiceAction.Remove && current is null)
+            return Reject(ChangeRejectionKind.NotFound, $"there is no service {id}; see `ha-agent service list`");
+        if (request.Action == ServiceAction.Add && current is not null)
+        {
+            return Reject(ChangeRejectionKind.Conflict,
+                [new ProblemError("/id", $"service {id} already exists; change it, or choose another name")]);
+        }
+
+        if (request.ExpectedTag is { } tag && (current is null || tag != TagOf(current, document.Version)))
+        {
+            return Reject(ChangeRejectionKind.Outdated,
+                $"service {id} may have changed since you read it; read it again, and reapply your change");
+        }
+
+        if (request.Action != ServiceAction.Remove) return Put(request.Service!, current, document, request.Restricted);
+        return request.Restricted && RestrictedChanges.HasRawLines(current!)
+            ? Reject(ChangeRejectionKind.Forbidden, [RestrictedChanges.Denied("", "removing a service with raw lines")])
+            : Validate(document with { Services = document.Services.Remove(current!) }, document);
+    }
+
+    public EditPlan Validate(ConfigurationDocument next, ConfigurationDocument present)
+    {
+        var proposed = Read(next, present);
+        return proposed.Refusal is { } refusal ? Reject(ChangeRejectionKind.Invalid, refusal.Detail) : new(proposed);
+    }
+
+    private EditPlan Put(
+        ServiceDefinition submitted, ServiceDefinition? current, ConfigurationDocument document, bool isRestricted)
+    {
+        if (Errors(ConfigurationReader.CheckService(submitted), "") is [_, ..] invalid)
+            return Reject(ChangeRejectionKind.Invalid, invalid);
+        var topology = new ServiceTopology(document);
+        var created = ServiceListener.Of(submitted).DistinctBy(static listener => listener.Address.Host)
+            .Where(listener => !topology.VirtualIps.ContainsKey(listener.Address.Host)).ToList();
+        if (isRestricted && FindPrivileged(submitted, document, topology, created) is [_, ..] denied)
+            return Reject(ChangeRejectionKind.Forbidden, denied);
+
+        var service = ServiceMasks.Restore(submitted, current);
+        var index = current is null ? document.Services.Length : document.Services.IndexOf(current);
+        var others = current is null ? document.Services : document.Services.RemoveAt(index);
+        var next = document with { Services = others.Insert(index, service) };
+        if (topology.HaproxyOf(service) is { } haproxy)
+        {
+            foreach (var listener in created)
+            {
+                if (CheckNewAddress(listener.Address.Host, next) is { } problem)
+                    return Reject(ChangeRejectionKind.Invalid, [new ProblemError(listener.Field, problem)]);
+                next = ServiceAddresses.Add(next, haproxy, listener.Address.Host);
+            }
+        }
+
+        var proposed = Read(next, document);
+        if (proposed.Reading.Document is not { } valid)
+        {
+            // A conflict is reported at the later service, so the submitted one goes last.
+            var findings = Read(next with { Services = others.Add(service) }, document).Reading.Findings;
+            return Reject(ChangeRejectionKind.Invalid, Errors(findings, $"/services/{others.Length}"));
+        }
+
+        return Errors(files.Check(valid, document), $"/services/{index}") is [_, ..] conflicts
+            ? Reject(ChangeRejectionKind.Invalid, conflicts) : new(proposed);
+    }
+
+    private ImmutableArray<ProblemError> FindPrivileged(ServiceDefinition submitted, ConfigurationDocument document,
+        ServiceTopology topology, List<ServiceListener> onNewAddresses)
+    {
+        var addresses = host.NodeAddresses().Select(static address => address.ToString())
+            .Concat(topology.VirtualIps.Keys).ToHashSet();
+        return
+        [
+            .. new RestrictedChanges(document.Services, addresses).Find(submitted),
+            .. onNewAddresses.Select(static added => RestrictedChanges.Denied(added.Field, "creating a virtual IP")),
+        ];
+    }
+
+    private string? CheckNewAddress(string address, ConfigurationDocument document) =>
+        document.Services.SelectMany(static service => service.Servers)
+            .Any(server => HostPort.Parse(server.Address).Host == address)
+            ? $"{address} belongs to a backend server; use a virtual IP or a free address"
+            : host.CheckNewAddress(IPAddress.Parse(address));
+
+    private ProposedConfiguration Read(ConfigurationDocument next, ConfigurationDocument present) =>
+        ProposedConfiguration.ReadEdit(ConfigurationText.Write(next), facts, present);
+
+    // An error elsewhere in the configuration is reported for the service as a whole.
+    private static ImmutableArray<ProblemError> Errors(IEnumerable<DocumentFinding> findings, string service) =>
+    [
+        .. findings.Where(static finding => finding.Severity == FindingSeverity.Error).Select(finding =>
+            finding.Within(service) is { } own
+                ? new ProblemError(own.Pointer, $"{own.Problem}; {own.Advice}") : new("", finding.ToString())),
+    ];
+
+    private static EditPlan Reject(ChangeRejectionKind kind, string detail) =>
+        new(null, new() { Kind = kind, Detail = detail });
+
+    private static EditPlan Reject(ChangeRejectionKind kind, ImmutableArray<ProblemError> errors) => new(null, new()
+    {
+        Kind = kind, Errors = errors,
+        Detail = errors is [var only] ? only.Detail : $"the service has {errors.Length} errors; nothing was changed",
+    });
+}

@@ -1,0 +1,101 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Model;
+
+namespace Ha.Agent.LoadBalancing.Services;
+
+/// <summary>Shows the effect of a planned change, and tries it with this node's HAProxy.</summary>
+internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
+{
+    /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
+    /// <param name="service">The service after the change, or the one that it removes.</param>
+    /// <param name="isRestricted">Whether values are masked.</param>
+    public ServicePreview? Create(
+        ServiceDefinition service, ConfigurationDocument before, ConfigurationDocument after, bool isRestricted)
+    {
+        var (old, next) = (new ServiceTopology(before), new ServiceTopology(after));
+        var resource = next.HaproxyOf(service)!;
+        if (host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return null;
+        var (oldContext, context) = (files.ContextOf(old, haproxy, content), files.ContextOf(next, haproxy, content));
+        var rendered = ServiceRenderer.Render(next.ServicesOf(resource), context);
+        var shown = isRestricted ? ServiceRenderer.Render(Visible(next), context) : rendered;
+        var errors = Validate(content, files.FilesOf(rendered, context, haproxy.Layout, content));
+        var warnings = ServiceAddresses.InUse(before).Except(ServiceAddresses.InUse(after))
+            .Select(static address => $"The virtual IP {address} stays, although it is no longer used by a service.")
+            .Concat(ServiceListener.Of(service).Select(static listener => listener.Address.Host)
+                .Except(next.AddressesOf(resource))
+                .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
+        ImmutableArray<HaproxyServer> servers = [];
+        if (after.Services.Any(kept => kept.Id == service.Id))
+        {
+            warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
+            if (errors.IsEmpty && service is { Maintenance: not true, Servers.IsEmpty: false }
+                && service.Check?.Type != ServerCheckType.None)
+            {
+                servers = host.CheckServers(haproxy, service, context);
+                warnings = CheckWarning(servers).Concat(warnings);
+            }
+        }
+
+        if (oldContext.Peers.IsEmpty && !context.Peers.IsEmpty)
+            warnings = warnings.Append($"Shared tables need TCP port {next.PeerPortOf(resource)} between the nodes.");
+        if (haproxy.Settings is { HasServices: false, Command: { } command }
+            && !command.ConfigPaths.Contains(haproxy.Layout.Directory))
+            warnings = warnings.Append("HAProxy restarts once on each node, so that it loads the generated files.");
+        return new()
+        {
+            Path = haproxy.Layout.ServicesFile,
+            Generated = shown.TextOf(service),
+            Lines = shown.ChangesSince(ServiceRenderer.Render(Visible(old), oldContext)),
+            NewVirtualIps = [.. next.VirtualIps.Keys.Except(old.VirtualIps.Keys)],
+            Warnings = [.. warnings],
+            // The detail can quote a raw line or a server's response.
+            Servers = !isRestricted ? servers : [.. servers.Select(static server =>
+                server with { Check = server.Check is { } check ? check with { Detail = "" } : null })],
+            Errors = isRestricted
+                ? [.. errors.Select(static error => error with { Message = SecretParameters.Hidden })] : errors,
+        };
+
+        ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>
+            isRestricted ? [.. topology.ServicesOf(resource).Select(ServiceMasks.Hide)] : topology.ServicesOf(resource);
+    }
+
+    private IEnumerable<string> CheckWarning(ImmutableArray<HaproxyServer> servers)
+    {
+        if (servers.IsEmpty)
+            yield return "The health check cannot run in advance, for example because a raw line needs other sections.";
+        else if (servers.All(static server => server.State == HaproxyServerState.Down))
+        {
+            yield return $"No server passes the health check from {host.Node}, so clients will get errors. Check the "
+                + "servers, and the check's path, statuses and interval.";
+        }
+    }
+
+    private IEnumerable<string> SelinuxWarning()
+    {
+        char? Flag(string name) =>
+            FileErrors.OrDefault(() => File.ReadAllText(Path.Join(host.SelinuxDirectory, name)))?.FirstOrDefault();
+        if (Flag("enforce") == '1' && Flag("booleans/haproxy_connect_any") == '0')
+        {
+            yield return $"SELinux on {host.Node} denies HAProxy most ports. Run `setsebool -P haproxy_connect_any 1` "
+                + "on every node.";
+        }
+    }
+
+    private ImmutableArray<FileError> Validate(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>
+        host.Validate(content with
+        {
+            Files = [.. content.Files.Where(static file => file.Origin != FileOrigin.Services)
+                .Concat(generated.Select(file => new ManagedFile
+                {
+                    Path = file.Path, Hash = host.Blobs.Add(file.Content), Size = file.Content.Length,
+                    Origin = FileOrigin.Services, IsSecret = file.IsSecret,
+                }))
+                .OrderBy(static file => file.Path, StringComparer.Ordinal)],
+        });
+}

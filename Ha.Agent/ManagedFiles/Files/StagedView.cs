@@ -1,0 +1,51 @@
+using System.Runtime.ExceptionServices;
+using Ha.Agent.Linux.Interop;
+
+namespace Ha.Agent.ManagedFiles.Files;
+
+/// <summary>
+/// Shows proposed files at their real paths to one thread and its child processes. A validator can then follow the
+/// absolute paths of a configuration, while the service keeps seeing the live files.
+/// </summary>
+internal static class StagedView
+{
+    /// <summary>Runs a validation; false if this process may not create a mount namespace.</summary>
+    public static bool TryRun(IReadOnlyList<FileWrite> writes, DiskFiles disk, Action validate)
+    {
+        var isStaged = false;
+        ExceptionDispatchInfo? failure = null;
+        // The namespace cannot be left, so the thread must end with it.
+        var thread = new Thread(() =>
+        {
+            try
+            {
+                isStaged = MountNamespace.TryEnter();
+                if (!isStaged) return;
+                Stage(writes, disk);
+                validate();
+            }
+            catch (Exception error)
+            {
+                failure = ExceptionDispatchInfo.Capture(error);
+            }
+        }) { IsBackground = true, Name = "validation" };
+        thread.Start();
+        thread.Join();
+        failure?.Throw();
+        return isStaged;
+    }
+
+    private static void Stage(IReadOnlyList<FileWrite> writes, DiskFiles disk)
+    {
+        var changed = writes.Select(static write => write.Path).ToHashSet(StringComparer.Ordinal);
+        foreach (var directory in changed.Select(ExistingParent).Distinct().Order(StringComparer.Ordinal))
+            MountNamespace.Shadow(directory, changed.Contains);
+        disk.Write(writes);
+    }
+
+    private static string ExistingParent(string path) => Path.GetDirectoryName(path) switch
+    {
+        null or "/" => throw new IOException($"{path} does not exist on this node; create it"),
+        var parent => Directory.Exists(parent) ? parent : ExistingParent(parent),
+    };
+}

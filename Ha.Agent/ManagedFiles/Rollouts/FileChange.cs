@@ -1,0 +1,52 @@
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.ManagedFiles.Rollouts;
+
+/// <summary>A change of a file set. It applies to the version that is committed when its turn comes.</summary>
+internal sealed record FileChange(string Set, string Author, string Reason, ImmutableArray<FileEdit> Edits)
+{
+    /// <summary>Creates or redefines the set; null keeps the definition.</summary>
+    public FileSetDefinition? Definition { get; init; }
+
+    /// <summary>The paths whose copies on disk may be replaced although they differ from the committed ones.</summary>
+    public ImmutableArray<string> Overwrite { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Whether all drifted files are replaced.</summary>
+    public bool OverwritesAll { get; init; }
+
+    /// <summary>Whether the change acknowledges a conflict, which is then no longer shown.</summary>
+    public bool EndsConflict { get; init; }
+
+    /// <summary>Unmanaged files that the change replaces. The history gets a version with them, for rollback.</summary>
+    public ImmutableArray<ManagedFile> Originals { get; init => field = value.IsDefault ? [] : value; } = [];
+}
+
+/// <summary>The change of one file.</summary>
+/// <param name="Path">The absolute path.</param>
+/// <param name="File">The new file, whose content is in this node's blob store; null removes it from the set.</param>
+/// <param name="ExpectedHash">The hash that the file must still have, or <see cref="Absent"/>; null: any.</param>
+internal sealed record FileEdit(string Path, ManagedFile? File, string? ExpectedHash = null)
+{
+    /// <summary>The expected hash of a file that must not be in the set yet.</summary>
+    public const string Absent = "";
+}
+
+/// <summary>The rollout that a change has started, or why it has not. Exactly one is set.</summary>
+internal sealed record ChangeResult(Rollout? Rollout, ChangeRejection? Rejection);
+
+/// <summary>All files of <see cref="FileOrigin.Services"/> in a set, or why they cannot be generated.</summary>
+internal sealed record Generation(ImmutableArray<GeneratedFile> Files, ImmutableArray<FileError> Errors);
+
+/// <summary>The failed rollout of the files that a configuration generates.</summary>
+/// <param name="Live">A version that generates the committed files; null if none were ever generated.</param>
+internal sealed record ConfigurationFailure(
+    string Set, ConfigurationVersion Failed, ConfigurationVersion? Live, ImmutableArray<FileError> Errors);
+
+/// <summary>A set before the other side's changes, or those of a configuration, are in use.</summary>
+/// <param name="Earlier">The versions of both sides that this node stores, newest first.</param>
+/// <param name="Configuration">The merged configuration; null until the members agree on it.</param>
+internal sealed record MergingFiles(
+    FileSetContent Content, FileValues Values, IEnumerable<FileSetContent> Earlier,
+    ConfigurationDocument? Configuration);

@@ -1,0 +1,237 @@
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.ManagedFiles.Rollouts;
+
+/// <summary>The node of a <see cref="FileSets"/>, and whether its cluster key can encrypt.</summary>
+internal sealed record FileSetsOptions(string Node, string StateDirectory, bool CanEncrypt);
+
+/// <summary>
+/// The managed files of the cluster, for the rest of the agent. Thread-safe; no call waits for a rollout.
+/// </summary>
+internal sealed class FileSets : IDisposable
+{
+    /// <summary>The limit of sets that users define.</summary>
+    public const int MaxSets = 32;
+
+    private const int MaxInbox = 256;
+    private const int MaxReasonLength = 500;
+    private static readonly TimeSpan QueryLimit = TimeSpan.FromSeconds(8);
+
+    private readonly FileSetsOptions _options;
+    private readonly Func<ConfigurationRecord?> _configuration;
+    private readonly Action<string> _warn;
+    private readonly RolloutContext _context;
+    private readonly RolloutNode _node;
+    private readonly RolloutThreads _threads = new();
+    private readonly Inbox<SideMessageReceived> _inbox = new();
+    private volatile ClusterSnapshot? _snapshot;
+    private int _inboxCount;
+
+    /// <param name="local">This node's disk and services.</param>
+    /// <param name="post">Passes events and messages to the engine.</param>
+    public FileSets(FileSetsOptions options, BlobStore blobs, ILocalFiles local,
+        Func<ConfigurationRecord?> configuration, Func<ClusterInput, bool> post, Action<string> warn)
+    {
+        (_options, Blobs, _configuration, _warn) = (options, blobs, configuration, warn);
+        var effects = new RolloutEffects(Send, _threads.Schedule, input => post(input),
+            (document, content) => Generate(document, content), failure => ConfigurationFailed(failure),
+            sides => MergeCertificates(sides));
+        _context = new RolloutContext(
+            options.Node, NewId(), new RevisionStore(new StoreDisk(options.StateDirectory, blobs)), local, effects);
+        _node = new RolloutNode(_context, warn);
+
+        void Send(string peer, Packet packet) => post(new SendSideMessage(
+            peer, PeerTopics.Files, JsonSerializer.Serialize(packet, RolloutJson.Default.Packet)));
+    }
+
+    /// <summary>Follows a commit, the end of a rollout or a change of leadership. Handlers must not block.</summary>
+    public Action? Changed { get; set; }
+
+    /// <summary>Generates all files of the <c>services</c> section for a proposed version of an HAProxy set.</summary>
+    public Func<ConfigurationDocument, FileSetContent, Generation> Generate { get; set; } =
+        static (_, _) => new([], []);
+
+    /// <summary>Decides which files of managed certificates a merge keeps.</summary>
+    public Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates { get; set; } = static _ => [];
+
+    /// <summary>Is called on the coordinator when a configuration cannot be rolled out. It must not block.</summary>
+    public Action<ConfigurationFailure> ConfigurationFailed { get; set; } = static _ => { };
+
+    /// <summary>The versions of the configuration by which the cluster has undone failed changes.</summary>
+    public Func<IEnumerable<ConfigurationVersion>> UndoingVersions { get; set; } = static () => [];
+
+    public string Node => _options.Node;
+
+    public BlobStore Blobs { get; }
+
+    public ILocalFiles Local => _context.Local;
+
+    public RevisionStore Store => _context.Store;
+
+    public StoreOverview Overview => _node.Overview;
+
+    /// <summary>Whether this node leads rollouts, has the newest versions, and may change them.</summary>
+    public bool IsLeader => Overview.IsLeader;
+
+    /// <summary>The problems that this node reports.</summary>
+    public IEnumerable<ServiceFinding> Findings =>
+        Overview.Sets.Values.SelectMany(set => set.Findings(Node, Overview.Cluster.Coordinator == Node));
+
+    /// <summary>Recovers from a crash and reads the store. Call it before the engine starts any resource.</summary>
+    public void Start()
+    {
+        foreach (var error in Local.Recover())
+            _warn($"An interrupted installation of managed files cannot be undone: {error.Message}");
+        new DefectGuard("The store of managed files cannot be read", _warn).Run(_node.Load);
+        _threads.Start(Step, new DefectGuard("The replication of managed files failed", _warn));
+    }
+
+    /// <summary>Called on the loop thread.</summary>
+    public void Observe(ClusterSnapshot snapshot)
+    {
+        var previous = _snapshot;
+        _snapshot = snapshot;
+        if (previous is null || !ClusterConditions.AreSame(previous, snapshot)) _threads.Wake();
+    }
+
+    /// <summary>Called on the loop thread. Drops the message if the queue is full; the peer repeats it.</summary>
+    public void Receive(SideMessageReceived message)
+    {
+        if (Volatile.Read(ref _inboxCount) >= MaxInbox) return;
+        Interlocked.Increment(ref _inboxCount);
+        _inbox.Add(message);
+        _threads.Wake();
+    }
+
+    /// <summary>The committed files; null if there is no such set.</summary>
+    public FileSetContent? Committed(string set) =>
+        Overview[set].Content ?? Local.ImplicitSets().FirstOrDefault(unused => unused.Name == set);
+
+    /// <summary>All sets, those of HAProxy first and with the directories that it uses at present.</summary>
+    public ImmutableArray<FileSetContent> All() =>
+    [
+        .. Local.ImplicitSets().Select(set => set with { Files = Overview[set.Name].Content?.Files ?? [] })
+            .UnionBy(Overview.Sets.Values.Select(static set => set.Content).OfType<FileSetContent>()
+                .OrderBy(static set => set.Name, StringComparer.Ordinal), static set => set.Name),
+    ];
+
+    /// <summary>Why no change can be submitted at the moment; null if one can.</summary>
+    public ChangeRejection? Unavailable()
+    {
+        var cause = ClusterConditions.FindObstacle(_snapshot, _options.CanEncrypt)
+            ?? (Overview.IsCatchingUp ? "this node is still fetching the managed files; retry in a moment" : null);
+        return cause is null ? null : new() { Kind = ChangeRejectionKind.Unavailable, Detail = cause };
+    }
+
+    public ChangeResult Submit(FileChange change)
+    {
+        if (Unavailable() is { } unavailable) return new(null, unavailable);
+        var content = Committed(change.Set);
+        if (content is null && change.Definition is null)
+            return Reject(ChangeRejectionKind.NotFound, $"file set {change.Set} does not exist");
+        if (content is null && Overview.Sets.Values.Count(static set => set.Content?.Files.Length > 0) >= MaxSets)
+            return Reject(ChangeRejectionKind.TooLarge, $"the limit of {MaxSets} file sets is reached; remove one");
+        content ??= new FileSetContent(change.Set, change.Definition!, []);
+        if (FileEdits.FindOutdated(content, change.Edits) is { } path)
+            return Reject(ChangeRejectionKind.Outdated, $"{path}: {FileEdits.Outdated}");
+        if (FileEdits.CheckLimits(FileEdits.Apply(content, change.Edits)) is { } excess)
+            return Reject(ChangeRejectionKind.TooLarge, excess);
+        try
+        {
+            change = change with { Reason = OneLine.Of(RolloutContext.Shorten(change.Reason, MaxReasonLength)) };
+            var submission = new Submission(NewId(), change.Set, Store.Add(change, RolloutJson.Default.FileChange));
+            if (!_node.Recent.TrySubmit(submission, LoopClocks.Monotonic))
+                return Reject(ChangeRejectionKind.Unavailable, "too many changes are queued; retry in a moment");
+            _threads.Wake();
+            return new(RecentRollouts.Queued(submission.Id, change.Set), null);
+        }
+        catch (Exception error) when (RevisionStore.IsFailure(error))
+        {
+            return Reject(ChangeRejectionKind.Unavailable, $"{Node} cannot store the change: {error.Message}");
+        }
+    }
+
+    /// <summary>A rollout of any member; null if it is unknown.</summary>
+    public Rollout? Find(string id)
+    {
+        var sets = Overview.Sets;
+        if (RecentRollouts.ConfigurationOf(id) is { } version)
+        {
+            return sets.Keys.FirstOrDefault(name => RecentRollouts.IdOf(name, version) == id) is { } set
+                ? OfConfiguration(set, version) : null;
+        }
+
+        var known = _node.Recent.Find(id);
+        if (known is { State: RolloutState.Running or RolloutState.Succeeded }) return known;
+        // The history outlasts a restart, and reveals that an interrupted rollout was committed after all.
+        foreach (var (name, set) in sets)
+        {
+            if (set.Head?.Committed(id) is { } entry)
+                return new() { Id = id, Set = name, State = RolloutState.Succeeded, Version = entry.Summary.Version };
+        }
+
+        return known;
+    }
+
+    /// <summary>The rollout of the files that a configuration generates, even before it has begun.</summary>
+    public Rollout OfConfiguration(string set, ConfigurationVersion version) =>
+        _node.Recent.Find(set, version, UndoingVersions()) ?? RecentRollouts.Interrupted(
+            RecentRollouts.Queued(RecentRollouts.IdOf(set, version), set), Node,
+            "the cluster restored earlier services");
+
+    /// <summary>The latest rollout of a set that had anything to do.</summary>
+    public Rollout? Latest(string set) => _node.Recent
+        .Where(rollout => rollout.Set == set && !(rollout.Steps.IsEmpty && rollout.Errors.IsEmpty)).LastOrDefault();
+
+    /// <summary>Stores files from the disk of a member as blobs on this node. It blocks for some seconds.</summary>
+    public ImportResult ReadDisk(
+        string node, FileSetDefinition definition, ImmutableArray<string> paths, bool withLoaded)
+    {
+        var query = new DiskQuery(NewId(), definition, paths, withLoaded);
+        if (node == Node) return DiskQueries.Read(Local, query);
+        var result = _node.Queries.Begin(node, query);
+        _threads.Wake();
+        var isDone = result.Wait(QueryLimit);
+        _node.Queries.End(query);
+        return isDone ? result.Result : DiskQueries.Failed(node, "it took too long; retry, or run the command there");
+    }
+
+    public void Dispose() => _threads.Dispose();
+
+    private static string NewId() => Guid.NewGuid().ToString("N")[16..];
+
+    private static ChangeResult Reject(ChangeRejectionKind kind, string detail) =>
+        new(null, new() { Kind = kind, Detail = detail });
+
+    private MonotonicTime Step()
+    {
+        var packets = TakePackets();
+        var cluster = _snapshot is { } snapshot
+            ? ClusterConditions.Of(snapshot, _configuration(), _options.CanEncrypt) : ClusterConditions.Unknown;
+        var (before, ended) = (Overview, _node.Recent.Ended);
+        var next = _node.Step(LoopClocks.System.Now(), cluster, packets);
+        if (ended != _node.Recent.Ended || before.IsLeader != IsLeader
+            || Overview.Sets.Any(set => set.Value.Head?.Hash != before[set.Key].Head?.Hash)) Changed?.Invoke();
+        return next;
+    }
+
+    private List<(string Peer, Packet Packet)> TakePackets()
+    {
+        var packets = new List<(string Peer, Packet Packet)>();
+        while (packets.Count < MaxInbox && _inbox.TryTake(out var message))
+        {
+            Interlocked.Decrement(ref _inboxCount);
+            if (RolloutJson.Default.Packet.ParseOrDefault(message.Text) is { } packet)
+                packets.Add((message.Peer, packet));
+        }
+
+        return packets;
+    }
+}

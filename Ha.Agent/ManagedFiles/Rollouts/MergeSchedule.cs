@@ -1,0 +1,52 @@
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.ManagedFiles.Rollouts;
+
+/// <summary>One rollout of the other side's changes.</summary>
+/// <param name="WithUserFiles">False if it has only the certificates.</param>
+/// <param name="IsRepeat">Whether nothing has changed since an earlier attempt.</param>
+internal sealed record MergeAttempt(string Id, bool WithUserFiles, bool IsRepeat);
+
+/// <summary>
+/// Decides when the coordinator tries a merge: once for each revision and configuration, and periodically while it
+/// fails validation. One that was rolled back disturbs the service, so it is repeated only twice. The certificates
+/// alone follow a failure, so that no service loses one.
+/// </summary>
+internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterval)
+{
+    private const int MaxRollbacks = 3;
+
+    private int _rollbacks;
+    private (string Head, ConfigurationVersion? Version) _basis;
+    private MonotonicTime _retryAt = MonotonicTime.Never;
+    private bool _needsCertificates;
+
+    public MergeAttempt? Last { get; private set; }
+
+    /// <summary>Whether an attempt has ended for the present revision and configuration.</summary>
+    public bool HasTried { get; private set; }
+
+    /// <summary>The attempt that is due; null if none is.</summary>
+    public MergeAttempt? Next(Revision? head, ConfigurationVersion? version)
+    {
+        HasTried &= head is { IsMerging: true } && _basis == (head.Hash, version);
+        if (head is not { IsMerging: true } || (HasTried && !_needsCertificates && !context.IsDue(_retryAt)))
+            return null;
+        _basis = (head.Hash, version);
+        if (!HasTried) _rollbacks = 0;
+        return Last = new(context.NewId(), WithUserFiles: !(HasTried && _needsCertificates), IsRepeat: HasTried);
+    }
+
+    /// <param name="head">The revision that the attempt has left.</param>
+    public void End(RolloutState state, Revision head)
+    {
+        (HasTried, _basis.Head) = (true, head.Hash);
+        _needsCertificates = Last!.WithUserFiles && state != RolloutState.Succeeded;
+        if (!Last.WithUserFiles) return;
+        var isRepeated =
+            state == RolloutState.Rejected || (state == RolloutState.RolledBack && ++_rollbacks < MaxRollbacks);
+        _retryAt = isRepeated ? context.Now + retryInterval : MonotonicTime.Never;
+    }
+}

@@ -1,0 +1,152 @@
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.ManagedFiles.Rollouts;
+
+/// <summary>The revision that a change leads to. Without a revision and without errors, nothing changes.</summary>
+/// <param name="Change">The blob of the change.</param>
+/// <param name="Errors">Why the change is impossible.</param>
+internal sealed record Proposal(Revision? Revision, string Change, ImmutableArray<FileError> Errors);
+
+/// <summary>Applies a change to the committed version, and generates files. It runs as a scheduled task.</summary>
+internal sealed class ProposalBuilder(
+    RolloutContext context, Revision? head, FileSetContent? committed, DateTimeOffset now)
+{
+    private const int MaxChangedPaths = 50;
+    private const int MaxChangedCharacters = 4000;
+
+    private readonly FileValues values = FileValues.Of(head, committed);
+
+    /// <summary>Builds the proposal. Without a configuration, the generated files stay as they are.</summary>
+    public Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration)
+    {
+        var open = values.Unused(committed).Where(value => FileEdits.IsOfUser(committed!, value))
+            .Select(static value => value.Path).ToList();
+        if (!change.EndsConflict && change.Edits.FirstOrDefault(edit => open.Contains(edit.Path)) is { } disputed)
+        {
+            return Without(context.Error("nodes that were out of contact both changed the file; choose one version "
+                + "first, as 'ha-agent status' describes", disputed.Path));
+        }
+
+        // An edit that changes nothing must not conflict with another node's later change.
+        var files = (committed?.Files ?? []).ToDictionary(static file => file.Path);
+        var decided = change.Edits.Where(edit => edit.File != files.GetValueOrDefault(edit.Path))
+            .Select(static edit => edit.Path).Concat(change.EndsConflict ? open : []);
+        return Build(rolloutId, change, configuration, new([.. decided], EndsMerge: false));
+    }
+
+    /// <summary>Generates the files. A merged service may need a certificate that the other side has removed.</summary>
+    public Proposal BuildConfiguration(string rolloutId, ConfigurationDocument configuration, FileChange change) =>
+        Build(rolloutId,
+            head is { IsMerging: null } ? change with { Edits = [.. Certificates(configuration)] } : change,
+            configuration);
+
+    /// <summary>Puts the other side's changes into use, except those that conflict with this side's.</summary>
+    /// <param name="configuration">Without one, the merge stays open, because services may need any certificate.
+    /// </param>
+    /// <param name="withUserFiles">False after the complete merge has failed.</param>
+    public Proposal BuildMerge(string rolloutId, ConfigurationDocument? configuration, bool withUserFiles)
+    {
+        var content = committed!;
+        var certificates = Certificates(configuration).FindAll(edit => withUserFiles || edit.File is not null);
+        var replaced = values.Unused(content)
+            .Where(value => withUserFiles && FileEdits.IsOfUser(content, value) && values.Replaces(content, value.Path))
+            .Select(static value => new FileEdit(value.Path, value.File)).ToList();
+        var change = new FileChange(content.Name, Revision.ClusterAuthor,
+            $"merged the changes of version {head!.Conflict}", [.. certificates, .. replaced])
+        {
+            // A node of the other side has kept its own copy of a file that this side lacks.
+            Overwrite = [.. replaced.Select(static edit => edit.Path)
+                .Except(content.Files.Select(static file => file.Path))],
+        };
+        var isComplete = withUserFiles
+            && (configuration is not null || !context.Local.ImplicitSets().Any(set => set.Name == content.Name));
+        return Build(rolloutId, change, withUserFiles ? configuration : null,
+            new([.. certificates.Select(static edit => edit.Path)], isComplete, IsAutomatic: true));
+    }
+
+    private Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration, Decision decision)
+    {
+        var isConfiguration = RecentRollouts.ConfigurationOf(rolloutId) is not null;
+        var haproxy = context.Local.ImplicitSets().FirstOrDefault(set => set.Name == change.Set);
+        if ((haproxy?.Definition ?? change.Definition ?? committed?.Definition) is not { } definition)
+            return isConfiguration ? Without() : Without(context.Error($"file set {change.Set} does not exist"));
+        var before = new FileSetContent(change.Set, definition, committed?.Files ?? []);
+        if (FileEdits.FindOutdated(before, change.Edits) is { } outdated)
+            return Without(context.Error(FileEdits.Outdated, outdated));
+        var after = FileEdits.Apply(before, change.Edits);
+        if (haproxy is not null && configuration is not null)
+        {
+            var generation = context.Effects.Generate(configuration, after);
+            if (!generation.Errors.IsDefaultOrEmpty) return Without(generation.Errors);
+            after = WithGenerated(after, generation.Files);
+        }
+
+        if (FileEdits.CheckLimits(after) is { } excess) return Without(context.Error(excess));
+        var isForced = change.OverwritesAll || !change.Overwrite.IsEmpty || decision.EndsMerge
+            || (change.EndsConflict && head?.Conflict is not null);
+        if (!isForced && after.Files.SequenceEqual(before.Files)
+            && (change.Definition is null || context.Store.Add(after) == head?.Manifest)) return Without();
+
+        var revision = (head ?? new Revision([], [], 0, now)) with
+        {
+            Configuration = configuration?.Version ?? head?.Configuration,
+            IsMerging = decision.EndsMerge ? null : head?.IsMerging,
+        };
+        ImmutableArray<FileEdit> originals =
+            [.. change.Originals.Select(static file => new FileEdit(file.Path, file, FileEdit.Absent))];
+        if (!originals.IsEmpty && FileEdits.FindOutdated(before, originals) is null)
+        {
+            var found = FileEdits.Apply(before, originals);
+            revision = Append(revision, "", change with { Reason = "as found on disk" }, before, found);
+            before = found;
+        }
+
+        var next = decision.IsAutomatic ? values.Choose(decision.Paths, after, context.Writer, revision.Version + 1)
+            : values.With(decision.Paths, after, context.Writer, revision.Version + 1);
+        // Having no unused values is not enough: a conflict that an older release has recorded never has any.
+        var isResolved = (change.EndsConflict || decision.EndsMerge) && revision.IsMerging != true
+            && !next.Unused(after).Exists(value => FileEdits.IsOfUser(after, value));
+        revision = revision with { Values = next.Pack(after), Conflict = isResolved ? null : revision.Conflict };
+        return new Proposal(context.Store.Add(Append(revision, rolloutId, change, before, after)),
+            context.Store.Add(change with { Edits = [] }, RolloutJson.Default.FileChange), []);
+    }
+
+    private static Proposal Without(params ImmutableArray<FileError> errors) => new(null, "", errors);
+
+    private List<FileEdit> Certificates(ConfigurationDocument? configuration) =>
+        [.. context.Effects.MergeCertificates(new(committed!, values,
+            head!.History.Select(entry => context.Store.FindContent(entry.Manifest)).OfType<FileSetContent>(),
+            configuration))];
+
+    private FileSetContent WithGenerated(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>
+        FileEdits.Apply(
+            content with { Files = content.Files.RemoveAll(static file => file.Origin == FileOrigin.Services) },
+            generated.Select(file => new FileEdit(file.Path, new ManagedFile
+            {
+                Path = file.Path, Hash = context.Store.Disk.AddBlob(file.Content), Size = file.Content.Length,
+                Origin = FileOrigin.Services, IsSecret = file.IsSecret, Mode = file.Mode,
+            })));
+
+    private Revision Append(
+        Revision revision, string rolloutId, FileChange change, FileSetContent before, FileSetContent after)
+    {
+        var written = after.Files.Except(before.Files).ToList();
+        var changed = written.Concat(before.Files.Except(after.Files)).ToList();
+        var kind = change is { Edits.IsEmpty: true, Definition: null } ? VersionKind.Derived
+            : changed.Exists(static file => file.Origin == FileOrigin.User) ? VersionKind.User : VersionKind.Submitted;
+        var length = 0;
+        var summary = new FileSetVersion
+        {
+            Version = revision.Version + 1, At = now, Author = change.Author, Reason = change.Reason,
+            Changed = [.. changed.Select(static file => file.Path).Union(change.Overwrite).Order(StringComparer.Ordinal)
+                .Take(MaxChangedPaths).TakeWhile(path => (length += path.Length) <= MaxChangedCharacters)],
+        };
+        return revision.Append(new HistoryEntry(
+            summary, kind, rolloutId, context.Writer, context.Store.Add(after), written.Sum(static file => file.Size)));
+    }
+
+    /// <param name="Paths">The paths whose values the version replaces.</param>
+    private sealed record Decision(ImmutableArray<string> Paths, bool EndsMerge, bool IsAutomatic = false);
+}

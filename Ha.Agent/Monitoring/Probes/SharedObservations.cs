@@ -1,0 +1,124 @@
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Monitoring.Probes;
+
+/// <summary>
+/// Exchanges duplicate addresses and alert senders with the other members, and adds them to each snapshot. Both must
+/// spread faster than the findings of <see cref="ServiceWatch"/>.
+/// </summary>
+internal sealed class SharedObservations : IDisposable
+{
+    /// <summary>The time between two calls of <see cref="Tick"/>.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    private const int MaxQueued = 256;
+    private const int TicksBetweenForeignClaims = 20;
+
+    /// <summary>A lost change would leave a conflict open on the peers, or have two nodes send alerts.</summary>
+    private static readonly TimeSpan RepeatDelay = 2 * Interval;
+
+    private readonly Publication publication;
+    private readonly DuplicateDetector detector;
+    private readonly Func<ClusterInput, bool> post;
+    private readonly SharedList<DuplicateAddress> duplicates;
+    private readonly SharedList<AlertSender> senders;
+    private readonly ConcurrentQueue<SideMessageReceived> received = new();
+    private readonly DefectGuard guard;
+    private readonly Lock gate = new();
+    private readonly Timer timer;
+    private volatile Lists current = new([], []);
+    private long tick;
+    private long nextForeignClaim;
+    private bool isDisposed;
+
+    /// <param name="publication">Provides the snapshots, which are completed here.</param>
+    /// <param name="post">Passes a message to the engine.</param>
+    public SharedObservations(
+        Publication publication, DuplicateDetector detector, Func<ClusterInput, bool> post, Action<string> warn)
+    {
+        (this.publication, this.detector, this.post) = (publication, detector, post);
+        guard = new DefectGuard("Sharing duplicate addresses and alert senders failed, so they may be outdated", warn);
+        MonotonicTime Now() => default(MonotonicTime) + (tick * Interval);
+        duplicates = new(
+            PeerTopics.DuplicateAddresses, HaJson.Default.ImmutableArrayDuplicateAddress, static d => d.Node, post)
+        {
+            RepeatDelay = RepeatDelay, Clock = Now,
+        };
+        senders = new(
+            PeerTopics.AlertSenders, HaJson.Default.ImmutableArrayAlertSender, static s => s.Node, post, maxItems: 1)
+        {
+            RepeatDelay = RepeatDelay, Clock = Now,
+        };
+        timer = new Timer(_ => Tick());
+        var complete = publication.Complete;
+        publication.Complete = snapshot => current.AddTo(complete(snapshot));
+    }
+
+    /// <summary>Takes the reports of this node's ha-api.</summary>
+    public LocalAlertSender LocalSender { get; } = new(Interval);
+
+    public void Start() => timer.Change(Interval, Interval);
+
+    /// <summary>Accepts a peer's message on the loop thread; false for another topic.</summary>
+    public bool Takes(SideMessageReceived message)
+    {
+        if (message.Topic == PeerTopics.ForeignClaim.Name) detector.RequestSweep();
+        else if (!duplicates.Takes(message) && !senders.Takes(message)) return false;
+        else if (received.Count < MaxQueued) received.Enqueue(message);
+        return true;
+    }
+
+    /// <summary>Sends this node's changes, and requests a snapshot if a list has changed.</summary>
+    public void Tick()
+    {
+        lock (gate) guard.Run(Round);
+    }
+
+    public void Dispose()
+    {
+        timer.Dispose();
+        lock (gate) isDisposed = true;
+    }
+
+    private void Round()
+    {
+        if (isDisposed || publication.Current?.Snapshot is not { } cluster) return;
+        tick++;
+        // A node outside any view can still hold an address.
+        if (cluster.View is null) cluster = cluster with { View = new("", cluster.Node, [cluster.Node]) };
+        Exchange(cluster);
+        var lists = new Lists(duplicates.All(cluster), [.. senders.All(cluster).Select(LocalAlertSender.Sanitize)]);
+        if (lists.IsSameAs(current)) return;
+        current = lists;
+        publication.Renew();
+    }
+
+    private void Exchange(ClusterSnapshot cluster)
+    {
+        while (received.TryDequeue(out var message))
+        {
+            duplicates.Receive(message);
+            senders.Receive(message);
+        }
+
+        duplicates.Publish(cluster, detector.Found);
+        senders.Publish(cluster, LocalSender.Advance(cluster.Node) is { } sender ? [sender] : []);
+        if (tick < nextForeignClaim || !detector.TakeForeignClaim()) return;
+        nextForeignClaim = tick + TicksBetweenForeignClaims;
+        post(new SendSideMessage(peer: null, PeerTopics.ForeignClaim, ""));
+    }
+
+    private sealed record Lists(ImmutableArray<DuplicateAddress> Duplicates, ImmutableArray<AlertSender> Senders)
+    {
+        public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => Duplicates.IsEmpty && Senders.IsEmpty ? snapshot
+            : snapshot with { Duplicates = Duplicates, AlertSenders = Senders };
+
+        public bool IsSameAs(Lists other) => Duplicates.SequenceEqual(other.Duplicates)
+            && Senders.Length == other.Senders.Length
+            && Senders.Zip(other.Senders, LocalAlertSender.AreEqual).All(static isEqual => isEqual);
+    }
+}

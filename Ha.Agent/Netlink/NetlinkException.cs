@@ -1,4 +1,0 @@
-namespace Ha.Agent.Netlink;
-
-/// <summary>The kernel's network tables cannot be read or a raw network socket cannot be opened.</summary>
-internal sealed class NetlinkException(string message) : Exception(message);

@@ -1,0 +1,43 @@
+using Ha.Agent.Node.Loop;
+using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+
+namespace Ha.Agent.Node.Control;
+
+/// <summary>Passes operator commands to the engine, and matches its responses to the callers.</summary>
+internal sealed class PendingCommands(InputQueue inputs)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+
+    // At most one per connection, so bounded by the connections.
+    private readonly ConcurrentDictionary<long, TaskCompletionSource<CommandAnswer>> waiting = new();
+    private long lastTicket;
+
+    /// <exception cref="TimeoutException">The heartbeat loop did not answer in time.</exception>
+    public async Task<CommandAnswer> SubmitAsync(
+        OperatorCommand command, ProposedConfiguration? proposed, CancellationToken cancellation)
+    {
+        var ticket = Interlocked.Increment(ref lastTicket);
+        var response = new TaskCompletionSource<CommandAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
+        waiting[ticket] = response;
+        try
+        {
+            if (!inputs.TryPost(new OperatorCommanded(command, ticket) { Proposed = proposed }))
+                return new CommandAnswer(null, new CommandRejection(RejectionCode.Busy,
+                    $"{InputQueue.MaxCommands} commands are already queued; check 'ha-agent status' and retry"));
+            return await response.Task.WaitAsync(Limit, cancellation);
+        }
+        finally
+        {
+            waiting.TryRemove(ticket, out _);
+        }
+    }
+
+    /// <summary>Loop only: the engine's answer.</summary>
+    public void Complete(RespondToCommand effect)
+    {
+        // If the client has disconnected, the operation continues without it.
+        if (waiting.TryRemove(effect.Ticket, out var response)) response.TrySetResult(effect.Answer);
+    }
+}

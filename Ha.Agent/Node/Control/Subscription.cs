@@ -1,0 +1,62 @@
+using System.Buffers;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Node.Control;
+
+/// <summary>Pushes the latest snapshot (a slow client skips some), every event in order, and keepalives.</summary>
+internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<byte>, CancellationToken, Task> send)
+{
+    private const int Page = 100;
+
+    /// <summary>Pushes until it is cancelled or sending fails.</summary>
+    public async Task RunAsync(long? after, CancellationToken cancellation)
+    {
+        using var updates = sources.Publication.Subscribe();
+        var position = after is { } given ? sources.Position(given) : sources.Node.NewestEvent;
+        long sent = 0;
+        var received = sources.Messages.Last;
+        var nextAlive = LoopClocks.Monotonic;
+        while (true)
+        {
+            if (sources.Publication.Current is { } published && published.Number != sent)
+            {
+                await send(published.PushLine, cancellation);
+                sent = published.Number;
+            }
+
+            (var messages, received) = sources.Messages.After(received);
+            foreach (var message in messages)
+                await send(ControlLine.Of(new ControlPush { Message = message }), cancellation);
+            var more = await PushEventsAsync(position, cancellation);
+            var all = more == position;
+            position = more;
+            if (LoopClocks.Monotonic >= nextAlive)
+            {
+                nextAlive = LoopClocks.Monotonic + ControlProtocol.AliveInterval;
+                await send(ControlLine.Of(new ControlPush { Alive = sources.AliveSign() }), cancellation);
+            }
+
+            if (all) await updates.WaitAsync(Left(nextAlive), cancellation);
+        }
+    }
+
+    private static TimeSpan Left(Core.Primitives.MonotonicTime until)
+    {
+        var left = until - LoopClocks.Monotonic;
+        return left > TimeSpan.Zero ? left : TimeSpan.Zero;
+    }
+
+    private async Task<long> PushEventsAsync(long position, CancellationToken cancellation)
+    {
+        var entries = sources.Node.ReadEvents(position, Page);
+        if (entries.Length == 0) return position;
+        var lines = new ArrayBufferWriter<byte>();
+        foreach (var entry in entries) lines.Write(ControlLine.Of(new ControlPush { Entry = entry }));
+        await send(lines.WrittenMemory, cancellation);
+        return entries[^1].Position;
+    }
+}

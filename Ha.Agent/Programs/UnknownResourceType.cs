@@ -1,8 +1,0 @@
-namespace Ha.Agent.Programs;
-
-internal static class UnknownResourceType
-{
-    public static Diagnosis Diagnose(ResourceDefinition resource) => new(
-        $"Unknown resource type {resource.FullType}",
-        "use builtin:vip, builtin:haproxy, or one of the classes exec, heartbeat, lsb, ocf and systemd");
-}

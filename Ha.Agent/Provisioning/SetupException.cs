@@ -1,4 +1,0 @@
-namespace Ha.Agent.Provisioning;
-
-/// <summary>A fatal setup error. The message gives the cause and the remedy.</summary>
-internal sealed class SetupException(string message) : Exception(message);

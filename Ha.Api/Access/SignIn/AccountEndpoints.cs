@@ -1,0 +1,110 @@
+using Ha.Api.Access.Audit;
+using Ha.Api.Access.Users;
+using Ha.Api.Rest.Problems;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Api.Access.SignIn;
+
+/// <summary>The administration of users with passwords.</summary>
+internal static class AccountEndpoints
+{
+    public static void MapAccounts(this RouteGroupBuilder api)
+    {
+        var accounts = api.MapGroup("/accounts").WithTags("Users").Need(Right.Administer);
+        accounts.MapGet("", static (AccountStore store) => TypedResults.Ok(new Page<UserAccount>(
+            [
+                .. store.All.Records.Select(account => account.Show())
+                    .OrderBy(account => account.Name, StringComparer.OrdinalIgnoreCase),
+            ], null)))
+            .WithName("listAccounts").WithSummary("List users")
+            .WithDescription("Returns the users who sign in with a password. Every node has the same list.");
+
+        var changes = accounts.MapGroup("").WithProblems(ProblemType.StorageUnavailable);
+        changes.MapDelete("/{id}", Delete).WithName("deleteAccount").WithSummary("Delete a user")
+            .WithDescription("Ends the user's sessions on every node.").WithProblems(ProblemType.NotFound);
+        changes.MapDelete("/{id}/totp", RemoveTotp).WithName("resetAuthenticator")
+            .WithSummary("Remove a user's authenticator")
+            .WithDescription("The user can then sign in with the password alone.").WithProblems(ProblemType.NotFound);
+
+        var withBody = changes.MapGroup("")
+            .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge);
+        withBody.MapPost("", Create).WithName("createAccount").WithSummary("Create a user")
+            .WithDescription("The user can sign in on every node.").WithProblems(ProblemType.Conflict);
+        withBody.MapPut("/{id}", Update).WithName("updateAccount").WithSummary("Change a user's role or status")
+            .WithDescription("A new role applies to open sessions. Disabling a user ends them on every node.")
+            .WithProblems(ProblemType.NotFound);
+        withBody.MapPut("/{id}/password", ResetPassword).WithName("resetPassword")
+            .WithSummary("Reset a user's password")
+            .WithDescription("Ends the user's sessions on every node. The authenticator stays.")
+            .WithProblems(ProblemType.NotFound);
+    }
+
+    private static Results<Created<UserAccount>, ProblemResult> Create(
+        NewAccount request, AccountStore store, UserStore tokens, HttpContext context)
+    {
+        if (!UserNames.IsValid(request.Name)) return ProblemResult.Malformed(new ProblemError("/name", UserNames.Rule));
+        var note = AuditNote.Of(context);
+        note.Target = AuditTargets.User(request.Name, null);
+        note.Set("role", AuditNote.Word(request.Role));
+        if (!Passwords.IsValid(request.Password))
+            return ProblemResult.Malformed(new ProblemError("/password", Passwords.Rule));
+        var fencing = request.Fencing ?? Rights.Has(context.User, Right.Fence);
+        if (Rights.Exceed(RoleRecord.RightsOf(request.Role, fencing), context.User) is { } denied) return denied;
+        var account = AccountRecord.Create(
+            request.Name.Trim(), Passwords.Hash(request.Password), request.Role, fencing, store.Now);
+        string? conflict = null;
+        store.Change(() =>
+            (conflict = AccountStore.Conflict(account.Name, store.All, tokens)) is null ? new([account], []) : null);
+        if (conflict is not null) return new ProblemResult(ProblemType.Conflict, conflict);
+        AuditAccounts.Record(note, null, account);
+        return TypedResults.Created($"/api/v1/accounts/{account.Id}", account.Show());
+    }
+
+    private static Results<Ok<UserAccount>, ProblemResult> Update(
+        string id, AccountSettings settings, AccountStore store, HttpContext context)
+    {
+        AuditNote.Of(context).Set("role", AuditNote.Word(settings.Role));
+        var fencing = settings.Fencing ?? Rights.Has(context.User, Right.Fence);
+        if (Rights.Exceed(RoleRecord.RightsOf(settings.Role, fencing), context.User) is { } denied) return denied;
+        return Edit(id, store, context, account => account.WithRole(
+            settings.Role, fencing, !settings.Disabled ?? account.Access.IsEnabled, store.Node, store.Now));
+    }
+
+    private static Results<Ok<UserAccount>, ProblemResult> ResetPassword(
+        string id, PasswordReset request, AccountStore store, HttpContext context)
+    {
+        if (!Passwords.IsValid(request.Password))
+            return ProblemResult.Malformed(new ProblemError("/password", Passwords.Rule));
+        var hash = Passwords.Hash(request.Password);
+        return Edit(id, store, context, account => account.WithPassword(hash, isReset: true, store.Now));
+    }
+
+    private static Results<Ok<UserAccount>, ProblemResult> RemoveTotp(
+        string id, AccountStore store, HttpContext context) =>
+        Edit(id, store, context, account => account.WithTotp("", isReset: true, store.Now));
+
+    private static Results<NoContent, ProblemResult> Delete(string id, AccountStore store, HttpContext context) =>
+        Edit(id, store, context, static _ => null).Result is ProblemResult problem ? problem : TypedResults.NoContent();
+
+    // An edit that returns null deletes the user.
+    private static Results<Ok<UserAccount>, ProblemResult> Edit(
+        string id, AccountStore store, HttpContext context, Func<AccountRecord, AccountRecord?> edit)
+    {
+        ProblemResult? problem = null;
+        AccountRecord? before = null, after = null;
+        store.Change(() =>
+        {
+            before = store.Find(id);
+            // Otherwise a password reset would give the caller the permissions of that user.
+            problem = before is null ? new(ProblemType.NotFound, $"No user has the id '{id}'.")
+                : Rights.Exceed(before.Access.Granted, context.User);
+            if (problem is not null) return null;
+            after = edit(before!);
+            return after is null ? new([], [id]) : new([after], []);
+        });
+        if (problem is not null) return problem;
+        AuditAccounts.Record(AuditNote.Of(context), before, after);
+        return TypedResults.Ok((after ?? before)!.Show());
+    }
+}

@@ -1,0 +1,130 @@
+using Ha.Api.Access.Audit;
+using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Sharing;
+using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Api.Access.SignIn;
+
+internal static class ProviderEndpoints
+{
+    private const int MaxGroups = 32;
+    private const int MaxText = 200;
+    private const int MaxSecret = 1024;
+
+    // With its removed groups, the record must fit one message between nodes.
+    private const int MaxKnownGroups = 48;
+
+    private static readonly SingleSignOnStatus Off = new(null, HasClientSecret: false);
+
+    public static void MapSingleSignOn(this RouteGroupBuilder api)
+    {
+        var routes = api.MapGroup("/single-sign-on").WithTags("Users").Need(Right.Administer);
+        routes.MapGet("", static (ProviderStore store) => TypedResults.Ok(store.Current?.Show() ?? Off))
+            .WithName("getSingleSignOn").WithSummary("Get the single sign-on settings")
+            .WithDescription("Returns the OpenID Connect provider and its groups' roles, without the client secret.");
+        routes.MapPut("", Set).WithName("setSingleSignOn").WithSummary("Configure single sign-on")
+            .WithDescription("Also requires 'configure' and all permissions of the old and new roles. Roles apply " +
+                "to open sessions. Another issuer or client id ends the sessions of the provider's users.")
+            .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
+                ProblemType.StorageUnavailable);
+        routes.MapDelete("", Remove).WithName("removeSingleSignOn").WithSummary("Turn single sign-on off")
+            .WithDescription("Deletes the settings and ends the sessions of the provider's users on every node.")
+            .WithProblems(ProblemType.StorageUnavailable);
+        routes.MapPost("/test", TestAsync).WithName("testSingleSignOn").WithSummary("Test the single sign-on provider")
+            .WithDescription("Reads the provider's metadata and keys from this node. Only a sign-in tests the secret.")
+            .WithProblems(ProblemType.NotFound, ProblemType.ProviderUnavailable);
+    }
+
+    private static Results<Ok<SingleSignOnStatus>, ProblemResult> Set(
+        SingleSignOnSettings settings, ProviderStore store, HttpContext context)
+    {
+        if (Validate(settings) is { IsEmpty: false } errors) return ProblemResult.Malformed(errors);
+        var fencing = settings.Fencing ?? Rights.Has(context.User, Right.Fence);
+        ProblemResult? problem = null;
+        ProviderRecord? before = null, after = null;
+        store.Change(() =>
+        {
+            before = store.Current;
+            var isSameClient = (before?.Issuer, before?.ClientId) == (settings.Issuer, settings.ClientId);
+            var isKept = isSameClient
+                && before!.Groups.Keys.Union(settings.Groups.Select(group => group.Group)).Count() <= MaxKnownGroups;
+            after = (isKept ? before! : ProviderRecord.Create(settings.Issuer, settings.ClientId,
+                    isSameClient ? before!.ClientSecret.Value : "",
+                    ChangeStamp.After(before?.ChangedAt ?? 0, store.Now)))
+                .With(settings, fencing, store.Node, store.Now);
+            problem = Denial(before, context) ?? Denial(after, context);
+            if (!isSameClient && settings.ClientSecret is null && before is { ClientSecret.Value.Length: > 0 })
+            {
+                problem ??= ProblemResult.Malformed(
+                    new ProblemError("/clientSecret", "Required when the issuer or the client id changes."));
+            }
+
+            return problem is null ? new([after], isKept || before is null ? [] : [before.Id]) : null;
+        });
+        if (problem is not null) return problem;
+        AuditAccounts.Record(AuditNote.Of(context), before, after);
+        return TypedResults.Ok(after!.Show());
+    }
+
+    private static Results<NoContent, ProblemResult> Remove(ProviderStore store, HttpContext context)
+    {
+        ProblemResult? problem = null;
+        ProviderRecord? before = null;
+        store.Change(() =>
+        {
+            before = store.Current;
+            problem = Denial(before, context);
+            return problem is null && before is not null ? new([], [before.Id]) : null;
+        });
+        if (problem is not null) return problem;
+        AuditAccounts.Record(AuditNote.Of(context), before, null);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<Results<Ok<AuthorizationServer>, ProblemResult>> TestAsync(
+        ProviderStore store, ProviderClient client, HttpContext context)
+    {
+        if (store.Current is not { } provider)
+            return new ProblemResult(ProblemType.NotFound, "Single sign-on is not configured.");
+        try
+        {
+            return TypedResults.Ok(await client.DescribeAsync(provider, context.RequestAborted));
+        }
+        catch (ProviderException error)
+        {
+            return new ProblemResult(ProblemType.ProviderUnavailable, error.Message);
+        }
+    }
+
+    // The settings decide who gets each mapped role, and make the nodes send requests to a URL.
+    private static ProblemResult? Denial(ProviderRecord? provider, HttpContext context) =>
+        Rights.Exceed([Right.Configure, .. provider?.RightsOf(static _ => true) ?? []], context.User);
+
+    private static ImmutableArray<ProblemError> Validate(SingleSignOnSettings settings) => Text.Collect(
+    [
+        Check(settings.Issuer ?? "", "/issuer") ?? (IsIssuer(settings.Issuer!) ? null
+            : new("/issuer", "Must be an https URL without user, query or fragment; http works only on loopback.")),
+        Check(settings.ClientId ?? "", "/clientId"),
+        settings.ClientSecret is "" ? null : Check(settings.ClientSecret, "/clientSecret", MaxSecret),
+        Check(settings.Label, "/label", UserNames.MaxLength),
+        Check(settings.Scopes, "/scopes") ?? (settings.Scopes?.Split(' ').Contains("openid") == false
+            ? new("/scopes", "Must include 'openid'.") : null),
+        Check(settings.GroupsClaim, "/groupsClaim"),
+        settings.Groups.Length is 0 or > MaxGroups ? new("/groups", $"Must have 1 to {MaxGroups} groups.") : null,
+        .. settings.Groups.Take(MaxGroups).Select((mapping, index) =>
+            Check(mapping?.Group ?? "", $"/groups/{index}/group")
+            ?? (settings.Groups.Take(index).Any(other => other?.Group == mapping!.Group)
+                ? new($"/groups/{index}/group", "The group is listed twice.") : null)),
+    ]);
+
+    private static bool IsIssuer(string issuer) => Uri.TryCreate(issuer, UriKind.Absolute, out var url)
+        && url is { UserInfo: "", Query: "", Fragment: "" } && ProviderClient.IsSecure(issuer, issuer);
+
+    private static ProblemError? Check(string? text, string pointer, int max = MaxText) =>
+        text is null || (text.Length > 0 && text.Length <= max && !text.Any(char.IsControl))
+            ? null : new(pointer, $"Must have 1 to {max} characters, and no control characters.");
+}

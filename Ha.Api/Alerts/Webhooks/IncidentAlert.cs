@@ -1,0 +1,70 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Api.Alerts.Webhooks;
+
+/// <param name="KnownAs">The id under which the receiver knows the incident: its own, or a merged one.</param>
+internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string KnownAs)
+{
+    public EventSeverity Severity => Incident.AlertSeverity ?? Incident.Severity;
+
+    /// <summary>The same on every node and in every attempt.</summary>
+    public string MessageId => Stage == AlertStage.Escalated
+        ? $"{KnownAs}/{StageName}/{SeverityName}" : $"{KnownAs}/{StageName}";
+
+    public string StageName => Stage.ToString().ToLowerInvariant();
+
+    public string SeverityName => Severity.ToString().ToLowerInvariant();
+
+    /// <summary>The alerts that a receiver lacks. Those of one incident must be delivered in this order.</summary>
+    /// <param name="delivered">The receiver's ledger entry for an incident id.</param>
+    /// <param name="since">An incident that ended before this time is not opened.</param>
+    public static IEnumerable<IncidentAlert> Due(Incident incident, WebhookRow receiver,
+        Func<string, LedgerEntry?> delivered, DateTimeOffset since, DateTimeOffset now)
+    {
+        if (now - incident.EndedAt > LedgerEntry.MaxAlertAge) yield break;
+        var sent = incident.MergedIds.Prepend(incident.Id).Select(delivered).OfType<LedgerEntry>().ToList();
+        var open = sent.Where(static entry => !entry.IsResolved).Select(static entry => entry.Subject).ToList();
+        var isPager = receiver.Format == WebhookFormat.Pagerduty;
+        // An incident keeps its alert severity when another side of a partition refutes its only outage.
+        var isRefuted = incident.Problems.IsEmpty && incident.Outages.IsEmpty;
+        var isWanted = !isRefuted && incident.AlertSeverity >= receiver.MinimumSeverity
+            && (!isPager || incident is { Kind: IncidentKind.Failure, AlertSeverity: > EventSeverity.Info });
+        // One side of a partition may have resolved its part of an incident that continues.
+        var isNew = sent.Count == 0 ? incident.EndedAt is null || incident.EndedAt >= since
+            : open.Count == 0 && incident.EndedAt is null && delivered(incident.Id) is null;
+
+        if (isWanted && isNew)
+        {
+            open.Add(incident.Id);
+            yield return new(AlertStage.Opened, incident, incident.Id);
+        }
+        else if (isWanted && open.Count > 0 && sent.All(entry => entry.Severity < incident.AlertSeverity))
+        {
+            yield return new(AlertStage.Escalated, incident, open[0]);
+        }
+
+        if (!incident.IsClosed) yield break;
+        // PagerDuty has one alert for each id that was triggered. Other receivers need one resolution for all.
+        foreach (var id in isPager ? open : open.Take(1)) yield return new(AlertStage.Resolved, incident, id);
+    }
+
+    /// <summary>The ledger entries that record the delivery of this alert.</summary>
+    public IEnumerable<LedgerEntry> EntriesFor(WebhookRow receiver, DateTimeOffset now)
+    {
+        var isResolved = Stage == AlertStage.Resolved;
+        var ids = isResolved && receiver.Format != WebhookFormat.Pagerduty
+            ? Incident.MergedIds.Add(Incident.Id) : [KnownAs];
+        return ids.Select(id => new LedgerEntry(receiver.Id, id, now + LedgerEntry.IncidentLifetime)
+        {
+            Severity = Severity, IsResolved = isResolved,
+        });
+    }
+}
+
+/// <summary>What an alert reports about an incident. The names are part of the signed payload.</summary>
+internal enum AlertStage
+{
+    Opened,
+    Escalated,
+    Resolved,
+}

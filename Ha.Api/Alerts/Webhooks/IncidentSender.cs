@@ -1,0 +1,102 @@
+using System.Collections.Concurrent;
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Sharing;
+using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Monitoring.Incidents;
+
+namespace Ha.Api.Alerts.Webhooks;
+
+/// <summary>Runs one <see cref="IncidentChannel"/> for each receiver, so that a slow one delays no other.</summary>
+internal sealed class IncidentSender(
+    SqliteFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
+    WebhookOptions options) : BackgroundService
+{
+    private const int MinPollMs = 50;
+    private const int MaxPollMs = 1000;
+
+    private readonly Signal changed = new();
+    private readonly ConcurrentDictionary<string, (IncidentChannel Channel, Task Step)> channels = new();
+    private volatile List<WebhookRow>? receivers;
+
+    /// <summary>The receivers as last read; null if they could never be read.</summary>
+    public IReadOnlyList<WebhookRow>? Receivers => receivers;
+
+    public bool IsFailing(string webhookId) => channels.TryGetValue(webhookId, out var own) && own.Channel.IsFailing;
+
+    /// <summary>Retries the undelivered alerts of a receiver immediately.</summary>
+    public void Retry(string webhookId)
+    {
+        if (channels.TryGetValue(webhookId, out var own)) own.Channel.Reset();
+        changed.Raise();
+    }
+
+    public override void Dispose()
+    {
+        changed.Dispose();
+        base.Dispose();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var poll = TimeSpan.FromMilliseconds(Math.Clamp(options.FirstRetryMs, MinPollMs, MaxPollMs));
+        feed.Changed += changed.Raise;
+        sync.Started += OnContactGained;
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            ReadReceivers();
+            await StartStepsAsync(receivers ?? [], stoppingToken);
+            await changed.WaitAsync(poll, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        feed.Changed -= changed.Raise;
+        sync.Started -= OnContactGained;
+        await Task.WhenAll(channels.Values.Select(static own => own.Step));
+    }
+
+    private void OnContactGained()
+    {
+        foreach (var (channel, _) in channels.Values) channel.OnContactGained();
+    }
+
+    private void ReadReceivers()
+    {
+        try
+        {
+            receivers = file.Use(static outbox => outbox.Webhooks.AsNoTracking().ToList());
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            // The last list stays in use, and WebhookSender logs the fault.
+        }
+    }
+
+    private async Task StartStepsAsync(List<WebhookRow> all, CancellationToken stop)
+    {
+        foreach (var (id, (_, step)) in channels)
+            if (step.IsCompleted && !all.Exists(receiver => receiver.Id == id)) channels.TryRemove(id, out _);
+        foreach (var receiver in all)
+        {
+            var (channel, step) = channels.GetOrAdd(receiver.Id, _ => (newChannel(), Task.CompletedTask));
+            if (!step.IsCompleted) continue;
+            await step; // a defect must not pass unnoticed
+            var label = SenderElection.LabelOf(receiver, all);
+            channels[receiver.Id] =
+                (channel, Task.Run(() => SendAsync(channel, receiver, label, stop), CancellationToken.None));
+        }
+    }
+
+    private async Task SendAsync(IncidentChannel channel, WebhookRow receiver, string label, CancellationToken stop)
+    {
+        try
+        {
+            // Each step uses the latest settings, and none follows once the receiver is deleted.
+            var current = receiver;
+            while (current is not null && await channel.StepAsync(current, label, stop))
+                current = receivers?.Find(other => other.Id == receiver.Id);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // The next sender finds the alert still due.
+        }
+    }
+}

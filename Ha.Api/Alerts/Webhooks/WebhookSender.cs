@@ -1,0 +1,160 @@
+using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Storage;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Polly;
+using Polly.Retry;
+
+namespace Ha.Api.Alerts.Webhooks;
+
+/// <summary>
+/// Drains the outbox with one worker per receiver. Messages are sent in order, each until it is delivered or abandoned,
+/// or the webhook changes.
+/// </summary>
+internal sealed class WebhookSender(
+    SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
+    WebhookOptions options, OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan AfterStorageFault = TimeSpan.FromSeconds(1);
+
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, (Task Work, CancellationTokenSource Restart)> workers = [];
+
+    /// <summary>Retries a changed webhook's pending messages immediately, with the new settings.</summary>
+    public void Restart(string webhookId)
+    {
+        lock (gate)
+            if (workers.TryGetValue(webhookId, out var worker)) worker.Restart.Cancel();
+        signal.Raise();
+    }
+
+    public bool IsSending(string webhookId)
+    {
+        lock (gate) return workers.TryGetValue(webhookId, out var worker) && !worker.Work.IsCompleted;
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            try
+            {
+                foreach (var id in file.Use(Waiting)) StartWorker(id, stoppingToken);
+            }
+            catch (Exception error) when (SqliteFault.IsStorageFault(error))
+            {
+                log.WebhooksHeldUp(error.GetBaseException().Message);
+            }
+            await signal.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        Task[] last;
+        lock (gate) last = [.. workers.Values.Select(worker => worker.Work)];
+        await Task.WhenAll(last);
+    }
+
+    private static List<string> Waiting(WebhooksContext outbox) =>
+        [.. outbox.Webhooks.Where(webhook => webhook.Enabled && outbox.Deliveries.Any(row =>
+            row.WebhookId == webhook.Id && row.State == DeliveryState.Pending && row.Origin != DeliveryOrigin.Incident))
+            .Select(webhook => webhook.Id)];
+
+    private void StartWorker(string webhookId, CancellationToken stop)
+    {
+        lock (gate)
+        {
+            if (workers.TryGetValue(webhookId, out var worker))
+            {
+                if (!worker.Work.IsCompleted) return;
+                worker.Restart.Dispose();
+            }
+            var restart = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            workers[webhookId] = (Task.Run(() => WorkAsync(webhookId, restart.Token), CancellationToken.None), restart);
+        }
+    }
+
+    private async Task WorkAsync(string webhookId, CancellationToken cancel)
+    {
+        try
+        {
+            while (!cancel.IsCancellationRequested && file.Use(outbox => Next(outbox, webhookId)) is { } next)
+                await DeliverAsync(next.Webhook, next.Delivery, cancel);
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            signal.Raise(); // changed, not finished: the next worker begins at once
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            log.WebhooksHeldUp(error.GetBaseException().Message);
+            await Task.Delay(AfterStorageFault, clock, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static (WebhookRow Webhook, DeliveryRow Delivery)? Next(WebhooksContext outbox, string webhookId)
+    {
+        var webhook = outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == webhookId && row.Enabled);
+        if (webhook is null) return null;
+        return outbox.Deliveries.AsNoTracking()
+            .Where(row => row.WebhookId == webhookId && row.State == DeliveryState.Pending
+                && row.Origin != DeliveryOrigin.Incident)
+            .OrderBy(row => row.Id).FirstOrDefault() is { } delivery ? (webhook, delivery) : null;
+    }
+
+    private async Task DeliverAsync(WebhookRow webhook, DeliveryRow delivery, CancellationToken cancel)
+    {
+        var deadline = UnixTime.FromMicroseconds(delivery.DeadlineMicroseconds);
+        var longest = TimeSpan.FromSeconds(options.LongestRetrySeconds);
+        var rejections = 0;
+        // The result is null if another node has delivered the message.
+        var pipeline = new ResiliencePipelineBuilder<AttemptResult?> { TimeProvider = clock }
+            .AddRetry(new RetryStrategyOptions<AttemptResult?>
+            {
+                MaxRetryAttempts = int.MaxValue, // the deadline is the limit
+                BackoffType = DelayBackoffType.Exponential,
+                UseJitter = true,
+                Delay = TimeSpan.FromMilliseconds(options.FirstRetryMs),
+                MaxDelay = longest,
+                DelayGenerator = tried => ValueTask.FromResult(tried.Outcome.Result?.RetryAfter(longest)),
+                ShouldHandle = tried => ValueTask.FromResult(
+                    tried.Outcome.Result is { IsSuccess: false, IsGone: false } failed
+                        && (rejections = failed.IsRejection ? rejections + 1 : 0) < AttemptResult.MaxRejections
+                        && clock.GetUtcNow() < deadline),
+                OnRetry = tried =>
+                {
+                    deliveries.Record(webhook.Id, delivery.MessageId, tried.Outcome.Result!, DeliveryState.Pending);
+                    return default;
+                },
+            })
+            .Build();
+        var result = await pipeline.ExecuteAsync(async attempt =>
+        {
+            var isDelivered = await duplicates.IsDeliveredAsync(webhook, delivery, attempt);
+            if (WasChanged(webhook)) Restart(webhook.Id); // cancels this attempt
+            return isDelivered ? null : await attempts.SendAsync(webhook, delivery.MessageId, delivery.Body, attempt);
+        }, cancel);
+        if (result is null)
+        {
+            file.Use(outbox => outbox.Deliveries.Where(row => row.Id == delivery.Id).ExecuteDelete());
+            return;
+        }
+
+        if (result.IsSuccess) duplicates.NoteDelivered(webhook, delivery);
+        else cancel.ThrowIfCancellationRequested();
+        deliveries.Record(
+            webhook.Id, delivery.MessageId, result, result.IsSuccess ? DeliveryState.Delivered : DeliveryState.Dead);
+    }
+
+    // Another node may have deleted the webhook, or replaced its address or key, since the last attempt.
+    private bool WasChanged(WebhookRow webhook)
+    {
+        try
+        {
+            return file.Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == webhook.Id))
+                is not { } stored || SharedWebhook.Of(stored).Differs(SharedWebhook.Of(webhook));
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            return false; // a storage fault must not hold back an alert
+        }
+    }
+}

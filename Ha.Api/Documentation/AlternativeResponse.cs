@@ -1,4 +1,0 @@
-namespace Ha.Api.Documentation;
-
-/// <summary>Endpoint metadata: a second type that the response with status 200 can have.</summary>
-internal sealed record AlternativeResponse(Type Type);

@@ -1,0 +1,168 @@
+using System.Text.Json.Serialization.Metadata;
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Rest.Requests;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+
+namespace Ha.Api.Infrastructure.Sharing;
+
+/// <summary>
+/// Replicates one kind of record through the agents. A node starts a round after each change, in each new membership
+/// view and twice a minute: it sends its digests, and both sides then send the records that differ.
+/// </summary>
+internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, TimeProvider clock) : BackgroundService
+    where T : class, IReplicated
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RoundInterval = TimeSpan.FromSeconds(30);
+    private readonly JsonTypeInfo<T> recordShape = (JsonTypeInfo<T>)ApiJson.Shared.GetTypeInfo(typeof(T))!;
+    private readonly JsonTypeInfo<SyncMessage<T>> messageShape =
+        (JsonTypeInfo<SyncMessage<T>>)ApiJson.Shared.GetTypeInfo(typeof(SyncMessage<T>))!;
+
+    private readonly Signal changed = new();
+    private volatile Tuple<Replica<T>, Buckets<T>>? lastBuckets;
+    private string lastView = "";
+    private long lastRound;
+    private volatile bool due;
+
+    /// <summary>
+    /// Makes a node of the release db4ea691 send its list; null when that release has no such list. Such a node
+    /// keeps only the later of two changes. It therefore gets no record before its own changes are merged here.
+    /// </summary>
+    protected virtual PeerMessage? LegacyRequest => null;
+
+    protected TimeProvider Clock => clock;
+
+    /// <summary>Starts a round because a record has changed.</summary>
+    public void Announce()
+    {
+        due = true;
+        changed.Raise();
+    }
+
+    public List<PeerMessage> BeginRound()
+    {
+        var digests = Message(null, new() { Digests = OwnBuckets().Digests, Asks = true });
+        return LegacyRequest is { } request ? [digests, request] : [digests];
+    }
+
+    /// <summary>Processes a message from another node and returns the replies.</summary>
+    public List<PeerMessage> Receive(PeerMessage message)
+    {
+        try
+        {
+            if (message.Topic == topic.Name && JsonSerializer.Deserialize(message.Text, messageShape) is { } received)
+                return Reply(message.Node, received);
+            return LegacyRequest is { } request && message.Topic == request.Topic && message.Text != request.Text
+                && MergeLegacy(message.Text) is { } corrections ? [message with { Text = corrections }] : [];
+        }
+        catch (JsonException)
+        {
+            return []; // the format of a later version: ignored whole, never applied in part
+        }
+    }
+
+    protected abstract Replica<T> Read();
+
+    /// <summary>Merges records of another node; true when the local replica has changed.</summary>
+    protected abstract bool Merge(Replica<T> theirs);
+
+    /// <summary>Merges the list of an older node; returns the list that corrects it, null when it is right.</summary>
+    protected virtual string? MergeLegacy(string list) => null;
+
+    /// <summary>Repeats a write that has failed. It is called every few seconds.</summary>
+    protected virtual void RetryWrite()
+    {
+    }
+
+    /// <summary>Reports a storage fault.</summary>
+    protected abstract void HeldUp(string reason);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var listener = agent.Listen(eventCapacity: 0);
+        var waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
+        var waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            await Task.WhenAny(waitsForMessage, waitsForChange);
+            if (waitsForMessage.IsCompleted) waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
+            if (waitsForChange.IsCompleted) waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
+            foreach (var message in listener.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
+            try
+            {
+                RetryWrite();
+            }
+            catch (Exception error) when (SqliteFault.IsStorageFault(error))
+            {
+                // The first failure has been reported.
+            }
+
+            await BeginRoundWhenDueAsync(stoppingToken);
+        }
+    }
+
+    private List<PeerMessage> Reply(string? node, SyncMessage<T> received)
+    {
+        if (received.Part is { Records.IsDefault: false, Removed.IsDefault: false } part && Merge(part)) Announce();
+        if (received.Digests is not { Length: Buckets<T>.Count } theirs) return [];
+        var own = OwnBuckets();
+        List<PeerMessage> replies = [.. own.Differing(theirs).Select(next => Message(node, new() { Part = next }))];
+        if (received.Asks && !own.Digests.SequenceEqual(theirs))
+            replies.Add(Message(node, new() { Digests = own.Digests }));
+        return replies;
+    }
+
+    private Buckets<T> OwnBuckets()
+    {
+        var (replica, last) = (Read(), lastBuckets);
+        if (last is null || !ReferenceEquals(last.Item1, replica))
+            lastBuckets = last = new(replica, new Buckets<T>(replica, recordShape));
+        return last.Item2;
+    }
+
+    private PeerMessage Message(string? node, SyncMessage<T> message) =>
+        topic.Message(JsonSerializer.Serialize(message, messageShape), node);
+
+    private async Task BeginRoundWhenDueAsync(CancellationToken cancel)
+    {
+        if (agent.State is not { Connected: true, Snapshot.View: { } view })
+        {
+            lastView = ""; // messages are lost meanwhile
+            return;
+        }
+
+        var members = $"{view.Id} {string.Join(' ', view.Members)}";
+        if (!due && members == lastView && clock.GetElapsedTime(lastRound) < RoundInterval) return;
+        due = false;
+        if (await SendAsync(BeginRound, cancel)) (lastView, lastRound) = (members, clock.GetTimestamp());
+        else due = true;
+    }
+
+    private async Task<bool> SendAsync(Func<List<PeerMessage>> messages, CancellationToken cancel)
+    {
+        try
+        {
+            foreach (var message in messages()) await agent.SendToPeersAsync(message, cancel);
+
+            return true;
+        }
+        catch (AgentUnavailableException error)
+        {
+            // An agent of an older version carries no messages: each node keeps its own records then.
+            return error.Fault == AgentFault.Refused;
+        }
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
+        {
+            HeldUp(error.GetBaseException().Message);
+            return false;
+        }
+    }
+
+    public override void Dispose()
+    {
+        changed.Dispose();
+        base.Dispose();
+    }
+}

@@ -1,0 +1,88 @@
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Rest.Requests;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+
+namespace Ha.Api.LoadBalancing.Haproxy;
+
+/// <summary>The configuration files of the HAProxies of this node, as they are on its disk.</summary>
+internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
+{
+    /// <summary>Whether the cluster runs an HAProxy itself.</summary>
+    public static bool AreIn(ClusterSnapshot cluster) =>
+        cluster.Groups.Any(static group =>
+            group.Resources.Any(static resource => resource.Type == HaproxyEndpoints.Type));
+
+    /// <exception cref="AgentUnavailableException">The agent did not supply the list of HAProxies.</exception>
+    public async Task<ImmutableArray<FilesOfNode>> ReadAsync(CancellationToken cancel)
+    {
+        var reply = await agent.RequestAsync(new(ControlMethod.Haproxy), cancel);
+        return [.. (reply.Haproxy ?? []).Select(Read)];
+    }
+
+    private FilesOfNode Read(HaproxyStatus status)
+    {
+        var text = ConfigurationText.Read(status.Configuration.Path);
+        return new FilesOfNode(status.Node, status.Resource, status.Configuration.Path, status.Configuration.Hash, text)
+        {
+            Unread = status is { IsRunning: true, Configuration.IsLoaded: false } ? Unread(status, text) : [],
+        };
+    }
+
+    private ImmutableArray<HaproxyDifference> Unread(HaproxyStatus status, ConfigurationText text)
+    {
+        var difference = new HaproxyDifference
+        {
+            Resource = status.Resource, Node = status.Node, Path = status.Configuration.Path,
+        };
+        return loaded.Of(status) is { } before
+            ? FilesOfNode.Compare(before, text, difference)
+            : [difference with
+            {
+                Remark = text.Problem ??
+                    "The configuration that HAProxy has loaded is unknown, because the files changed before ha-api " +
+                    "read them. Reload HAProxy to load the current files.",
+            }];
+    }
+}
+
+/// <summary>The files of one HAProxy on one node, as exchanged between nodes.</summary>
+/// <param name="Path">The main file, or a directory.</param>
+/// <param name="Hash">Covers the main files and all files they reference; null if unreadable.</param>
+/// <param name="Text">The redacted content.</param>
+internal sealed record FilesOfNode(string Node, string Resource, string Path, string? Hash, ConfigurationText Text)
+{
+    /// <summary>How they differ from what is loaded.</summary>
+    public ImmutableArray<HaproxyDifference> Unread { get; init; } = [];
+
+    public ImmutableArray<HaproxyDifference> ComparedWith(FilesOfNode other) => Hash is not null && Hash == other.Hash
+        ? []
+        : Compare(other.Text, Text, new HaproxyDifference
+        {
+            Resource = Resource, Node = Node, Path = Path, ComparedWith = other.Node,
+        });
+
+    /// <summary>Compares two states that are already known to differ.</summary>
+    public static ImmutableArray<HaproxyDifference> Compare(
+        ConfigurationText before, ConfigurationText after, HaproxyDifference difference)
+    {
+        if ((before.Problem ?? after.Problem) is { } problem) return [difference with { Remark = problem }];
+        var all = after.Files.Concat(before.Files).DistinctBy(NameOf).Select(file => difference with
+        {
+            Path = file.Path, Lines = LineDifference.Of(LinesOf(before, file), LinesOf(after, file)),
+        }).Where(static other => !other.Lines.IsEmpty).ToImmutableArray();
+        return !all.IsEmpty ? all
+            : [difference with
+            {
+                Remark =
+                    "All visible lines are identical. The difference is in a secret or in a referenced file, such as " +
+                    "a certificate, map or list.",
+            }];
+    }
+
+    private static ImmutableArray<string> LinesOf(ConfigurationText text, ConfigurationFile like) =>
+        text.Files.FirstOrDefault(file => NameOf(file) == NameOf(like))?.Lines ?? [];
+
+    // Nodes may have it in different directories.
+    private static string NameOf(ConfigurationFile file) => System.IO.Path.GetFileName(file.Path);
+}

@@ -1,0 +1,136 @@
+using Ha.Api.Access.Audit;
+using Ha.Api.Access.Users;
+using Ha.Api.Cluster.Configuration;
+using Ha.Api.Cluster.Status;
+using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Rest.Documentation;
+using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Microsoft.Net.Http.Headers;
+
+namespace Ha.Api.LoadBalancing.Services;
+
+/// <summary>Load-balanced services. The agent decides which changes need the permission <c>configure</c>.</summary>
+internal static class ServiceEndpoints
+{
+    private const string Restrictions =
+        "Raw lines, new virtual IPs, loopback and link-local servers, and changes that would reveal a masked value " +
+        "need the permission 'configure'.";
+
+    private static readonly KnownParameter Preview = new("preview",
+        "Change nothing, and return 200 with the generated configuration, its differences and HAProxy's errors.",
+        ["true", "false"]);
+    private static readonly KnownHeader IfMatch =
+        new(HeaderNames.IfMatch, "The ETag, or 'tag', that the service must still have.");
+    private static readonly AlternativeResponse PreviewResponse = new(typeof(ServicePreview));
+    private static readonly BodyLimit Limit = new(LoadBalancerRoutes.MaxBodyBytes);
+
+    public static void MapServices(this RouteGroupBuilder api)
+    {
+        var services = api.MapGroup("/services").WithTags("Services");
+        services.MapGet("", ListAsync).WithName("listServices").WithSummary("List services")
+            .WithDescription(
+                "Returns each definition with its health, and the names under which /haproxy reports it. Without " +
+                "the permission 'configure', header values and raw lines are masked as ***.")
+            .Produces<Page<ServiceStatus>>();
+        services.MapPost("", AddAsync).WithName("createService").WithSummary("Create a service")
+            .WithDescription($"A listen address that is not a virtual IP becomes one. {Restrictions}")
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit);
+        services.MapGet("/{id}", GetAsync).WithName("getService").WithSummary("Get a service")
+            .WithDescription("Returns one item of listServices, with its 'tag' as the ETag.")
+            .Produces<ServiceStatus>();
+        services.MapPut("/{id}", PutAsync).WithName("putService").WithSummary("Create or replace a service")
+            .WithDescription($"Send the edited 'service' of getService; *** keeps the stored value. {Restrictions}")
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch)
+            .WithProblems(ProblemType.PreconditionFailed);
+        services.MapDelete("/{id}", RemoveAsync).WithName("deleteService").WithSummary("Delete a service")
+            .WithDescription("Removes the service from HAProxy on all nodes. Its virtual IPs and certificates remain.")
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch).WithProblems(ProblemType.PreconditionFailed);
+        api.MapGet("/service-templates", ListTemplates).WithName("listServiceTemplates").WithTags("Services")
+            .WithSummary("List service templates")
+            .WithDescription("Set the id, addresses and servers of a template's 'service', and create it.");
+        api.MapGet("/virtual-servers", ListVirtualServers).WithName("listVirtualServers").WithTags("Services")
+            .WithSummary("List layer-4 services")
+            .WithDescription(
+                "Returns this node's IPVS services with the health, weight and connections of their real servers. " +
+                "Define them in the section 'virtualServers' of /configuration.");
+    }
+
+    private static Results<Ok<Page<VirtualServerStatus>>, ProblemResult> ListVirtualServers(AgentClient agent) =>
+        agent.State.Snapshot is { } snapshot
+            ? TypedResults.Ok(new Page<VirtualServerStatus>(snapshot.VirtualServers, null)) : StateReading.NoState;
+
+    private static Ok<Page<ServiceTemplate>> ListTemplates() =>
+        TypedResults.Ok(new Page<ServiceTemplate>(ServiceTemplates.All, null));
+
+    private static async Task<IResult> ListAsync(AgentQueues agent, HttpContext context)
+    {
+        var reply = await ReadAsync(agent, context);
+        return reply.ToPage(reply.Services);
+    }
+
+    private static async Task<IResult> GetAsync(string id, AgentQueues agent, HttpContext context)
+    {
+        var reply = await ReadAsync(agent, context);
+        if (reply.Services is not { } services) return AgentQueues.ProblemOf(reply);
+        if (services.FirstOrDefault(status => status.Service.Id == id) is not { } found)
+        {
+            return new ProblemResult(ProblemType.NotFound,
+                $"Service '{id}' does not exist. GET /api/v1/services lists the services.");
+        }
+
+        context.Response.Headers.ETag = $"\"{found.Tag}\"";
+        return TypedResults.Ok(found);
+    }
+
+    private static Task<IResult> AddAsync(ServiceDefinition service, string? preview,
+        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>
+        SendAsync(new() { Action = ServiceAction.Add, Id = service.Id, Service = service, Preview = preview == "true" },
+            query, agent, changes, context);
+
+    private static async Task<IResult> PutAsync(string id, ServiceDefinition service, string? preview,
+        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>
+        service.Id != id
+            ? ProblemResult.Malformed(new ProblemError("/id", "Must be the id in the path; it cannot be changed."))
+            : await SendAsync(
+                new() { Action = ServiceAction.Put, Id = id, Service = service, Preview = preview == "true" },
+                query, agent, changes, context);
+
+    private static Task<IResult> RemoveAsync(string id, string? preview,
+        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>
+        SendAsync(new() { Action = ServiceAction.Remove, Id = id, Preview = preview == "true" },
+            query, agent, changes, context);
+
+    private static async Task<IResult> SendAsync(
+        ServiceRequest change, ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context)
+    {
+        var request = AgentQueues.Request(change with
+        {
+            Restricted = IsRestricted(context), Reason = query.Reason,
+            ExpectedTag = RequestValidation.ExpectedTag(context.Request),
+        });
+        var note = AuditNote.Of(context);
+        (note.Target, note.IsDryRun) = (AuditTargets.Service(change.Id), change.Preview);
+        if (change.Preview)
+        {
+            var reply = await agent.DryRunAsync(request, context.RequestAborted);
+            if (reply.Preview is not { } preview) return AgentQueues.ProblemOf(reply);
+            // The agent renders a restricted preview from masked services. The general mask would hide most lines.
+            return TypedResults.Bytes(
+                JsonSerializer.SerializeToUtf8Bytes(preview, ApiJson.Readable.ServicePreview), "application/json");
+        }
+
+        var current = change.Action == ServiceAction.Add ? null
+            : (await ReadAsync(agent, context)).Services?.FirstOrDefault(status => status.Service.Id == change.Id);
+        ChangeAudit.Describe(note, current?.Service, change.Service);
+        return await changes.SendAsync(context, request, query);
+    }
+
+    private static Task<ControlReply> ReadAsync(AgentQueues agent, HttpContext context) => agent.ReadAsync(
+        AgentQueues.Request(new ServiceRequest { Action = ServiceAction.List, Restricted = IsRestricted(context) }),
+        context.RequestAborted);
+
+    private static bool IsRestricted(HttpContext context) => !Rights.Has(context.User, Right.Configure);
+}

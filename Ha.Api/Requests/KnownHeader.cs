@@ -1,4 +1,0 @@
-namespace Ha.Api.Requests;
-
-/// <summary>Endpoint metadata: a request header that the endpoint evaluates. The OpenAPI document shows it.</summary>
-internal sealed record KnownHeader(string Name, string Description);
