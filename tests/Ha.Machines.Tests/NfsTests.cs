@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Ha.Machines.Tests;
 
 /// <summary>
-/// The NFS server of docs/concepts/resources.md on the shared disk, with a third machine as its client.
+/// The NFS server of docs/reference/resource-reference.md on the shared disk, with a third machine as its client.
 /// </summary>
 public sealed class NfsTests(ITestOutputHelper output) : MachineScenario(output)
 {

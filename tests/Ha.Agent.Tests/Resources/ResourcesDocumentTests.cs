@@ -5,11 +5,12 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Resources;
 
-/// <summary>What docs/concepts/resources.md tells people to write.</summary>
+/// <summary>The examples in the resource pages of the manual.</summary>
 public sealed class ResourcesDocumentTests : IDisposable
 {
     private static readonly string Document =
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/concepts/resources.md"));
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/concepts/resources.md"))
+        + File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/reference/resource-reference.md"));
 
     private readonly ScriptFolder folder = new();
 

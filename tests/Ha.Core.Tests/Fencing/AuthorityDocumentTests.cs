@@ -6,12 +6,12 @@ using Xunit.Abstractions;
 namespace Ha.Core.Tests.Fencing;
 
 /// <summary>
-/// docs/concepts/split-brain-protection.md says what the code does: the table, the messages and the worked examples.
+/// docs/internals/partition-handling.md says what the code does: the table, the messages and the worked examples.
 /// </summary>
 public sealed class AuthorityDocumentTests(ITestOutputHelper output)
 {
     private static readonly string[] Lines =
-        File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "docs/concepts/split-brain-protection.md"));
+        File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "docs/internals/partition-handling.md"));
 
     [Fact]
     public void Table_IsTheOneThatDecides()

@@ -50,7 +50,7 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
     }
 
     // One line per row: how many of the 1,536 it decides in classic and in veto mode. A change here is a change of who
-    // may act, and is made only with docs/concepts/split-brain-protection.md.
+    // may act, and is made only with docs/internals/partition-handling.md.
     [Theory]
     [InlineData("1", 384, 384)]
     [InlineData("2", 384, 384)]
@@ -79,7 +79,7 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         Assert.Equal(veto, Combinations(UnprotectedMode.Veto).Count(i => AuthorityTable.Decide(i).Id == row));
     }
 
-    // The table in words of docs/concepts/split-brain-protection.md, one sample per row.
+    // The table in words of docs/internals/partition-handling.md, one sample per row.
     [Theory]
     [InlineData("Ok", "NotConfigured", "NotConfigured", "NotConfigured", "No", "1", "NormalPolicy")]
     [InlineData("Left", "Try", "Others", "Lost", "No", "2", "TakeOverNow")]

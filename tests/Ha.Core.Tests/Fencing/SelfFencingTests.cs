@@ -3,7 +3,7 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Tests.Fencing;
 
-/// <summary>The inequality of docs/concepts/split-brain-protection.md, to the microsecond.</summary>
+/// <summary>The inequality of docs/internals/partition-handling.md, to the microsecond.</summary>
 public sealed class SelfFencingTests
 {
     private static TimeSpan Seconds(double seconds) => TimeSpan.FromMicroseconds((long)(seconds * 1_000_000));

@@ -7,7 +7,7 @@ using Ha.Simulation.World;
 namespace Ha.Simulation.Faults;
 
 /// <summary>
-/// What a mode needs, drawn so that it keeps its own inequality (docs/concepts/split-brain-protection.md).
+/// What a mode needs, drawn so that it keeps its own inequality (docs/internals/partition-handling.md).
 /// </summary>
 internal static class SafetyDraw
 {

@@ -93,7 +93,7 @@ public sealed class SafetyChecker
         if (Cluster.Holds(node)) coverage.Reach(CoverageMark.HolderLostPower);
         var books = nodes[node];
         if (books.Alive) LifeEnded(now, node);
-        // A watchdog's bound takes the place of a confirmation (docs/concepts/split-brain-protection.md); a device must
+        // A watchdog's bound takes the place of a confirmation (docs/internals/partition-handling.md); a device must
         // confirm.
         for (var resource = 0; resource < places.Length; resource++)
         {
