@@ -5,13 +5,14 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests;
 
-/// <summary>What docs/operating/security.md says of the agent is so.</summary>
+/// <summary>What docs/operating/security.md and docs/reference/limits.md say of the agent is so.</summary>
 public sealed class SecurityDocumentTests
 {
     [Fact]
     public void PortsAndLimits_AreTheProgramsOwn()
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"));
+        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"))
+            + File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/reference/limits.md"));
         foreach (var stated in new[]
         {
             $"| {Invitation.Port}/tcp | ha-agent |",

@@ -7,12 +7,13 @@ using Ha.Api.Rest.Requests;
 
 namespace Ha.Api.Tests;
 
-/// <summary>What docs/operating/security.md says of ha-api is so.</summary>
+/// <summary>What docs/operating/security.md and docs/reference/limits.md say of ha-api is so.</summary>
 [Collection(ReadOnlyApi.Name)]
 public sealed class SecurityDocumentTests(SharedApi shared)
 {
     private static readonly string Text =
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"));
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md"))
+        + File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/reference/limits.md"));
 
     [Fact]
     public async Task WhatIsOpenWithoutAToken_IsAnswered()

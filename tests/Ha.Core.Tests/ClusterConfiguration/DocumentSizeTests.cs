@@ -29,7 +29,7 @@ public class DocumentSizeTests
     public void Limits_AreThoseOfTheManual() => Assert.Contains(
         $"| {ConfigurationReader.MaxBytes >> 20} MiB, {DocumentSize.MaxValues} values, "
             + $"{DocumentShapes.MaxResources} resources |",
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/operating/security.md")),
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "docs/reference/limits.md")),
         StringComparison.Ordinal);
 
     [Fact]
