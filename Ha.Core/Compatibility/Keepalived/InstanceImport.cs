@@ -13,6 +13,7 @@ internal sealed class InstanceImport
     private readonly Statement globals;
     private readonly string? link;
     private readonly int? routerId;
+    private readonly bool isStrict;
     private readonly List<string> advertised = [];
     private bool hasAddressOnLink;
 
@@ -23,14 +24,19 @@ internal sealed class InstanceImport
         link = InterfaceLine?.Text();
         TracksInterface = block.Take("dont_track_primary", "the parameter track_carrier")?.IsOn != true;
         routerId = block.Take("virtual_router_id", Bridge)?.Number(1, 255);
-        IsMaster = block.Take("state", "only priorities and preemption choose the owner")
-            ?.Choice("MASTER", "BACKUP") == "MASTER";
+        var state = block.Take("state", "only priorities and preemption choose the owner")?.Choice("MASTER", "BACKUP");
+        IsMaster = state == "MASTER";
+        isStrict =
+            Setting("strict_mode", "only its effect on authentication and preemption", "vrrp_strict")?.IsOn == true;
         Priority = block.Take("priority", "the node's location score")?.Number(1, 255) ?? (IsMaster ? 255 : 100);
         Interval = block.Take("advert_int", $"{Bridge}, and a third of failbackDelay")?.Seconds(0.01, 255)
             ?? TimeSpan.FromSeconds(1);
-        Preempts =
-            Effective(block.Take("nopreempt", "preempt of the node's location", "preempt"))?.Keyword != "nopreempt";
-        PreemptDelay = Effective(block.Take("preempt_delay", "failbackDelay"))?.Seconds(0, 1000);
+        var startsAsMaster = isStrict || state is null ? Priority == 255 : IsMaster;
+        Preempts = Effective(block.Take("nopreempt", "preempt of the node's location", "preempt"),
+            Priority == 255 ? "priority 255" : startsAsMaster ? "state MASTER" : null)?.Keyword != "nopreempt";
+        PreemptDelay = Effective(block.Take("preempt_delay", "failbackDelay"),
+            isStrict ? "vrrp_strict" : !startsAsMaster ? null : state is null ? "priority 255 and no state"
+            : "state MASTER")?.Seconds(0, 1000);
         Peers = [.. block.Items("unicast_peer", Bridge).Select(static line => line.Translated(Bridge).Address(0))
             .OfType<string>()];
     }
@@ -160,24 +166,24 @@ internal sealed class InstanceImport
         return rest;
     }
 
+    /// <param name="obstacle">The setting with which keepalived ignores the line; null if there is none.</param>
+    private static Statement? Effective(Statement? line, string? obstacle)
+    {
+        if (line is null or { Keyword: "preempt" } || obstacle is null) return line;
+        line.Default("keepalived ignores it");
+        line.Warn(ImportWarningKind.Ineffective, $"{line.Keyword} has no effect with {obstacle}, so this node takes "
+            + "the addresses back at once. Change that setting to apply it");
+        return null;
+    }
+
     private Statement? Setting(string keyword, string target, string? globalKeyword = null)
     {
         var inherited = globals.Take(globalKeyword ?? $"vrrp_{keyword}", target);
         return Block.Take(keyword, target) ?? inherited;
     }
 
-    private Statement? Effective(Statement? line)
-    {
-        if (line is null or { Keyword: "preempt" } || !(IsMaster || Priority == 255)) return line;
-        line.Default("keepalived ignores it");
-        line.Warn(ImportWarningKind.Ineffective, $"{line.Keyword} has no effect with state MASTER or priority 255, so "
-            + "this node takes the addresses back. Use state BACKUP to apply it");
-        return null;
-    }
-
     private string? Password(int version)
     {
-        var isStrict = Setting("strict_mode", "only its effect on authentication", "vrrp_strict")?.IsOn == true;
         if (Block.Take("authentication", $"{Bridge}; heartbeats get a new key") is not { } block) return null;
         var (type, password) = (block.Take("auth_type", Bridge), block.Take("auth_pass", Bridge)?.Text());
         if (version == 3 || isStrict) block.Default("keepalived ignores it in version 3 and in strict mode");

@@ -47,6 +47,21 @@ public sealed class TranslatedBehaviourTests
         Assert.Equal(checks, document.Locations.Count(static location => location.Score == -Score.Infinity));
     }
 
+    // As keepalived 2.2.7 dumps these files.
+    [Theory]
+    [InlineData("priority 255\npreempt_delay 5", true, 0)]
+    [InlineData("state BACKUP\npriority 255\npreempt_delay 5", true, 5)]
+    [InlineData("state BACKUP\npriority 255\nnopreempt\npreempt_delay 5", true, 5)]
+    [InlineData("strict_mode\nstate BACKUP\npriority 100\npreempt_delay 5", true, 0)]
+    [InlineData("strict_mode\nstate MASTER\npriority 100\nnopreempt", false, 0)]
+    [InlineData("strict_mode\nstate BACKUP\npriority 255\nnopreempt", true, 0)]
+    public void Preemption_DependsOnTheStateThePriorityAndStrictMode(string settings, bool preempts, int delay)
+    {
+        var router = Import(Router("10.0.0.1", settings)).Document.Vrrp!.Instances.Single();
+
+        Assert.Equal((preempts, delay), (router.Preempt != false, (int)(router.PreemptDelay?.TotalSeconds ?? 0)));
+    }
+
     [Fact]
     public void DontTrackPrimary_KeepsTheAddressWithoutACarrier() => Assert.Equal(
         "0", Resources(Import(Router("10.0.0.1", "dont_track_primary"))).Single().Parameters["track_carrier"]);
