@@ -210,6 +210,7 @@ public sealed class ClusterEngine
                     commands.Begin(ready.OperationId, ready.Command, ready.RequestedAt);
                 break;
             case VrrpElected elected:
+                membership.Note(elected);
                 controller.Note(elected);
                 break;
             case ShutdownRequested:

@@ -26,7 +26,6 @@ internal sealed class VrrpSharing(
         if (Peer is not { } peer) return;
         if (elected.Owner != VrrpOwner.None)
         {
-            nodes.HasVrrpMaster = true;
             step.NoteCause(VrrpMessages.VrrpElectionCause(
                 elected.Owner == VrrpOwner.Local ? nodes.LocalName : peer.Name, elected.Group));
         }

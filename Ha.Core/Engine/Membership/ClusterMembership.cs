@@ -73,6 +73,8 @@ internal sealed class ClusterMembership
         heartbeats.Begin();
     }
 
+    public void Note(VrrpElected elected) => Nodes.HasVrrpMaster |= elected.Owner != VrrpOwner.None;
+
     public void BeginLeaving() => Nodes.IsLeaving = true;
 
     /// <summary>Sends a heartbeat if one is due, and declares silent peers unreachable.</summary>
