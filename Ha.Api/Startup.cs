@@ -1,7 +1,6 @@
 using Ha.Api.Access.Security;
 using Ha.Api.Access.Tokens;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Core.Catalog;
 using Ha.Hosting;
 using Microsoft.Extensions.Configuration.Json;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ha.Agent.LoadBalancing.Certificates;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 

@@ -7,7 +7,6 @@ using Ha.Agent.Node.State;
 using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety.Arbiter;
 using Ha.Agent.Safety.Fencing;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

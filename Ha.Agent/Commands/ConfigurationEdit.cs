@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 

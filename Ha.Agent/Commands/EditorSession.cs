@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands;
 

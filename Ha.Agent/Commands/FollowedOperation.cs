@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.Logging;
-using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;

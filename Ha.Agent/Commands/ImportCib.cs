@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Safety.Fencing;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Compatibility.Pacemaker.Import;
 using Ha.Core.Configuration.Documents;

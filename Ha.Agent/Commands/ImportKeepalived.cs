@@ -1,6 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

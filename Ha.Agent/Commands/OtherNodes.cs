@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;

@@ -3,8 +3,6 @@ using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
-using Ha.Core.Catalog;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;

@@ -1,8 +1,6 @@
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
-using Ha.Core.Catalog;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;

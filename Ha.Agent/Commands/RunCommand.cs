@@ -6,8 +6,6 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 

@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Policy;
 using Ha.Core.Policy.Plan;

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 using Ha.Core.Policy.Plan;
 using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;

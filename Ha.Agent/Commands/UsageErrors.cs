@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.RegularExpressions;
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;

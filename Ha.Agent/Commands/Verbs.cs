@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Primitives;

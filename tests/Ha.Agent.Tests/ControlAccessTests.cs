@@ -44,16 +44,7 @@ public sealed class ControlAccessTests
         const uint group = 54_321;
         var access = new ControlAccess(ownUid: 0, group);
         File.Delete(agent.SocketPath);
-        await using var server = ControlServer.Start(agent.RuntimeDirectory, access, new ControlSources
-        {
-            Node = agent,
-            Backup = agent.WriteBackup,
-            SupportBundle = () => agent.WriteBackup("bundle"),
-            Publication = agent.Publication,
-            Commands = new PendingCommands(new Node.Loop.InputQueue()),
-            Lateness = new Node.Loop.Lateness(),
-            Documents = ControlFixture.Documents(),
-        });
+        await using var server = ControlServer.Start(agent.RuntimeDirectory, access, agent.Sources);
         File.SetUnixFileMode(agent.RuntimeDirectory, (UnixFileMode)0b111_101_101);
         Assert.Equal((UnixFileMode)0b110_110_000, File.GetUnixFileMode(agent.SocketPath));
 

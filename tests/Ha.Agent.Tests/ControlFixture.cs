@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using Ha.Agent.Administration;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Node.State;
 using Ha.Core.Configuration.Reading;
@@ -17,7 +19,7 @@ namespace Ha.Agent.Tests;
 /// A real control socket over a list of events and a loop that the test plays: it takes a snapshot when one is wanted
 /// and answers commands as <see cref="OnCommand"/> says.
 /// </summary>
-internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
+internal sealed class ControlFixture : IAsyncDisposable
 {
     private static readonly ClusterFacts Facts =
         new(["s1", "s2"], TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(2));
@@ -41,27 +43,21 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
         Publication.WakeLoop = inputs.Wake;
         Publication.Publish(Snapshot);
         Access = ControlAccess.OfThisMachine();
-        server = ControlServer.Start(RuntimeDirectory, Access, new ControlSources
+        Sources = new()
         {
-            Node = this,
-            Backup = WriteBackup,
-            SupportBundle = () => WriteBackup("bundle"),
-            Incidents = () => Incidents!,
-            Publication = Publication,
-            Commands = commands,
-            Lateness = new Lateness(),
-            Log = AddToLog,
-            Validate = _ => Task.FromResult(DocumentFindings),
-            WarnOfDocument = message => AddToLog(message.Text),
+            Routes = Route(), Publication = Publication, Lateness = new(), Messages = new(), Log = AddToLog,
+            NewestEvent = () => events.Length, ReadEvents = (after, max) => [.. events.Skip((int)after).Take(max)],
             SendLimit = sendLimit ?? ControlSources.DefaultSendLimit,
             FirstRequestLimit = firstRequestLimit ?? TimeSpan.FromMinutes(10),
-            Documents = Documents(),
-        });
+        };
+        server = ControlServer.Start(RuntimeDirectory, Access, Sources);
         loop = new Thread(PlayLoop) { IsBackground = true };
         loop.Start();
     }
 
     public ControlAccess Access { get; }
+
+    public ControlSources Sources { get; }
 
     public string RuntimeDirectory { get; } = Directory.CreateTempSubdirectory("hl-agent-").FullName;
 
@@ -112,8 +108,6 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
         lock (gate) return log.Exists(line => line.Contains(text, StringComparison.Ordinal));
     }
 
-    public static DocumentReader Documents() => new(Facts, static () => null);
-
     public Func<OperatorCommand, CommandAnswer> OnCommand { get; set; } = static command => new(command.Id, null);
 
     public void Add(int count)
@@ -154,39 +148,40 @@ internal sealed class ControlFixture : IAsyncDisposable, INodeQueries
         Directory.Delete(RuntimeDirectory, recursive: true);
     }
 
-    long INodeQueries.NewestEvent => events.Length;
-
-    NodeConfigurations INodeQueries.Configurations => new(ConfigurationHistory.Empty, ConfigurationHistory.Empty);
-
-    ImmutableArray<JournalEntry> INodeQueries.ReadEvents(long after, int max) =>
-        [.. events.Skip((int)after).Take(max)];
-
-    ClusterSituation INodeQueries.Describe(PublishedState published) => ExampleCluster.Situation(published);
-
-    ImmutableArray<HaproxyStatus> INodeQueries.ReadHaproxy() => Haproxies;
-
-    string? INodeQueries.ReloadHaproxy(string resource, string actor) => "there is no HAProxy here";
-
-    ImmutableArray<ResourceResults> INodeQueries.ResultsOf(string? resource)
+    private FeatureRoutes Route()
     {
-        ResultsAsked = resource;
-        return Results;
+        var routes = new FeatureRoutes();
+        using var backups = new BackupFeature(WriteBackup, () => WriteBackup("bundle"), static _ => { });
+        backups.Register(routes);
+        var requests = new CommandRequests(commands, new(Facts, static () => null),
+            new(Publication, static () => ConfigurationHistory.Empty), _ => Task.FromResult(DocumentFindings),
+            static command => command, message => AddToLog(message.Text));
+        routes.OnRequestAsync(ControlMethod.Command, requests.RespondAsync);
+        routes.OnRequestAsync(ControlMethod.Situation, async call =>
+            await Publication.StateAsync(call.Cancellation) is { } state
+                ? call.Reply with { Situation = ExampleCluster.Situation(state) } : call.Fail("the loop hangs"));
+        foreach (var method in (ControlMethod[])[ControlMethod.Configuration, ControlMethod.ConfigurationHistory])
+        {
+            routes.OnRequest(method, static call =>
+                ConfigurationReplies.Of(call.Request, new(ConfigurationHistory.Empty, ConfigurationHistory.Empty)));
+        }
+
+        routes.OnRequest(ControlMethod.Haproxy, call => call.Reply with { Haproxy = Haproxies });
+        routes.OnRequest(ControlMethod.HaproxyReload, static call => call.Fail("there is no HAProxy here"));
+        routes.OnRequest(ControlMethod.Power, static call => call.Reply with { Power = [] });
+        routes.OnRequest(ControlMethod.PrepareRestart, static call => call.Reply);
+        routes.OnRequest(ControlMethod.SendToPeers, static call => call.Fail("this agent has no other nodes"));
+        routes.OnRequest(ControlMethod.Incidents, call => call.Reply with { Incidents = Incidents });
+        routes.OnRequest(ControlMethod.Jitter, call => call.Reply with { Jitter = Jitter });
+        routes.OnRequest(ControlMethod.Drill, call => Drill is not null ? call.Reply with { Drill = Drill }
+            : call.Refuse(new(RejectionCode.NoOtherNode, "no other node could take over web")));
+        routes.OnRequest(ControlMethod.Results, call =>
+        {
+            ResultsAsked = call.Request.Resource;
+            return call.Reply with { Results = Results };
+        });
+        return routes;
     }
-
-    ImmutableArray<FenceDeviceState> INodeQueries.QueryFenceDevices(string node) => [];
-
-    JitterReport INodeQueries.ReadJitter() => Jitter!;
-
-    Task<NodeCounters> INodeQueries.ReadCountersAsync(CancellationToken cancellation) =>
-        Task.FromResult(new NodeCounters([], []));
-
-    DrillReport? INodeQueries.BeginDrill(DrillRequest request, string actor, out CommandRejection? refusal)
-    {
-        refusal = Drill is null ? new(RejectionCode.NoOtherNode, "no other node could take over web") : null;
-        return Drill;
-    }
-
-    string? INodeQueries.SendToPeers(PeerMessage message) => "this agent has no other nodes";
 
     private void AddToLog(string line)
     {

@@ -185,16 +185,7 @@ public sealed class ControlSocketTests
         var agent = new ControlFixture();
         var path = agent.SocketPath;
         // The file stays when a process is killed; the second start finds it.
-        await using (var second = ControlServer.Start(agent.RuntimeDirectory, agent.Access, new ControlSources
-        {
-            Node = agent,
-            Backup = agent.WriteBackup,
-            SupportBundle = () => agent.WriteBackup("bundle"),
-            Publication = agent.Publication,
-            Commands = new PendingCommands(new Node.Loop.InputQueue()),
-            Lateness = new Node.Loop.Lateness(),
-            Documents = ControlFixture.Documents(),
-        }))
+        await using (var second = ControlServer.Start(agent.RuntimeDirectory, agent.Access, agent.Sources))
         {
             using var client = new RawClient(path);
             client.Send("{\"id\":3,\"method\":\"events\"}\n");

@@ -4,9 +4,11 @@ using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Service;
+using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -130,6 +132,7 @@ public sealed class ServiceWatchTests : IDisposable
     {
         private readonly string name;
         private readonly Publication publication = new();
+        private readonly FeatureRoutes routes = new();
         private readonly ServiceWatch watch;
         private readonly Lock gate = new();
         private volatile int probes;
@@ -147,6 +150,7 @@ public sealed class ServiceWatchTests : IDisposable
             watch = new ServiceWatch(publication, sources, Post, new Shortages(name, static _ => true),
                 Warnings.Enqueue, TimeSpan.FromMilliseconds(10));
             publication.Complete = watch.Complete;
+            watch.Register(routes);
             Publish();
         }
 
@@ -201,7 +205,7 @@ public sealed class ServiceWatchTests : IDisposable
         {
             ObjectDisposedException.ThrowIf(IsQueueClosed, this);
             if (input is SendSideMessage reported)
-                Other?.watch.Takes(new SideMessageReceived(name, reported.Topic, reported.Text));
+                Other?.routes.TryDeliver(new SideMessageReceived(name, reported.Topic, reported.Text));
             return true;
         }
 

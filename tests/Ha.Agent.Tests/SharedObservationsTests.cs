@@ -1,10 +1,13 @@
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Resources;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Model;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests;
@@ -61,7 +64,7 @@ public sealed class SharedObservationsTests : IDisposable
         var before = (s1.Snapshots, s2.Snapshots, s1.Sent.Count);
 
         s1.Report(2, "mail", "chat");
-        s2.Observations.Takes(s1.Sent[^1]);
+        s2.Routes.TryDeliver(s1.Sent[^1]);
         Run(seconds: 2);
 
         Assert.Equal(before, (s1.Snapshots, s2.Snapshots, s1.Sent.Count));
@@ -169,11 +172,15 @@ public sealed class SharedObservationsTests : IDisposable
             cluster = ExampleCluster.Snapshot() with { Node = name };
             detector = new(new KeeperCallbacks(() => true, _ => { }) { Cluster = () => cluster }, Probe, _ => false);
             Observations = new SharedObservations(publication, detector, Post, Warnings.Add);
+            Observations.Register(Routes);
+            publication.Complete = Observations.Complete;
             publication.WakeLoop = () => publication.Publish(cluster);
             publication.Renew();
         }
 
         public SharedObservations Observations { get; }
+
+        public FeatureRoutes Routes { get; } = new();
 
         public ManagedAddress Vip { get; } = DuplicateDetectorTests.Held(100);
 
@@ -221,7 +228,7 @@ public sealed class SharedObservationsTests : IDisposable
             ObjectDisposedException.ThrowIf(IsQueueClosed, this);
             var message = Assert.IsType<SendSideMessage>(input);
             Sent.Add(new SideMessageReceived(cluster.Node, message.Topic, message.Text));
-            return Peer?.Observations.Takes(Sent[^1]) ?? true;
+            return Peer?.Routes.TryDeliver(Sent[^1]) ?? true;
         }
     }
 }

@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Addresses.Vips;
 

@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Addresses.Vips;
 

@@ -3,7 +3,6 @@ using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Addresses.Vips;

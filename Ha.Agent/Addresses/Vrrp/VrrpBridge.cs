@@ -35,6 +35,7 @@ internal sealed class VrrpBridge : IDisposable
     private readonly NodeView view;
     private readonly VirtualIpKeeper keeper;
     private readonly Func<OperatorCommand, bool> execute;
+    private readonly Action switchOff;
     private readonly OnDemandThread thread;
     private readonly ConcurrentQueue<(string Resource, Action Stop)> requested = new();
     private readonly Dictionary<string, BridgedGroup> groups = new(StringComparer.Ordinal);
@@ -42,23 +43,19 @@ internal sealed class VrrpBridge : IDisposable
     private MonotonicTime? switchOffAt;
     private MonotonicTime lastTurn;
 
-    public VrrpBridge(NodeView view, VirtualIpKeeper keeper, Func<OperatorCommand, bool> execute)
+    /// <param name="switchOff">Turns the bridge off in the cluster configuration. Must not block.</param>
+    public VrrpBridge(NodeView view, VirtualIpKeeper keeper, Func<OperatorCommand, bool> execute, Action switchOff)
     {
-        (this.view, this.keeper, this.execute) = (view, keeper, execute);
+        (this.view, this.keeper, this.execute, this.switchOff) = (view, keeper, execute, switchOff);
         thread = new("vrrp", Turn, view.Warn);
     }
 
-    /// <summary>Turns the bridge off in the cluster configuration. Must not block.</summary>
-    public Action SwitchOff { get; set; } = static () => { };
-
     public ImmutableArray<ServiceFinding> Findings { get; private set; } = [];
-
-    public bool IsOn => !view.Configuration().Vrrp.IsEmpty;
 
     /// <summary>Loop: there is a new snapshot.</summary>
     public void Observe()
     {
-        if (thread.IsStarted || IsOn) thread.Wake();
+        if (thread.IsStarted || !view.Configuration().Vrrp.IsEmpty) thread.Wake();
     }
 
     /// <summary>Whether keepalived may also claim a virtual IP.</summary>
@@ -188,7 +185,7 @@ internal sealed class VrrpBridge : IDisposable
         switchOffAt = isComplete ? switchOffAt ?? now + SwitchOffDelay : null;
         if (switchOffAt is not { } due || now < due) return;
         switchOffAt = null;
-        SwitchOff();
+        switchOff();
     }
 
     private List<ManagedAddress> AddressesOf(VrrpInstance instance) => [.. keeper.Managed.Where(vip =>

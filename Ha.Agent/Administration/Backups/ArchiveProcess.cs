@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Control;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Administration.Backups;

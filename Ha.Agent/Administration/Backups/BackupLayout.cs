@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.ManagedFiles.Rollouts;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Administration.Backups;
 

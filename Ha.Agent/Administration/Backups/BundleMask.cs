@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Ha.Core.Catalog;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Masking;
 using Ha.Core.Primitives;
 
@@ -9,7 +7,7 @@ namespace Ha.Agent.Administration.Backups;
 
 /// <summary>
 /// Masks the content of a support bundle by the rules that ha-api applies to a read-only token
-/// (docs/operating/security.md), and also the keys and tokens that only root can read.
+/// (docs/reference/secret-masking.md), and also the keys and tokens that only root can read.
 /// </summary>
 internal sealed partial class BundleMask
 {

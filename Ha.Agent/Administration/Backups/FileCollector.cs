@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Monitoring.Incidents;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Administration.Backups;
 

@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 

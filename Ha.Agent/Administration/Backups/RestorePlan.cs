@@ -1,6 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Node.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Administration.Backups;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Administration.Backups;
 

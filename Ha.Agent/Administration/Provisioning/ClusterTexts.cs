@@ -1,5 +1,4 @@
 using Ha.Agent.Node.Configuration;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 

@@ -1,6 +1,4 @@
 using System.Net.NetworkInformation;
-using Ha.Agent.Linux.Netlink;
-using Ha.Core.Catalog;
 using NetworkInterface = System.Net.NetworkInformation.NetworkInterface;
 
 namespace Ha.Agent.Administration.Provisioning;

@@ -4,9 +4,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety.Arbiter;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

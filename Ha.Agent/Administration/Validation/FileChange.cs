@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Administration.Validation;
 

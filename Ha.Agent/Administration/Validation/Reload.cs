@@ -1,8 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Administration.Validation;
 

@@ -5,7 +5,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Model;
 

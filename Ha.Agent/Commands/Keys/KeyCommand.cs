@@ -6,7 +6,6 @@ using Ha.Agent.Commands.Setup;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

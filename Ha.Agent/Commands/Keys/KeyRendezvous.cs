@@ -3,7 +3,6 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Keys;
 

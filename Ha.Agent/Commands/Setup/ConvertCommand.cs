@@ -2,7 +2,6 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -2,7 +2,6 @@ using System.Net.NetworkInformation;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;

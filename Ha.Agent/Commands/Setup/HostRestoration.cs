@@ -2,7 +2,6 @@ using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Netlink;
-using Ha.Core.Catalog;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;

@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Setup;
 

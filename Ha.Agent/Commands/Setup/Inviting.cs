@@ -4,7 +4,6 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Model;

@@ -1,5 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-
 namespace Ha.Agent.Commands.Setup;
 
 /// <summary>The first message: the joining node's name and its proof of the code.</summary>

@@ -1,7 +1,6 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using Ha.Agent.Administration.Provisioning;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Setup;
 

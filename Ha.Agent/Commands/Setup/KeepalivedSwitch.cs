@@ -6,7 +6,6 @@ using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Resources.Hooks;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;

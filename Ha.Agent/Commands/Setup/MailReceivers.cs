@@ -1,6 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.Keepalived;
 
 namespace Ha.Agent.Commands.Setup;

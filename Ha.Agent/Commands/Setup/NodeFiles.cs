@@ -3,11 +3,9 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
-using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands.Setup;

@@ -4,7 +4,6 @@ using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 

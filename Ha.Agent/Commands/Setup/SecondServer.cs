@@ -2,7 +2,6 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;

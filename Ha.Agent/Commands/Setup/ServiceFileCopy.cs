@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.ManagedFiles.Files;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -2,7 +2,6 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 

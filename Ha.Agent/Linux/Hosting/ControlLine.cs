@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Linux.Hosting;

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Linux.Interop;
 

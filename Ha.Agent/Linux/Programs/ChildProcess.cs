@@ -25,7 +25,7 @@ internal enum ChildEnd
 }
 
 /// <summary>
-/// One running program in a process group of its own. <see cref="Wait"/> is called once, by one thread.
+/// One running program in a process group of its own. <c>Wait</c> is called once, by one thread.
 /// </summary>
 internal sealed unsafe class ChildProcess : IDisposable
 {

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Core.Configuration;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 

@@ -1,5 +1,3 @@
-using Ha.Core.Primitives;
-
 namespace Ha.Agent.Linux.Programs;
 
 internal static class OutputText

@@ -4,7 +4,7 @@ using Ha.Core.Configuration;
 
 namespace Ha.Agent.Linux.Programs;
 
-/// <summary>Where resource scripts are and what environment they get (docs/concepts/resources.md).</summary>
+/// <summary>Where resource scripts are and what environment they get (docs/reference/resource-reference.md).</summary>
 /// <param name="ConfigurationDirectory">The directory of ha.cf, usually <c>/etc/ha.d</c>.</param>
 /// <param name="Variables">NAME=value entries; the whole environment of a script.</param>
 internal sealed record ScriptEnvironment(string ConfigurationDirectory, ImmutableArray<string> Variables)

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Configuration;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Linux.Systemd;

@@ -1,5 +1,4 @@
 using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Certificates;
 

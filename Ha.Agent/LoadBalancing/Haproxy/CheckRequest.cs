@@ -1,4 +1,3 @@
-using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 

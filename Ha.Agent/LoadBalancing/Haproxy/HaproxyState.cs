@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Programs;
 using Ha.Agent.Linux.Systemd;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
 

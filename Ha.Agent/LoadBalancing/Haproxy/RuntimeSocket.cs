@@ -1,6 +1,4 @@
 using System.Buffers;
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 

@@ -1,10 +1,10 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Resources.Hooks;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
@@ -16,7 +16,7 @@ namespace Ha.Agent.LoadBalancing.Ipvs;
 /// Keeps this node's IPVS table equal to the healthy real servers (docs/concepts/ipvs.md). Every node does so all the
 /// time, so a failover moves only the virtual IP. Services that the configuration never had are left alone.
 /// </summary>
-internal sealed class Director : IDisposable
+internal sealed class Director : Feature
 {
     private const int MaxConcurrentProbes = 16;
     private const int MaxQueuedHooks = 1024;
@@ -56,6 +56,10 @@ internal sealed class Director : IDisposable
 
     public ImmutableArray<VirtualServerStatus> Status { get; private set; } = [];
 
+    public static Director Of(AgentContext agent, CheckKinds kinds) => new(agent.View, new(agent.Environment.Variables),
+        kinds.Of, new(agent.View, agent.Programs, agent.Environment.Variables), agent.Paths.RuntimeDirectory,
+        agent.Publication.Renew);
+
     public static IEnumerable<ServiceFinding> FindProblems(VirtualServerStatus service)
     {
         var (id, node, remedy) = (service.Id, service.Node, VirtualServerMessages.RemedyCheckRealServers().Text);
@@ -76,8 +80,12 @@ internal sealed class Director : IDisposable
                 VirtualServerMessages.RealServersDown(id, node, down).Text, remedy);
     }
 
-    /// <summary>Loop: there is a new snapshot.</summary>
-    public void Observe()
+    public override ClusterSnapshot Complete(ClusterSnapshot snapshot) =>
+        Status is { IsEmpty: false } status ? snapshot with { VirtualServers = status } : snapshot;
+
+    public override IEnumerable<ServiceFinding> FindProblems() => Status.SelectMany(FindProblems);
+
+    public override void Observe(ClusterSnapshot snapshot)
     {
         if (!view.Configuration().VirtualServers.IsEmpty) thread.Wake();
     }
@@ -85,7 +93,7 @@ internal sealed class Director : IDisposable
     /// <summary>
     /// After a graceful shutdown: removes the services, unless maintenance mode has left the clients here.
     /// </summary>
-    public void Stop()
+    public override void Leave()
     {
         thread.Dispose();
         if (pools.Count == 0 || view.Cluster()?.Maintenance == true) return;
@@ -93,7 +101,7 @@ internal sealed class Director : IDisposable
         new DefectGuard("The IPVS services could not be removed", view.Warn).Run(Synchronize);
     }
 
-    public void Dispose()
+    public override void Dispose()
     {
         thread.Dispose();
         hookThread.Dispose();

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;

@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

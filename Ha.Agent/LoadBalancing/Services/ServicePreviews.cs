@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.ManagedFiles.Files;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;

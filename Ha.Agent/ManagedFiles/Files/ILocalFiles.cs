@@ -1,5 +1,4 @@
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 
 namespace Ha.Agent.ManagedFiles.Files;
 

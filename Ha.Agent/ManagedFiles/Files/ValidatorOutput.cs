@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Files;

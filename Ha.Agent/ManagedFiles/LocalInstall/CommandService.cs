@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.ManagedFiles.Files;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.LocalInstall;

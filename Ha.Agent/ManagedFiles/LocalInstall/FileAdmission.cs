@@ -2,10 +2,8 @@ using Ha.Agent.Linux.Interop;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 
 namespace Ha.Agent.ManagedFiles.LocalInstall;
 

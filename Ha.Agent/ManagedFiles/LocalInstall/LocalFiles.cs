@@ -1,9 +1,7 @@
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 
 namespace Ha.Agent.ManagedFiles.LocalInstall;
 

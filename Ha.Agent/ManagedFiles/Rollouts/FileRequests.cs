@@ -1,5 +1,4 @@
 using Ha.Agent.ManagedFiles.Files;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;

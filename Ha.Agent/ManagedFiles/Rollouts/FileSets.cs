@@ -1,6 +1,5 @@
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;

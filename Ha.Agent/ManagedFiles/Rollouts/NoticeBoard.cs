@@ -1,5 +1,4 @@
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;

@@ -1,6 +1,5 @@
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
 

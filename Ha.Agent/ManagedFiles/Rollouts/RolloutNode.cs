@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
@@ -7,7 +6,7 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>
 /// The rollout protocol of one node (docs/internals/architecture.md): a deterministic state machine without a clock or
-/// a thread. The agent and the simulation both drive it through <see cref="Step"/>.
+/// a thread. The agent and the simulation both drive it through <c>Step</c>.
 /// </summary>
 internal sealed class RolloutNode
 {

@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Catalog;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Driver;
 using Ha.Core.Model;
 

@@ -7,7 +7,7 @@ namespace Ha.Agent.Monitoring.Checks;
 
 /// <summary>
 /// Checks an HTTP response. The agent never runs TLS itself: a short-lived child process probes https URLs (<see
-/// cref="TlsProbe"/>, docs/concepts/health-checks.md).
+/// cref="TlsProbe"/>, docs/internals/check-evaluation.md).
 /// </summary>
 internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun programs, string agent) : ICheckKind
 {

@@ -1,5 +1,4 @@
 using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Checks;

@@ -1,4 +1,3 @@
-using Ha.Agent.Linux.Netlink;
 using Ha.Core.Catalog;
 using Ha.Core.Model;
 using static Ha.Agent.Linux.Netlink.IcmpEcho;

@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
-using Ha.Core.Catalog;
 using Ha.Core.Driver;
 
 namespace Ha.Agent.Monitoring.Connectivity;

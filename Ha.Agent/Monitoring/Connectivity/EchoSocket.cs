@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Agent.Linux.Netlink;
 using static Ha.Agent.Linux.Netlink.IcmpEcho;
 
 namespace Ha.Agent.Monitoring.Connectivity;

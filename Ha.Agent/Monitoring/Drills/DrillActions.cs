@@ -1,6 +1,7 @@
-using Ha.Agent.Daemon.Composition;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
@@ -9,7 +10,7 @@ namespace Ha.Agent.Monitoring.Drills;
 
 /// <summary>Injects a drill's fault into this node.</summary>
 /// <param name="hasWatchdog">Whether a watchdog resets this node when it has no authority.</param>
-internal sealed class DrillActions(AgentContext agent, NodeServices services, bool hasWatchdog)
+internal sealed class DrillActions(AgentContext agent, HaproxyInstances haproxies, bool hasWatchdog)
 {
     private static readonly TimeSpan MinCut = TimeSpan.FromSeconds(10);
 
@@ -26,7 +27,7 @@ internal sealed class DrillActions(AgentContext agent, NodeServices services, bo
             DrillMessages.DrillAgentNotSupervised(agent.Node),
         DrillKind.Cut when hasWatchdog && request.Force != true => DrillMessages.DrillWatchdogArmed(agent.Node),
         DrillKind.Cut => PacketFilter.Lack is { } lack ? DrillMessages.DrillCannotIsolate(agent.Node, lack) : null,
-        DrillKind.KillHaproxy when !services.Haproxies.AnyRuns => DrillMessages.DrillNoHaproxy(agent.Node),
+        DrillKind.KillHaproxy when !haproxies.AnyRuns => DrillMessages.DrillNoHaproxy(agent.Node),
         DrillKind.Move or DrillKind.KillAgent or DrillKind.KillHaproxy => null,
     };
 
@@ -43,7 +44,7 @@ internal sealed class DrillActions(AgentContext agent, NodeServices services, bo
                 _ = CleanUpAsync(time);
                 break;
             case DrillKind.KillHaproxy:
-                services.Haproxies.KillProcesses();
+                haproxies.KillProcesses();
                 break;
             case DrillKind.Move:
                 break; // the node that takes over submits the command

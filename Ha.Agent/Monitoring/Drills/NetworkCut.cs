@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Catalog;
 
 namespace Ha.Agent.Monitoring.Drills;
 

@@ -1,6 +1,6 @@
-using Ha.Agent.Daemon.Composition;
+using Ha.Agent.LoadBalancing;
 using Ha.Agent.Monitoring.Probes;
-using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
@@ -15,7 +15,7 @@ namespace Ha.Agent.Monitoring.Drills;
 /// cref="DrillRun"/>), one at a time, and the active node injects the fault (<see cref="DrillActions"/>). They
 /// coordinate by cluster messages.
 /// </summary>
-internal sealed class NodeDrills : IDisposable
+internal sealed class NodeDrills : Feature
 {
     private const int HttpPort = 80;
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(5);
@@ -29,25 +29,28 @@ internal sealed class NodeDrills : IDisposable
     private DrillRun? leading;
     private string? accepted;
 
-    public NodeDrills(AgentContext agent, NodeServices services, PendingCommands commands, bool hasWatchdog)
+    public NodeDrills(AgentContext agent, HaproxyFeature haproxy)
     {
-        (this.agent, this.commands) = (agent, commands);
-        entrances = services.NewClientRequests();
-        actions = new DrillActions(agent, services, hasWatchdog);
+        (this.agent, commands) = (agent, agent.Commands);
+        entrances = haproxy.NewClientRequests();
+        actions = new DrillActions(agent, haproxy.Instances, agent.Facts.HasWatchdog);
         actions.CleanUp();
     }
 
-    /// <summary>
-    /// Starts a drill on the node that would take over. Returns its initial report, or null if rejected.
-    /// </summary>
-    public DrillReport? Begin(DrillRequest request, string actor, out CommandRejection? refusal) =>
-        Begin(request, actor, $"{agent.Node}-{Guid.NewGuid():N}", out refusal);
+    public override void Register(FeatureRoutes routes)
+    {
+        routes.OnRequest(ControlMethod.Drill, Respond);
+        routes.OnMessage(PeerTopics.Drill,
+            received => ThreadPool.UnsafeQueueUserWorkItem(Take, received, preferLocal: false));
+    }
 
-    /// <summary>Called by the loop, so the message is handled on the thread pool.</summary>
-    public void Receive(SideMessageReceived received) => ThreadPool.UnsafeQueueUserWorkItem(
-        static heard => heard.Drills.Take(heard.Told), (Drills: this, Told: received), preferLocal: false);
+    public override void Dispose() => end.Cancel();
 
-    public void Dispose() => end.Cancel();
+    // The drill starts on the node that would take over.
+    private ControlReply Respond(ControlCall call) =>
+        call.Request.Drill is not { } request ? call.Fail("method drill needs the field drill")
+        : Begin(request, call.Actor, $"{agent.Node}-{Guid.NewGuid():N}", out var refusal) is { } begun
+            ? call.Reply with { Drill = begun } : call.Refuse(refusal!);
 
     private DrillReport? Begin(DrillRequest request, string actor, string id, out CommandRejection? refusal)
     {

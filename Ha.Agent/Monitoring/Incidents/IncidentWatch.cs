@@ -35,7 +35,6 @@ internal sealed class IncidentWatch : IDisposable
     private int sendingDebt;
 
     /// <param name="file">The stored incidents. The watch disposes of it.</param>
-    /// <param name="publication">Supplies the snapshots, which get the problems' start times here.</param>
     /// <param name="post">Hands events and messages to the engine.</param>
     public IncidentWatch(IncidentTracker tracker, IncidentFile file, Publication publication,
         Func<ClusterInput, bool> post, Action<string> warn)
@@ -44,13 +43,23 @@ internal sealed class IncidentWatch : IDisposable
         guard = new DefectGuard("Incident tracking failed, so incidents and alerts may be incomplete", warn);
         if (file.Read() is var (stored, lastAlive))
             guard.Run(() => tracker.Restore(stored, lastAlive, file.HasRebooted));
-        var complete = publication.Complete;
-        publication.Complete = snapshot => Complete(complete(snapshot));
-        publication.Published += Enqueue;
         thread = BackgroundThread.Start("incidents", Work);
     }
 
     public RecentIncidents Recent => published.Recent;
+
+    /// <summary>Loop: adds the problems' start times to a snapshot.</summary>
+    public ClusterSnapshot Complete(ClusterSnapshot snapshot)
+    {
+        var current = published;
+        return snapshot with
+        {
+            ProblemStarts = current.Starts, IncidentsVersion = current.Version, GatewayLoss = gatewayLoss,
+        };
+    }
+
+    /// <summary>Loop: takes a published snapshot.</summary>
+    public void Observe(ClusterSnapshot snapshot) => Enqueue(snapshot);
 
     /// <summary>Loop: takes an event of any node.</summary>
     public void Observe(ClusterEvent happened)
@@ -72,15 +81,6 @@ internal sealed class IncidentWatch : IDisposable
     private void Enqueue(object input)
     {
         if (inputs.Count < (input is ClusterSnapshot ? MaxQueued / 2 : MaxQueued)) inputs.Enqueue(input);
-    }
-
-    private ClusterSnapshot Complete(ClusterSnapshot snapshot)
-    {
-        var current = published;
-        return snapshot with
-        {
-            ProblemStarts = current.Starts, IncidentsVersion = current.Version, GatewayLoss = gatewayLoss,
-        };
     }
 
     private void Work()

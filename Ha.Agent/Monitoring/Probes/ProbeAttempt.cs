@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Interop;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Monitoring.Probes;
 

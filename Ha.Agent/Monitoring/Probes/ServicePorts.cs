@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>The values of <see cref="Core.Contracts.ServiceProbe.Protocol"/>.</summary>

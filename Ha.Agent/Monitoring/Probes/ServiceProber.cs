@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
@@ -45,13 +46,15 @@ internal sealed class ServiceProber : IDisposable
 
     public void Probe(ImmutableArray<ProbeTarget> targets) => plan = new Plan(targets);
 
-    /// <summary>Queues a peer's results on the loop thread; false for another topic.</summary>
-    public bool Takes(SideMessageReceived message)
+    public void Register(FeatureRoutes routes)
     {
-        if (message.Topic != PeerTopics.ServiceProbes.Name && message.Topic != PeerTopics.GroupProbes.Name)
-            return false;
-        if (inbox.Count < MaxInbox) inbox.Enqueue((message, Now()));
-        return true;
+        void Enqueue(SideMessageReceived message)
+        {
+            if (inbox.Count < MaxInbox) inbox.Enqueue((message, Now()));
+        }
+
+        routes.OnMessage(PeerTopics.ServiceProbes, Enqueue);
+        routes.OnMessage(PeerTopics.GroupProbes, Enqueue);
     }
 
     /// <summary>Adds the results to a snapshot, on the loop thread.</summary>

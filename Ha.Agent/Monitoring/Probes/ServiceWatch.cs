@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
@@ -12,10 +13,10 @@ namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>The sources of <see cref="ServiceWatch"/> on this node.</summary>
 /// <param name="Serves">Whether clients use the HAProxy with this id.</param>
-/// <param name="FindUnits">Finds systemd units that run although the cluster has stopped them.</param>
+/// <param name="FindProblems">Finds the problems of this node's other parts.</param>
 /// <param name="Planner">Decides which ports are probed. The watch disposes of it.</param>
 internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haproxies, Func<string, bool> Serves,
-    Func<ClusterSnapshot, ImmutableArray<ServiceFinding>> FindUnits, ProbePlanner Planner);
+    Func<ClusterSnapshot, ImmutableArray<ServiceFinding>> FindProblems, ProbePlanner Planner);
 
 /// <summary>
 /// Observes what clients experience and shares it, so that all members report the same health: service probes, empty
@@ -46,7 +47,6 @@ internal sealed class ServiceWatch : IDisposable
     private readonly DefectGuard guard;
     private readonly Thread thread;
     private volatile Observations observed = new([], [], []);
-    private volatile Func<IEnumerable<ServiceFinding>>[] furtherSources = [];
     private long round;
 
     /// <param name="post">Passes an event or a message to the engine.</param>
@@ -70,17 +70,17 @@ internal sealed class ServiceWatch : IDisposable
         thread = BackgroundThread.Start("service watch", Work);
     }
 
-    /// <summary>Adds a source of this node's findings, while the agent starts. It must not block.</summary>
-    public void AddSource(Func<IEnumerable<ServiceFinding>> source) => furtherSources = [.. furtherSources, source];
-
-    /// <summary>Queues a peer's observations on the loop thread; false for another topic.</summary>
-    public bool Takes(SideMessageReceived message)
+    public void Register(FeatureRoutes routes)
     {
-        if (!backends.Takes(message) && !servers.Takes(message) && !findings.Takes(message)
-            && message.Topic != PeerTopics.ServicePorts.Name && message.Topic != PeerTopics.WildcardPorts.Name)
-            return prober.Takes(message);
-        if (inbox.Count < MaxInbox) inbox.Enqueue(message);
-        return true;
+        prober.Register(routes);
+        foreach (var topic in (PeerTopic[])[PeerTopics.EmptyBackends, PeerTopics.DownServers,
+            PeerTopics.ServiceFindings, PeerTopics.ServicePorts, PeerTopics.WildcardPorts])
+        {
+            routes.OnMessage(topic, message =>
+            {
+                if (inbox.Count < MaxInbox) inbox.Enqueue(message);
+            });
+        }
     }
 
     /// <summary>Adds the observations of all members to a snapshot, on the loop thread.</summary>
@@ -138,10 +138,7 @@ internal sealed class ServiceWatch : IDisposable
         backends.Publish(cluster, backendSearch.In(started, prober.Now()));
         servers.Publish(cluster, serverSearch.Update(cluster.Node, started, prober.Now()));
         findings.Publish(cluster, history.Update(
-        [
-            .. statuses.SelectMany(HaproxyFindings.Of), .. sources.FindUnits(cluster),
-            .. furtherSources.SelectMany(static source => source()),
-        ]));
+            [.. statuses.SelectMany(HaproxyFindings.Of), .. sources.FindProblems(cluster)]));
     }
 
     private void Publish(Observations next)

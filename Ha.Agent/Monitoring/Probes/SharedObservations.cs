@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -35,7 +36,6 @@ internal sealed class SharedObservations : IDisposable
     private long nextForeignClaim;
     private bool isDisposed;
 
-    /// <param name="publication">Provides the snapshots, which are completed here.</param>
     /// <param name="post">Passes a message to the engine.</param>
     public SharedObservations(
         Publication publication, DuplicateDetector detector, Func<ClusterInput, bool> post, Action<string> warn)
@@ -54,8 +54,6 @@ internal sealed class SharedObservations : IDisposable
             RepeatDelay = RepeatDelay, Clock = Now,
         };
         timer = new Timer(_ => Tick());
-        var complete = publication.Complete;
-        publication.Complete = snapshot => current.AddTo(complete(snapshot));
     }
 
     /// <summary>Takes the reports of this node's ha-api.</summary>
@@ -63,14 +61,27 @@ internal sealed class SharedObservations : IDisposable
 
     public void Start() => timer.Change(Interval, Interval);
 
-    /// <summary>Accepts a peer's message on the loop thread; false for another topic.</summary>
-    public bool Takes(SideMessageReceived message)
+    public void Register(FeatureRoutes routes)
     {
-        if (message.Topic == PeerTopics.ForeignClaim.Name) detector.RequestSweep();
-        else if (!duplicates.Takes(message) && !senders.Takes(message)) return false;
-        else if (received.Count < MaxQueued) received.Enqueue(message);
-        return true;
+        void Enqueue(SideMessageReceived message)
+        {
+            if (received.Count < MaxQueued) received.Enqueue(message);
+        }
+
+        routes.OnMessage(PeerTopics.DuplicateAddresses, Enqueue);
+        routes.OnMessage(PeerTopics.AlertSenders, Enqueue);
+        routes.OnMessage(PeerTopics.ForeignClaim, _ => detector.RequestSweep());
+        routes.OnRequest(ControlMethod.AlertSender, call =>
+        {
+            if (call.Request.AlertSender is not { Receivers: >= 0, Failing.IsDefault: false } sender)
+                return call.Fail("method alertSender needs the field alertSender");
+            LocalSender.Report(sender);
+            return call.Reply;
+        });
     }
+
+    /// <summary>Adds the observations of all members to a snapshot, on the loop thread.</summary>
+    public ClusterSnapshot Complete(ClusterSnapshot snapshot) => current.AddTo(snapshot);
 
     /// <summary>Sends this node's changes, and requests a snapshot if a list has changed.</summary>
     public void Tick()

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Primitives;
 

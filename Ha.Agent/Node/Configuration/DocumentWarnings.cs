@@ -2,7 +2,6 @@ using Ha.Agent.Node.State;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Node.Configuration;

@@ -1,6 +1,5 @@
 using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety.Fencing;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Model;

@@ -1,6 +1,5 @@
 using Ha.Agent.Node.State;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 

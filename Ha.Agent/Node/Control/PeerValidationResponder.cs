@@ -1,5 +1,4 @@
 using Ha.Agent.Resources.Agents;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;

@@ -1,9 +1,7 @@
 using System.Buffers;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Node.Control;
 
@@ -16,7 +14,7 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
     public async Task RunAsync(long? after, CancellationToken cancellation)
     {
         using var updates = sources.Publication.Subscribe();
-        var position = after is { } given ? sources.Position(given) : sources.Node.NewestEvent;
+        var position = after is { } given ? sources.Position(given) : sources.NewestEvent();
         long sent = 0;
         var received = sources.Messages.Last;
         var nextAlive = LoopClocks.Monotonic;
@@ -52,7 +50,7 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
 
     private async Task<long> PushEventsAsync(long position, CancellationToken cancellation)
     {
-        var entries = sources.Node.ReadEvents(position, Page);
+        var entries = sources.ReadEvents(position, Page);
         if (entries.Length == 0) return position;
         var lines = new ArrayBufferWriter<byte>();
         foreach (var entry in entries) lines.Write(ControlLine.Of(new ControlPush { Entry = entry }));

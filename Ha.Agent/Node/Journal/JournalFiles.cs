@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Buffers.Text;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.State;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -1,6 +1,5 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 
 namespace Ha.Agent.Node.Logging;
 

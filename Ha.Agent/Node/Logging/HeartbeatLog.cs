@@ -3,7 +3,6 @@ using Ha.Agent.Node.State;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Node.Logging;
 

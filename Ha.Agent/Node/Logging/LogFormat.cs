@@ -1,6 +1,3 @@
-using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Primitives;
-
 namespace Ha.Agent.Node.Logging;
 
 /// <summary>Heartbeat's line formats (docs/reference/node-configuration.md).</summary>

@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Node.Logging;
 
 /// <summary>

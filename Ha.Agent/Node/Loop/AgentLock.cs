@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Core.Catalog;
 using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Node.Loop;

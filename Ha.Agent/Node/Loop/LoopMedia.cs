@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Node.Media;
 using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
 

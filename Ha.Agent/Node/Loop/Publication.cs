@@ -35,9 +35,6 @@ internal sealed class Publication : IDisposable
     /// <summary>Called by the control socket when it wants the loop to take a new snapshot; wakes the loop.</summary>
     public Action WakeLoop { get; set; } = static () => { };
 
-    /// <summary>Warnings that other components add to a snapshot.</summary>
-    public Func<IEnumerable<string>> FurtherWarnings { get; set; } = static () => [];
-
     /// <summary>Adds other components' data to a snapshot. Called by the loop.</summary>
     public Func<ClusterSnapshot, ClusterSnapshot> Complete { get; set; } = static snapshot => snapshot;
 
@@ -51,8 +48,6 @@ internal sealed class Publication : IDisposable
     /// <param name="state">The decision state at the same moment; null unless requested.</param>
     public void Publish(ClusterSnapshot snapshot, ClusterState? state = null)
     {
-        if (FurtherWarnings() is var more && more.Any())
-            snapshot = snapshot with { Warnings = [.. snapshot.Warnings, .. more] };
         snapshot = Complete(snapshot);
         current = new PublishedSnapshot(snapshot, (current?.Number ?? 0) + 1);
         if (state is not null) latestState = new PublishedState(snapshot, state);

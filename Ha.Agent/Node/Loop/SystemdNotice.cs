@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Node.Loop;
 
 /// <summary>Implements sd_notify: one datagram to <c>$NOTIFY_SOCKET</c>.</summary>

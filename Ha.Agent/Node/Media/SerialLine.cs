@@ -1,7 +1,5 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
-using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 using Ha.Core.Protocol.Packets;
 

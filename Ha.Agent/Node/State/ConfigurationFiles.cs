@@ -1,12 +1,10 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Node.State;

@@ -3,7 +3,6 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 
 namespace Ha.Agent.Node.State;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Node.State;

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Contracts;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Resources.Agents;

@@ -4,7 +4,6 @@ using Ha.Agent.Safety.Fencing;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Resources.Agents;

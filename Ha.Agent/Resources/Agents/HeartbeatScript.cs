@@ -6,7 +6,7 @@ namespace Ha.Agent.Resources.Agents;
 
 /// <summary>
 /// <c>heartbeat:SCRIPT</c>: a program of resource.d or init.d, called as Heartbeat calls it
-/// (<c>PATH ARGUMENTS… start|stop|status</c>, docs/concepts/resources.md).
+/// (<c>PATH ARGUMENTS… start|stop|status</c>, docs/reference/resource-reference.md).
 /// </summary>
 internal sealed class HeartbeatScript(ScriptEnvironment environment, ProgramRun programs) : IAgentClass
 {

@@ -34,7 +34,7 @@ internal sealed class LocalResources : IDisposable
 
     /// <param name="virtualIps">Handles <c>builtin:vip</c>.</param>
     /// <param name="classes">Handles all other types.</param>
-    /// <param name="completed">Must not throw. Called on the thread of <see cref="Run"/> for virtual IPs, unless the
+    /// <param name="completed">Must not throw. Called on the thread of <c>Run</c> for virtual IPs, unless the
     /// claim waits for address probes; otherwise on a worker thread.</param>
     public LocalResources(VirtualIps virtualIps, AgentClasses classes, Action<OperationCompleted> completed,
         Shortages? shortages = null)

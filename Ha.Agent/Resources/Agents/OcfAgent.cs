@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Catalog;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 

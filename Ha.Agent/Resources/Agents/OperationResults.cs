@@ -1,4 +1,3 @@
-using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;

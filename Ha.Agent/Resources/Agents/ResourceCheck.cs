@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Configuration;
-using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Ha.Agent.Linux.Interop;
-using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Agent.Resources.Agents;
 

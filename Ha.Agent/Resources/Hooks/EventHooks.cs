@@ -1,8 +1,8 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Features;
 using Ha.Core.Catalog;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 
@@ -24,7 +24,7 @@ internal sealed record HookLimits
 /// Runs the operator's hooks once for each cluster event, off the heartbeat thread. An event's hooks run in name order,
 /// and a subject's events in sequence. The outcome is an event that triggers no hooks.
 /// </summary>
-internal sealed class EventHooks : IDisposable
+internal sealed class EventHooks : Feature
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ReportRetry = TimeSpan.FromMilliseconds(10);
@@ -61,15 +61,19 @@ internal sealed class EventHooks : IDisposable
         dispatcher = BackgroundThread.Start("hooks", Dispatch);
     }
 
+    public static EventHooks Of(AgentContext agent) => new(
+        new HookPrograms(Path.Combine(agent.Paths.ConfigDirectory, "hooks.d"), agent.Environment.Variables),
+        agent.Groups, new HookLimits(), agent.Inputs.TryPost, agent.Shortages);
+
     /// <summary>Does not block, so the heartbeat thread may call it.</summary>
-    public void Offer(ClusterEvent happened)
+    public override void Observe(ClusterEvent happened)
     {
         if (happened.Kind is EventKind.HooksDone or EventKind.HookFailed or EventKind.HooksLeftOut) return;
         queue.Offer(happened);
     }
 
     /// <summary>Waiting hooks still run for a short time; then what runs is killed.</summary>
-    public void Dispose()
+    public override void Dispose()
     {
         var begin = Stopwatch.GetTimestamp();
         while (queue.Open > 0 && Stopwatch.GetElapsedTime(begin) < limits.AtTheEnd) Thread.Sleep(ReportRetry);

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Resources.Hooks;

@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
@@ -12,7 +13,7 @@ namespace Ha.Agent.Resources.Hooks;
 /// previous hooks have ended, so they run in order, need no queue, and never begin for a role that the node has already
 /// lost.
 /// </summary>
-internal sealed class RoleHooks : IDisposable
+internal sealed class RoleHooks : Feature
 {
     private const int MaxConcurrentGroups = 4;
 
@@ -27,20 +28,20 @@ internal sealed class RoleHooks : IDisposable
     private readonly ConcurrentQueue<Action> jobs = new();
     private WorkerThreads? workers;
 
-    public RoleHooks(NodeView view, HookRunner runner, RoleRecords records)
+    public RoleHooks(AgentContext agent)
     {
-        (this.view, this.runner, this.records) = (view, runner, records);
+        (view, records) = (agent.View, new(agent.Paths.RuntimeDirectory));
+        runner = new(view, agent.Programs, agent.Environment.Variables);
         thread = new("role hooks", Turn, view.Warn);
     }
 
-    /// <summary>Loop: there is a new snapshot.</summary>
-    public void Observe()
+    public override void Observe(ClusterSnapshot snapshot)
     {
         if (!view.Configuration().RoleHooks.IsEmpty) thread.Wake();
     }
 
-    /// <summary>After a graceful shutdown: waits for the running hooks, and runs those of <c>stop</c>.</summary>
-    public void Stop()
+    /// <summary>Waits for the running hooks, and runs those of <c>stop</c>.</summary>
+    public override void Leave()
     {
         thread.Dispose();
         SpinWait.SpinUntil(() => busy.IsEmpty, RoleHook.DefaultTimeout);
@@ -49,7 +50,7 @@ internal sealed class RoleHooks : IDisposable
         foreach (var (group, role) in roles.Where(static entry => entry.Value.Stop())) Run(group, role, cluster);
     }
 
-    public void Dispose()
+    public override void Dispose()
     {
         thread.Dispose();
         workers?.Dispose();

@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.Node.Features;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
@@ -19,7 +20,7 @@ internal sealed record RespawnContext(
 }
 
 /// <summary><c>respawn</c> and <c>failfast</c> of ha.cf.</summary>
-internal sealed class RespawnedPrograms : IDisposable
+internal sealed class RespawnedPrograms : Feature
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
@@ -28,13 +29,18 @@ internal sealed class RespawnedPrograms : IDisposable
     public RespawnedPrograms(ImmutableArray<ChildProgram> programs, RespawnContext callbacks) =>
         this.programs = [.. programs.Select(program => new RespawnedProgram(program, callbacks))];
 
+    /// <param name="leave">Makes this node leave the cluster.</param>
+    public static RespawnedPrograms Of(AgentContext agent, Action leave) => new(agent.Settings.Programs, new(
+        () => agent.Cluster?.View is not null, agent.Scripts, agent.Environment.Variables, agent.Reports.OfProgram,
+        leave));
+
     /// <summary>Stops the programs one by one in reverse order, after the node has left the cluster.</summary>
-    public void Stop()
+    public override void Halt(bool isClean)
     {
         foreach (var one in programs.Reverse()) one.Stop(StopTimeout);
     }
 
-    public void Dispose()
+    public override void Dispose()
     {
         foreach (var one in programs) one.Dispose();
     }

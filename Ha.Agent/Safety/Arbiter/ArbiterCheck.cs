@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.Reading;
-using Ha.Core.Contracts;
 using Ha.Core.Model.Safety;
 using Ha.Core.Primitives;
 

@@ -1,7 +1,5 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;
 

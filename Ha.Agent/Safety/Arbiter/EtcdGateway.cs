@@ -3,7 +3,6 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Catalog;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;

@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-
 namespace Ha.Agent.Safety.Arbiter;
 
 /// <summary>Keys from <c>Key</c> up to <c>RangeEnd</c>; without that, one key.</summary>

@@ -1,4 +1,3 @@
-using Ha.Core.Catalog;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Safety.Fencing;

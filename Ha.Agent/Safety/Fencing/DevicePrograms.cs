@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 using Ha.Core.Model.Safety;

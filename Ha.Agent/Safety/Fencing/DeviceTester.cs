@@ -1,6 +1,5 @@
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Model.Safety;

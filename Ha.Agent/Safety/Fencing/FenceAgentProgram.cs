@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Model.Safety;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Fencing;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Model.Safety;
 

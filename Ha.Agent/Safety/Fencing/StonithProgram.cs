@@ -3,7 +3,6 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Model.Safety;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Fencing;
 

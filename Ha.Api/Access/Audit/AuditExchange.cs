@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.Audit;

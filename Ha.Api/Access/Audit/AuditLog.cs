@@ -4,7 +4,6 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Rest.Problems;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Http.Metadata;
 

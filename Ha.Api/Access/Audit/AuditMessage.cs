@@ -1,5 +1,3 @@
-using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -3,7 +3,6 @@ using System.Net.NetworkInformation;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Core.Catalog;
 using Ha.Hosting;
 
 namespace Ha.Api.Access.Security;

@@ -2,8 +2,6 @@ using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.SignIn;

@@ -1,7 +1,6 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
 using Ha.Api.Rest.Problems;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.SignIn;

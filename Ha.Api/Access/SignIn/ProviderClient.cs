@@ -2,8 +2,6 @@ using System.Collections.Concurrent;
 using System.Net.Http.Headers;
 using System.Threading.RateLimiting;
 using Ha.Api.Access.Users;
-using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols;

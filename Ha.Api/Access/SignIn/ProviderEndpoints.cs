@@ -1,10 +1,8 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
-using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.SignIn;

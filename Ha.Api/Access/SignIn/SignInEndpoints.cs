@@ -4,7 +4,6 @@ using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.SignIn;

@@ -1,5 +1,4 @@
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.Tokens;

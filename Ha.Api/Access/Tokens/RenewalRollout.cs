@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.Users;

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using Ha.Api.Rest.Problems;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Authorization;
 

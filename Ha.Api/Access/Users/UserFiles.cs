@@ -2,7 +2,6 @@ using System.Text.Json.Serialization.Metadata;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Core.Catalog;
 
 namespace Ha.Api.Access.Users;
 

@@ -1,5 +1,4 @@
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;

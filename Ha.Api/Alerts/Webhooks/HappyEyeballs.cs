@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Core.Catalog;
 
 namespace Ha.Api.Alerts.Webhooks;
 

@@ -3,8 +3,6 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Api.Alerts.Settings;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using MailKit;

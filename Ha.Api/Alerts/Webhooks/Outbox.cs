@@ -4,7 +4,6 @@ using Ha.Api.Infrastructure.Journal;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Rest.Masking;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;

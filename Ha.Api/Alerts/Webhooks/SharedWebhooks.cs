@@ -3,7 +3,6 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;

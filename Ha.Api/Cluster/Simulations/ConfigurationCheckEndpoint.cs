@@ -3,7 +3,6 @@ using Ha.Api.Cluster.Configuration;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;

@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Infrastructure.Agent;

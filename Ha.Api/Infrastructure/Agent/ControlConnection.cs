@@ -2,7 +2,6 @@ using System.Buffers;
 using System.IO.Pipelines;
 using System.Net.Sockets;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Infrastructure.Agent;

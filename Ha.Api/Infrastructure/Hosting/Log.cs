@@ -1,6 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
-
 namespace Ha.Api.Infrastructure.Hosting;
 
 /// <summary>Everything this program logs. Event ids are append-only: operators alert on them.</summary>

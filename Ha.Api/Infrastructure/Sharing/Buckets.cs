@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization.Metadata;
-using Ha.Api.Rest.Requests;
 
 namespace Ha.Api.Infrastructure.Sharing;
 

@@ -1,8 +1,6 @@
 using System.Text.Json.Serialization.Metadata;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Infrastructure.Sharing;

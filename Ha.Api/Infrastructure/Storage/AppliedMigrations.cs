@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Api.Infrastructure.Storage;
 
 /// <summary>Reads the migration history with plain SQL, because EF Core builds an extra model to read it.</summary>

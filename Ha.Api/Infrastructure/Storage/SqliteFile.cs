@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Core.Catalog;
 using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Infrastructure.Storage;

@@ -1,5 +1,3 @@
-using Ha.Core.Catalog;
-using Ha.Core.Contracts;
 using Ha.Core.Model;
 
 namespace Ha.Api.LoadBalancing.Haproxy;

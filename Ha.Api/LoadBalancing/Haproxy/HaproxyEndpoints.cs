@@ -4,7 +4,6 @@ using Ha.Api.Cluster.Status;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Mvc;
 

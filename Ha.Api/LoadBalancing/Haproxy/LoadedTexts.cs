@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.LoadBalancing.Haproxy;

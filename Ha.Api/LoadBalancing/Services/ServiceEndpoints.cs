@@ -6,7 +6,6 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Rest.Documentation;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Microsoft.Net.Http.Headers;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Infrastructure.Sharing;
-
 namespace Ha.Api.Monitoring.Metrics;
 
 /// <summary>The observations of one histogram series.</summary>

@@ -2,7 +2,6 @@ using Ha.Api.Cluster.Status;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Monitoring.Metrics;

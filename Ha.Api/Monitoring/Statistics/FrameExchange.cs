@@ -1,5 +1,4 @@
 using System.Numerics;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Monitoring.Statistics;

@@ -1,6 +1,5 @@
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Monitoring.Statistics;

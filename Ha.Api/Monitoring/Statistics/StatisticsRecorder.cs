@@ -1,5 +1,4 @@
 using Ha.Api.Infrastructure.Agent;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Monitoring.Statistics;

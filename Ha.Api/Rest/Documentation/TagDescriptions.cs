@@ -1,4 +1,3 @@
-using Ha.Api.Rest.Requests;
 using Microsoft.OpenApi;
 using Swashbuckle.AspNetCore.SwaggerGen;
 using Document = Microsoft.OpenApi.OpenApiDocument;

@@ -1,5 +1,4 @@
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
 

@@ -1,6 +1,5 @@
 using Ha.Api.Access.Users;
 using Ha.Api.Rest.Problems;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
 

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Text.Json.Serialization.Metadata;
-using Ha.Api.Rest.Requests;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;

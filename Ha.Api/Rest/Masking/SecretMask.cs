@@ -1,4 +1,3 @@
-using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
 

@@ -1,6 +1,4 @@
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Requests;
-using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http.Features;
 

@@ -1,5 +1,3 @@
-using Ha.Api.Infrastructure.Hosting;
-
 namespace Ha.Api.Rest.Problems;
 
 /// <summary>One kind of problem. Codes are stable because API clients depend on them.</summary>

@@ -26,7 +26,7 @@ public sealed class EventHooksTests : IDisposable
         Write("hooks.d/20-second", $"echo 20 $HA_EVENT_ID >> {folder.File("log")}.$2");
         using var hooks = Start();
 
-        for (var i = 1; i <= count; i++) hooks.Offer(Events.Of(i, subject: i % 2 == 0 ? "s1" : "s2"));
+        for (var i = 1; i <= count; i++) hooks.Observe(Events.Of(i, subject: i % 2 == 0 ? "s1" : "s2"));
         Wait.Until(() => reports.Count == count, "all hooks ran", seconds: 300);
 
         foreach (var (subject, remainder) in new[] { ("s1", 0), ("s2", 1) })
@@ -45,7 +45,7 @@ public sealed class EventHooksTests : IDisposable
         Write("hooks.d/show", $"{{ echo \"$#:$1:$2\"; env; pwd; }} > {folder.File("seen")}");
         using var hooks = Start();
 
-        hooks.Offer(Events.Of(5, EventSeverity.Warning, EventKind.NodeDead, "s2", "s2 is dead: $(touch x); 'silence'",
+        hooks.Observe(Events.Of(5, EventSeverity.Warning, EventKind.NodeDead, "s2", "s2 is dead: $(touch x); 'silence'",
             ("view.id", "3.1")));
         AwaitReports(1);
 
@@ -73,8 +73,8 @@ public sealed class EventHooksTests : IDisposable
         Write("hooks.d/.hidden", $"echo hidden >> {folder.File("log")}");
         using var hooks = Start();
 
-        hooks.Offer(Events.Of(1, kind: EventKind.NodeLate));
-        hooks.Offer(Events.Of(2, kind: EventKind.NodeDead));
+        hooks.Observe(Events.Of(1, kind: EventKind.NodeLate));
+        hooks.Observe(Events.Of(2, kind: EventKind.NodeDead));
         AwaitReports(2);
 
         Assert.Equal(["all nodeLate", "dead nodeDead", "all nodeDead"], File.ReadAllLines(folder.File("log")));
@@ -92,7 +92,7 @@ public sealed class EventHooksTests : IDisposable
         // Time enough for the quick ones on a busy machine: only the one that hangs uses it up.
         using var hooks = Start(TimeSpan.FromSeconds(5));
 
-        hooks.Offer(Events.Of(1, kind: EventKind.GroupFailed, subject: "web"));
+        hooks.Observe(Events.Of(1, kind: EventKind.GroupFailed, subject: "web"));
         AwaitReports(1);
 
         var report = Assert.Single(reports);
@@ -117,10 +117,10 @@ public sealed class EventHooksTests : IDisposable
         Write("hooks.d/all", $"echo $1 >> {folder.File("log")}");
         using var hooks = Start();
 
-        hooks.Offer(Events.Of(1, kind: EventKind.HooksDone));
-        hooks.Offer(Events.Of(2, kind: EventKind.HookFailed));
-        hooks.Offer(Events.Of(3, kind: EventKind.HooksLeftOut));
-        hooks.Offer(Events.Of(4, kind: EventKind.NodeDead));
+        hooks.Observe(Events.Of(1, kind: EventKind.HooksDone));
+        hooks.Observe(Events.Of(2, kind: EventKind.HookFailed));
+        hooks.Observe(Events.Of(3, kind: EventKind.HooksLeftOut));
+        hooks.Observe(Events.Of(4, kind: EventKind.NodeDead));
         AwaitReports(1);
 
         Assert.Equal(["nodeDead"], File.ReadAllLines(folder.File("log")));
@@ -132,8 +132,8 @@ public sealed class EventHooksTests : IDisposable
         Write("hooks.d/all", $"[ $2 = slow ] && exec sleep 300; echo $2 >> {folder.File("log")}");
         using var hooks = Start();
 
-        hooks.Offer(Events.Of(1, subject: "slow"));
-        for (var i = 2; i <= 10; i++) hooks.Offer(Events.Of(i, subject: "quick"));
+        hooks.Observe(Events.Of(1, subject: "slow"));
+        for (var i = 2; i <= 10; i++) hooks.Observe(Events.Of(i, subject: "quick"));
         AwaitReports(9);
 
         Assert.Equal(9, File.ReadAllLines(folder.File("log")).Length);
@@ -145,7 +145,7 @@ public sealed class EventHooksTests : IDisposable
         Write("hooks.d/all", "exec sleep 300");
         using var hooks = Start(TimeSpan.FromMinutes(5));
 
-        for (var i = 0; i < HookQueue.Capacity + 100; i++) hooks.Offer(Events.Of(i, subject: "one"));
+        for (var i = 0; i < HookQueue.Capacity + 100; i++) hooks.Observe(Events.Of(i, subject: "one"));
 
         // Told in one report or, when it is looked at between two events, in several.
         Wait.Until(() => LeftOut() == 100, "the skipped events are reported");
@@ -156,7 +156,7 @@ public sealed class EventHooksTests : IDisposable
     {
         Write("hooks.d/all", $"echo $2 >> {folder.File("log")}");
         var hooks = Start(atTheEnd: TimeSpan.FromMinutes(2));
-        for (var i = 0; i < 5; i++) hooks.Offer(Events.Of(i, subject: "last"));
+        for (var i = 0; i < 5; i++) hooks.Observe(Events.Of(i, subject: "last"));
 
         hooks.Dispose();
 
@@ -169,7 +169,7 @@ public sealed class EventHooksTests : IDisposable
     {
         Write("hooks.d/all", $"echo $$ > {folder.File("pid")}; exec sleep 300");
         var hooks = Start(atTheEnd: TimeSpan.FromMilliseconds(100));
-        hooks.Offer(Events.Of(1, subject: "hangs"));
+        hooks.Observe(Events.Of(1, subject: "hangs"));
         var pid = folder.File("pid");
         Wait.Until(() => File.Exists(pid) && File.ReadAllText(pid).EndsWith('\n'), "it runs");
 
@@ -186,7 +186,7 @@ public sealed class EventHooksTests : IDisposable
         using var hooks = Start();
         var writer = new FileStream(folder.File("hooks.d/late"), FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
 
-        hooks.Offer(Events.Of(1));
+        hooks.Observe(Events.Of(1));
         Assert.Empty(reports);
         writer.Dispose();
         AwaitReports(1);
@@ -201,7 +201,7 @@ public sealed class EventHooksTests : IDisposable
         var queue = 0;
         using (var hooks = Start())
         {
-            for (var i = 0; i < 100; i++) hooks.Offer(Events.Of(i));
+            for (var i = 0; i < 100; i++) hooks.Observe(Events.Of(i));
             queue = reports.Count;
         }
 

@@ -14,7 +14,7 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Merges;
 
-/// <summary>One run of an agent: the product's components, connected as <c>ManagedServices</c> connects them.</summary>
+/// <summary>One run of an agent: the product's components, connected as in <c>LoadBalancerFeature</c>.</summary>
 internal sealed class MergeAgent : IDisposable
 {
     public static readonly GeneratedLayout Layout = new("/etc/lb/ha-appliance");

@@ -63,7 +63,7 @@ public sealed class RespawnTests : IDisposable
         using var programs = Start([Program("root", script, "first"), Program("root", script, "second")]);
         Wait.Until(() => Text.Split('\n').Length > 2, "both run");
 
-        programs.Stop();
+        programs.Halt(isClean: true);
 
         Assert.Equal("second\nfirst\n", File.ReadAllText(Path.Combine(folder.Path, "ends")));
         Assert.Empty(reports);

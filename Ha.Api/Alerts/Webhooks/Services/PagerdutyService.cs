@@ -1,5 +1,3 @@
-using Ha.Core.Contracts;
-
 namespace Ha.Api.Alerts.Webhooks.Services;
 
 /// <summary>PagerDuty's Events API v2. The secret is the routing key, and the URL contains no credential.</summary>

@@ -2,7 +2,7 @@ using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Driver;
 
-namespace Ha.Agent.Node.Control;
+namespace Ha.Agent.Addresses;
 
 /// <summary>
 /// Gives a planned restart of the agent more time than a crash gets. The deadtime and the leases grow by the same

@@ -1,9 +1,8 @@
-using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 
-namespace Ha.Agent.Node.Control;
+namespace Ha.Agent.Node.Loop;
 
 /// <summary>Passes operator commands to the engine, and matches its responses to the callers.</summary>
 internal sealed class PendingCommands(InputQueue inputs)

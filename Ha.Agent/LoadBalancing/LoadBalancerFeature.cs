@@ -1,4 +1,3 @@
-using Ha.Agent.Daemon.Composition;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.LoadBalancing.Certificates;
@@ -7,35 +6,38 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.LocalInstall;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Monitoring.Probes;
-using Ha.Agent.Node.Control;
-using Ha.Agent.Node.State;
+using Ha.Agent.Node.Features;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Protocol.Packets;
 
-namespace Ha.Agent.Daemon;
+namespace Ha.Agent.LoadBalancing;
 
-/// <summary>Builds the managed files, and the certificates and load-balanced services that they hold.</summary>
-internal sealed class ManagedServices : IDisposable
+/// <summary>The managed files, and the certificates and load-balanced services that they hold.</summary>
+internal sealed class LoadBalancerFeature : Feature
 {
+    // Half of the thread pool, so that status and commands stay available.
+    private readonly TaskScheduler requestThreads =
+        new ConcurrentExclusiveSchedulerPair(TaskScheduler.Default, maxConcurrencyLevel: 3).ConcurrentScheduler;
+
     private readonly LocalServices local;
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
     private readonly PeerWatch peerWatch;
     private readonly ServicePlanner planner;
 
-    public ManagedServices(AgentContext agent, LocalServices local, ConfigurationStore store,
-        PendingCommands commands, ClusterFacts facts, bool canEncrypt)
+    public LoadBalancerFeature(AgentContext agent, LocalServices local)
     {
         this.local = local;
-        var state = agent.Paths.StateDirectory;
+        var (state, store, facts) = (agent.Paths.StateDirectory, agent.Store, agent.Facts);
+        var canEncrypt = agent.Bootstrap.Keys.Active.Method != AuthenticationMethod.Crc;
         var blobs = new BlobStore(Path.Combine(state, StoreDisk.Blobs));
         Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
             new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal)),
             () => store.Current.Current, agent.Inputs.TryPost, agent.Reports.Warn);
-        editor = new ConfigurationEditor(() => store.State, commands.SubmitAsync, local.Cluster, TimeProvider.System);
+        editor = new(() => store.State, agent.Commands.SubmitAsync, local.Cluster, TimeProvider.System);
         Certificates = new ManagedCertificates(new()
         {
             Node = agent.Node, RuntimeDirectory = agent.Paths.RuntimeDirectory, Blobs = blobs,
@@ -79,20 +81,34 @@ internal sealed class ManagedServices : IDisposable
         Files.Changed += Certificates.Wake;
     }
 
-    public FileSets Files { get; }
-
-    public ManagedCertificates Certificates { get; }
-
-    public ServiceRequests Requests { get; }
-
     public ServiceGenerator Generator { get; }
-
-    public PeerDirectory Peers { get; }
 
     public ConfigurationMerger Merger { get; }
 
-    /// <summary>The problems that this node reports. Only one thread may call this.</summary>
-    public IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings).Concat(Merge())
+    private FileSets Files { get; }
+
+    private ManagedCertificates Certificates { get; }
+
+    private ServiceRequests Requests { get; }
+
+    private PeerDirectory Peers { get; }
+
+    public override void Register(FeatureRoutes routes)
+    {
+        var files = new FileRequests(Files);
+        routes.OnRequestAsync(ControlMethod.Files, call => RunAsync(files.Respond, call));
+        routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(Requests.RespondAsync, call).Unwrap());
+        routes.OnRequestAsync(ControlMethod.Certificates, call => RunAsync(Certificates.Respond, call));
+        routes.OnMessage(PeerTopics.Files, Files.Receive);
+        routes.OnMessage(PeerTopics.TablePeers, Peers.Receive);
+    }
+
+    public override void Start() => Files.Start();
+
+    public override void Observe(ClusterSnapshot snapshot) => Files.Observe(snapshot);
+
+    public override IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
+        .Concat(Merge())
         .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
 
     /// <summary>The bridge calls this again if the change fails.</summary>
@@ -101,7 +117,7 @@ internal sealed class ManagedServices : IDisposable
             present with { Vrrp = present.Vrrp is { } vrrp ? vrrp with { Enabled = false } : null }, present),
         "VRRP bridge", "all nodes run HaAppliance"));
 
-    public void Dispose()
+    public override void Dispose()
     {
         Files.Dispose();
         Certificates.Dispose();
@@ -114,6 +130,9 @@ internal sealed class ManagedServices : IDisposable
         using var table = new ListenerTable();
         return table.Read().ConvertAll(static listener => listener.EndPoint);
     }
+
+    private Task<T> RunAsync<T>(Func<ControlRequest, string, T> respond, ControlCall call) => Task.Factory.StartNew(
+        () => respond(call.Request, call.Actor), call.Cancellation, TaskCreationOptions.HideScheduler, requestThreads);
 
     private IEnumerable<ServiceFinding> Merge()
     {

@@ -1,0 +1,128 @@
+using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Addresses.Vrrp;
+using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+
+namespace Ha.Agent.Addresses;
+
+/// <summary>This node's virtual IPs, the connections of their clients, and the VRRP bridge.</summary>
+internal sealed class AddressFeature : Feature
+{
+    private readonly AgentContext agent;
+    private readonly HaproxyInstances haproxies;
+    private readonly ArpAnnouncer announcer;
+    private readonly ClientWatch clients;
+    private readonly VrrpBridge bridge;
+
+    /// <param name="switchOffBridge">Turns the bridge off in the cluster configuration. Must not block.</param>
+    public AddressFeature(AgentContext agent, HaproxyInstances haproxies, Action switchOffBridge)
+    {
+        (this.agent, this.haproxies) = (agent, haproxies);
+        announcer = new(MayClaim);
+        var paths = new ClientPaths(Path.Combine(agent.Paths.RuntimeDirectory, "client-paths"));
+        paths.RemoveLeftOvers(agent.Routes);
+        clients = new(agent.Publication, agent.Inputs.TryPost);
+        Keeper = new(announcer, agent.Settings.Media.Select(medium => medium.Interface),
+            new KeeperCallbacks(MayClaim, input => agent.Inputs.TryPost(input))
+            {
+                NodeOf = NodeWith, Changed = clients.Changed, Paths = paths, IsLeaving = IsLeaving,
+                HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
+                IsGone = node => Node(node) is { State: NodeState.Dead or NodeState.Left },
+                IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = clients.Expect,
+                FindObstacle = new DrainObstacles(agent.Node, agent.View.Configuration, agent.Publication).Find,
+                AbandonClients = clients.Abandon, ReturnDelay = ReturnDelay, Cluster = agent.View.Cluster,
+                IsShared = resource => bridge?.Shares(resource) == true,
+            }, PrepareKeeper);
+        clients.Start(() => Keeper.Managed);
+        bridge = new(agent.View, Keeper, agent.Execute, switchOffBridge);
+        Operations = new(new VirtualIpResource(agent.Routes, announcer), Keeper)
+        {
+            Node = agent.Node, IsShared = bridge.Shares, HandOver = bridge.HandOver,
+        };
+    }
+
+    public VirtualIpKeeper Keeper { get; }
+
+    /// <summary>Starts and stops virtual IPs on the loop's thread.</summary>
+    public VirtualIps Operations { get; }
+
+    /// <summary>Blocks until the agent may be killed for a planned restart.</summary>
+    public void PrepareRestart() => RestartGrace.Begin(agent.Inputs, Keeper);
+
+    public override void Register(FeatureRoutes routes)
+    {
+        routes.OnEffect<GuardAddresses>(guard => Keeper.Guard(guard.Resources));
+        routes.OnMessage(PeerTopics.Clients, clients.Receive);
+        routes.OnBlockingRequest(ControlMethod.PrepareRestart, call =>
+        {
+            PrepareRestart();
+            return call.Reply;
+        });
+    }
+
+    public override void Observe(ClusterSnapshot snapshot) => bridge.Observe();
+
+    public override void Observe(ClusterEvent happened)
+    {
+        if (happened.Kind == EventKind.PartitionHealed) Keeper.NoteHeal();
+    }
+
+    public override IEnumerable<ServiceFinding> FindProblems() => bridge.Findings;
+
+    // Addresses that were deliberately left up outlive the agent.
+    public override void Leave()
+    {
+        bridge.Dispose();
+        Keeper.LeaveHeld();
+    }
+
+    public override void Dispose()
+    {
+        bridge.Dispose();
+        Keeper.Dispose();
+        clients.Dispose();
+        announcer.Dispose();
+    }
+
+    private bool MayClaim() => agent.Authority.IsValid(LoopClocks.Monotonic);
+
+    private string? NodeWith(string hardware) => agent.Cluster?.Nodes
+        .FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;
+
+    private NodeSnapshot? Node(string name) =>
+        agent.Cluster?.Nodes.FirstOrDefault(node => node.Name == name);
+
+    // An announcement would reset the clients of a node that has taken over, before the cluster has chosen the owner.
+    private TimeSpan ReturnDelay(string resource) =>
+        agent.Cluster is { } cluster && HealAnnouncements.MayRunElsewhere(cluster, resource)
+            ? agent.Settings.Deadtime : TimeSpan.Zero;
+
+    private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };
+
+    // Addresses alone leave their service behind, unless that is an HAProxy which has just failed.
+    private bool IsServedOn(string address)
+    {
+        var now = agent.Configuration;
+        return now.GroupOf(address) is { } own && own.Resources.All(static resource => resource.IsVip)
+            && !now.Groups.Any(group => group.FindWarmHaproxy() is { } haproxy
+                && !haproxies.Serves(haproxy.Id) && HaproxyTurns.GroupsBefore(group, now).Contains(own));
+    }
+
+    private bool HasClients(string node, string resource) =>
+        agent.Cluster?.Groups.SelectMany(static group => group.Resources)
+            .FirstOrDefault(other => other.Id == resource)
+            ?.Nodes.FirstOrDefault(state => state.Node == node)?.Drain is not null;
+
+    // Just below the loop: leases must not run out on a busy machine, nor cost a heartbeat.
+    private void PrepareKeeper()
+    {
+        if (agent.Settings.Realtime)
+            agent.Reports.Warn(RealTime.ScheduleCallingThread(Math.Max(1, agent.Settings.RealtimePriority - 1)));
+    }
+}

@@ -1,0 +1,25 @@
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Node.Features;
+using Ha.Core.Driver;
+
+namespace Ha.Agent.Monitoring;
+
+/// <summary>Runs the probes of the health checks that the engine schedules.</summary>
+internal sealed class CheckFeature : Feature
+{
+    private readonly HealthChecks checks;
+
+    public CheckFeature(AgentContext agent, HaproxyInstances haproxies)
+    {
+        Kinds = new(agent.Environment, agent.Programs, Environment.ProcessPath!, haproxies.FindBusy,
+            new(agent.View.Cluster, haproxies.FindBusy, haproxies.CountConnectFailures));
+        checks = new(Kinds.Of, result => agent.Inputs.TryPost(result), agent.Shortages);
+    }
+
+    public CheckKinds Kinds { get; }
+
+    public override void Register(FeatureRoutes routes) => routes.OnEffect<RunCheck>(checks.Run);
+
+    public override void Dispose() => checks.Dispose();
+}

@@ -1,0 +1,45 @@
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.LoadBalancing;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.Node.Features;
+using Ha.Agent.Resources.Agents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Monitoring;
+
+/// <summary>Observes the services as clients see them, and shares that and all features' problems with the peers.
+/// </summary>
+internal sealed class ProbeFeature : Feature
+{
+    private readonly ServiceWatch watch;
+    private readonly SharedObservations observations;
+
+    public ProbeFeature(AgentContext agent, FeatureSet features, HaproxyFeature haproxy, DuplicateDetector duplicates)
+    {
+        var stoppedUnits = new StoppedUnits(haproxy.Systemd);
+        var ports = new PortSearch(haproxy.NewClientRequests(), new ResourceProcesses(agent.Environment).Owns);
+        var sources = new ServiceSources(haproxy.Instances.Status, id => haproxy.TurnOf(id) == HaproxyTurn.Serves,
+            cluster => [.. stoppedUnits.Find(agent.Configuration, cluster), .. features.FindProblems()],
+            new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost));
+        watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);
+        observations = new(agent.Publication, duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
+    }
+
+    public override void Register(FeatureRoutes routes)
+    {
+        watch.Register(routes);
+        observations.Register(routes);
+    }
+
+    public override void Start() => observations.Start();
+
+    public override ClusterSnapshot Complete(ClusterSnapshot snapshot) =>
+        observations.Complete(watch.Complete(snapshot));
+
+    public override void Dispose()
+    {
+        observations.Dispose();
+        watch.Dispose();
+    }
+}

@@ -1,0 +1,64 @@
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Systemd;
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Features;
+using Ha.Agent.Resources.Agents;
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+
+namespace Ha.Agent.Resources;
+
+/// <summary>Starts, stops and monitors this node's resources as the engine orders.</summary>
+internal sealed class ResourceFeature : Feature
+{
+    private readonly AgentContext agent;
+    private readonly WatchedUnits units;
+    private readonly StartedScripts started;
+    private readonly LocalResources operations;
+    private readonly BootUnitWatch bootUnits;
+
+    public ResourceFeature(
+        AgentContext agent, VirtualIps virtualIps, HaproxyInstances haproxies, Action<OperationCompleted> completed)
+    {
+        this.agent = agent;
+        var (environment, programs, reports) = (agent.Environment, agent.Programs, agent.Reports);
+        units = new(new SystemdUnit(environment, programs), ReportUnlessInMaintenance);
+        started = StartedScripts.Of(agent.Paths.RuntimeDirectory);
+        void Warn(string resource, Message message) => reports.OfResource(resource, message);
+        var scripts = new HeartbeatService(new HeartbeatScript(environment, programs), environment, started, Warn);
+        operations = new(virtualIps, new AgentClasses(environment, programs, haproxies, scripts, Warn, units),
+            completed, agent.Shortages);
+        bootUnits = new(agent.View.Configuration, reports.OfResource, reports.OfResolved);
+    }
+
+    public override void Register(FeatureRoutes routes)
+    {
+        routes.OnOperations(operations.Run);
+        routes.OnRequest(ControlMethod.Results,
+            call => call.Reply with { Results = operations.Results.Read(call.Request.Resource, agent.Node) });
+    }
+
+    public override ClusterSnapshot Complete(ClusterSnapshot snapshot) =>
+        started.Unwatched.Concat(bootUnits.Warnings).ToList() is [_, ..] warnings
+            ? snapshot with { Warnings = [.. snapshot.Warnings, .. warnings] } : snapshot;
+
+    public override void Halt(bool isClean) => operations.Dispose();
+
+    public override void Dispose()
+    {
+        bootUnits.Dispose();
+        units.Dispose();
+    }
+
+    // During maintenance administrators stop units as they please.
+    private void ReportUnlessInMaintenance(ResourceDisturbed disturbed)
+    {
+        var now = agent.Configuration;
+        if (agent.Cluster?.Maintenance != true && !now.NodesInMaintenance.Contains(agent.Node)
+            && now.Groups.SelectMany(static group => group.Resources)
+                .Any(resource => resource.Id == disturbed.Resource && !resource.InMaintenance))
+            agent.Inputs.TryPost(disturbed);
+    }
+}

@@ -1,0 +1,67 @@
+using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Logging;
+using Ha.Agent.Node.Loop;
+using Ha.Agent.Safety.Arbiter;
+using Ha.Agent.Safety.Fencing;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+
+namespace Ha.Agent.Safety;
+
+/// <summary>The external split-brain protection: fence devices, the arbiter and this node's watchdog.</summary>
+internal sealed class SafetyFeature : Feature
+{
+    private readonly AgentReports reports;
+    private readonly ArbiterCalls arbiter;
+    private readonly Watchdog? watchdog;
+
+    /// <param name="watchdog">Opened with the settings of the initial configuration.</param>
+    public SafetyFeature(AgentContext agent, Watchdog? watchdog)
+    {
+        (reports, this.watchdog) = (agent.Reports, watchdog);
+        Identity = new(agent.Node, agent.Identity.Uuid.ToString(), agent.Settings.Nodes);
+        Fences = new(
+            agent.Node, agent.Paths.ConfigDirectory, agent.Groups, agent.Inputs.TryPost, watchdog?.Defect?.Text);
+        arbiter = new(Identity, ArbiterProgram.Own, agent.Inputs.TryPost);
+        Fences.Configure(agent.Configuration.Safety);
+        arbiter.Configure(agent.Configuration.Safety);
+        if (watchdog is null) return;
+        reports.Log(LogLevel.Info, watchdog.Description);
+        watchdog.RequireAuthority(() => agent.Authority.IsValid(LoopClocks.Monotonic),
+            problem => reports.OfWatchdog(WatchdogMessages.WatchdogAlarm(agent.Node, problem)));
+    }
+
+    public ArbiterIdentity Identity { get; }
+
+    public FenceDevices Fences { get; }
+
+    public override void Register(FeatureRoutes routes)
+    {
+        routes.OnEffect<FenceNode>(Fences.Run);
+        routes.OnEffect<QueryArbiter>(arbiter.Submit);
+        routes.OnBlockingRequest(ControlMethod.Power, call => call.Request.Node is { } node
+            ? call.Reply with { Power = Fences.QueryStatus(node) } : call.Fail("method power needs the field node"));
+    }
+
+    public override void Configure(ActiveConfiguration configuration)
+    {
+        Fences.Configure(configuration.Safety);
+        arbiter.Configure(configuration.Safety);
+        watchdog?.Configure(configuration.Safety);
+    }
+
+    // After a clean stop no reset is needed, and without the loop there is no authority to feed the watchdog.
+    public override void Halt(bool isClean)
+    {
+        if (isClean) reports.Warn(watchdog?.Stop());
+    }
+
+    public override void Dispose()
+    {
+        watchdog?.Dispose();
+        arbiter.Dispose();
+        Fences.Dispose();
+    }
+}
