@@ -9,7 +9,7 @@
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
 #                                  together: all), packages (systemd hosts), machines (virtual machines)
 #   ./test.sh faults [--seed N] [--minutes 15] [--only KIND] [--topology NAME] [--labs N] [--list]
-#                                  random faults on a real cluster (docs/operating/failure-scenarios.md);
+#                                  random faults on a real cluster (docs/internals/fault-injection.md);
 #                                  'troubles' is a deprecated alias
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/internals/simulation-testing.md)

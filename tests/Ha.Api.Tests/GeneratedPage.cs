@@ -13,7 +13,7 @@ internal static class GeneratedPage
         if (Environment.GetEnvironmentVariable(UpdateVariable) == "1") File.WriteAllText(path, expected);
 
         Assert.True(File.Exists(path) && File.ReadAllText(path) == expected,
-            $"docs/{name} is stale. Run ./test.sh golden and review the difference.");
+            $"docs/reference/{name} is stale. Run ./test.sh golden and review the difference.");
     }
 
     public static string FindRepository()

@@ -37,7 +37,7 @@ public sealed partial class ReferencePageTests
         Match on the kind and the data, because the wording can change between versions. `data.message` is the stable
         code of the message, and the other entries are its facts, such as `node` or `group`. A name that ends in `Ms` is
         a duration in milliseconds, and a list is separated by commas. Events of version 0.1.0 have no code. The
-        [catalog](../tests/Ha.Core.Tests/Catalog/golden) lists each code with its facts and its text.
+        [catalog](../../tests/Ha.Core.Tests/Catalog/golden) lists each code with its facts and its text.
         """;
 
     // A section extends from this kind to the first kind of the next section.

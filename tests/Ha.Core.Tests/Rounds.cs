@@ -5,7 +5,7 @@ namespace Ha.Tests;
 /// <summary>
 /// How often property tests draw their inputs: the same ones in every run. <c>HA_PROPERTY_TIMES</c> is a factor: 1
 /// takes two seconds, test.sh lets them run for a minute, and an hour is for whoever asks for it
-/// (docs/operating/security.md).
+/// (docs/internals/fault-injection.md).
 /// </summary>
 internal static class Rounds
 {

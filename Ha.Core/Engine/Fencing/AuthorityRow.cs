@@ -3,7 +3,7 @@ namespace Ha.Core.Engine.Fencing;
 /// <summary>
 /// A row of <see cref="AuthorityTable"/>: what it matches, what is done then, and why, for the operator.
 /// </summary>
-/// <param name="Id">Number of the row in docs/concepts/split-brain-protection.md.</param>
+/// <param name="Id">Number of the row in docs/internals/partition-handling.md.</param>
 /// <param name="Describe">Makes the event's message from the names of this node and its peer.</param>
 public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string, string, Message> Describe)
 {

@@ -6,7 +6,7 @@ using static Ha.Core.Engine.Fencing.FencingEvidence;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// Who of two nodes may act: the decision table of docs/concepts/split-brain-protection.md. The first row that matches
+/// Who of two nodes may act: the decision table of docs/internals/partition-handling.md. The first row that matches
 /// decides; every combination of inputs has one. A column that a row does not name matches everything.
 /// </summary>
 /// <remarks>

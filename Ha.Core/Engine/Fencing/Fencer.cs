@@ -2,7 +2,7 @@ namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
 /// Fences nodes: from a request through delays, levels and retries to a confirmation for one generation of the target
-/// (docs/concepts/split-brain-protection.md). The decision table and the policy decide whether to fence.
+/// (docs/internals/partition-handling.md). The decision table and the policy decide whether to fence.
 /// </summary>
 /// <remarks>
 /// What its owner does in each step, in this order:

@@ -4,7 +4,7 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// Applies the decision table for two nodes (docs/concepts/split-brain-protection.md), and reports each change of its
+/// Applies the decision table for two nodes (docs/internals/partition-handling.md), and reports each change of its
 /// row.
 /// </summary>
 internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,

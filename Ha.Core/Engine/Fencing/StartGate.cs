@@ -53,7 +53,7 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
     }
 
     // An unreachable node has stopped or been reset this long after its last heartbeat
-    // (docs/concepts/split-brain-protection.md).
+    // (docs/internals/partition-handling.md).
     private Message? WaitForOthersEnd()
     {
         var wait = running.Safety.Watchdog is not null ? SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime)

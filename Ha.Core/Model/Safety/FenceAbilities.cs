@@ -1,7 +1,7 @@
 namespace Ha.Core.Model.Safety;
 
 /// <summary>
-/// The actions that a fence device supports safely, and so the way it is driven (docs/concepts/fencing.md).
+/// The actions that a fence device supports safely, and so the way it is driven (docs/reference/fencing-reference.md).
 /// </summary>
 public sealed record FenceAbilities
 {

@@ -18,7 +18,7 @@ public sealed record FenceDevice
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// How long to wait before the call, to avoid a fence race (docs/concepts/split-brain-protection.md).
+    /// How long to wait before the call, to avoid a fence race (docs/internals/partition-handling.md).
     /// </summary>
     public TimeSpan Delay { get; init; }
 }

@@ -50,7 +50,7 @@ public static class FenceTopology
         safety.Devices.FirstOrDefault(device => device.Id == id && device.Plugs.ContainsKey(node));
 }
 
-/// <summary>The delays that prevent a fence race (docs/concepts/split-brain-protection.md).</summary>
+/// <summary>The delays that prevent a fence race (docs/internals/partition-handling.md).</summary>
 public static class FenceDelay
 {
     private static readonly TimeSpan MinMargin = TimeSpan.FromSeconds(5);

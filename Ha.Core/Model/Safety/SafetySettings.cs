@@ -1,6 +1,6 @@
 namespace Ha.Core.Model.Safety;
 
-/// <summary>Split-brain protection settings (docs/concepts/split-brain-protection.md).</summary>
+/// <summary>Split-brain protection settings (docs/internals/partition-handling.md).</summary>
 public sealed record SafetySettings
 {
     /// <summary>Fence devices; empty when nodes cannot be fenced.</summary>
@@ -22,14 +22,14 @@ public sealed record SafetySettings
     public TimeSpan ArbiterLease { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How long a node may act on its last proof of authority (A in docs/concepts/split-brain-protection.md). Default 1
+    /// How long a node may act on its last proof of authority (A in docs/internals/partition-handling.md). Default 1
     /// s.
     /// </summary>
     public TimeSpan AuthorityValidity { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// How long after the last packet of a lost node it counts as fenced by its own watchdog (D in
-    /// docs/concepts/split-brain-protection.md). Null or less than deadtime: deadtime.
+    /// docs/internals/partition-handling.md). Null or less than deadtime: deadtime.
     /// </summary>
     public TimeSpan? TakeoverDelay { get; init; }
 
@@ -65,7 +65,7 @@ public sealed record FenceLevel(string Node, int Index, ImmutableArray<string> D
 
 /// <summary>A watchdog that resets its node unless it is fed.</summary>
 /// <param name="Timeout">Time from the last feeding to the reset (W in
-/// docs/concepts/split-brain-protection.md).</param>
+/// docs/internals/partition-handling.md).</param>
 /// <param name="ResetLatency">Longest time until the reset has taken effect (epsilon). Default 1 s.</param>
 public sealed record WatchdogSettings(TimeSpan Timeout, TimeSpan ResetLatency);
 

@@ -4,7 +4,7 @@ namespace Ha.Core.Model.Safety;
 
 /// <summary>
 /// The inequality that makes it safe to take over from a node that must have fenced itself
-/// (docs/concepts/split-brain-protection.md): <c>D (1
+/// (docs/internals/partition-handling.md): <c>D (1
 /// - rho) &gt;= (A + J + W + epsilon) (1 + rho) + M</c>. All values are whole microseconds, rounded to the safe side.
 /// </summary>
 /// <remarks>

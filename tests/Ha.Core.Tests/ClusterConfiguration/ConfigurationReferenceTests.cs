@@ -18,17 +18,17 @@ public sealed class ConfigurationReferenceTests
         """;
 
     [Fact]
-    public void SchemaFile_IsCurrent() =>
-        AssertCurrent("cluster-configuration.schema.json", Encoding.UTF8.GetString(ConfigurationSchema.Write()));
+    public void SchemaFile_IsCurrent() => AssertCurrent(
+        "docs/cluster-configuration.schema.json", Encoding.UTF8.GetString(ConfigurationSchema.Write()));
 
     [Fact]
-    public void ReferencePage_IsCurrent() => AssertCurrent("reference/configuration-reference.md", Introduction
+    public void ReferencePage_IsCurrent() => AssertCurrent("docs/reference/configuration-reference.md", Introduction
         + string.Concat(Objects(DocumentShapes.Document).DistinctBy(static shape => shape.Name).Select(Section))
         + "\n<!-- Generated. Update: ./test.sh golden -->\n");
 
     private static void AssertCurrent(string file, string expected)
     {
-        var path = Path.Combine(Repository.Root, "docs", file);
+        var path = Path.Combine(Repository.Root, file);
         if (Environment.GetEnvironmentVariable("HA_UPDATE_GOLDEN") == "1") File.WriteAllText(path, expected);
 
         Assert.True(File.Exists(path) && File.ReadAllText(path) == expected,

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Ha.Lab.Troubles;
 
-/// <summary>The longest waits in seconds, for the table of docs/operating/failure-scenarios.md.</summary>
+/// <summary>The longest waits in seconds, for the table of docs/internals/fault-injection.md.</summary>
 internal static class TroubleTable
 {
     internal static string Of(IEnumerable<Verdict> verdicts)

@@ -33,7 +33,7 @@ internal static class TroublesCommand
                   --topology  use only this network topology, and no cluster with services. Default: by the seed
                   --labs      run this many clusters in parallel, 1 to 4. Default: 1
                   --table     write the longest waits to FILE as a Markdown table, as in
-                              docs/operating/failure-scenarios.md
+                              docs/internals/fault-injection.md
                   --shield    give the lab CPU priority over other work; must be the last argument
                   --list      list all kinds of faults and all topologies
                 """);

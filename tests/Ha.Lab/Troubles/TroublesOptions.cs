@@ -17,7 +17,7 @@ internal sealed record TroublesOptions(
 {
     private const double DefaultMinutes = 15;
 
-    /// <summary>File for a table of what was seen, as in docs/operating/failure-scenarios.md; null: none.</summary>
+    /// <summary>File for a table of what was seen, as in docs/internals/fault-injection.md; null: none.</summary>
     internal string? Table { get; private init; }
 
     /// <summary>Whether the lab is to have most of the processor.</summary>
