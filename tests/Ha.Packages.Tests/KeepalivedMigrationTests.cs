@@ -297,8 +297,8 @@ public sealed class KeepalivedMigrationTests(ITestOutputHelper output) : Package
         foreach (var (name, entries) in added.AsObject())
             (document[name] ??= new JsonArray()).AsArray().Add(entries![0]!.DeepClone());
         foreach (var server in Both) server.Run("systemctl", "disable", "--quiet", "haproxy");
-        S1.Host.Write("/root/adopted.json", document.ToJsonString());
-        S1.Run("ha-agent", "config", "set", "/root/adopted.json", "--wait");
+        S1.Host.Write("/etc/adopted.json", document.ToJsonString());
+        S1.Run("ha-agent", "config", "set", "/etc/adopted.json", "--wait");
         WaitUntilReadyForFailover(S1);
     }
 
