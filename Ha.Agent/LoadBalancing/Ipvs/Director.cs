@@ -166,9 +166,7 @@ internal sealed class Director : Feature
             .. pools.Values.SelectMany(pool => pool.Rules(kernel))];
         var error = rules.Count == 0 ? null : table.Apply(rules);
         if (rules.Count > 0) kernel = IpvsTable.Read();
-        // Otherwise persistence keeps sending new connections to a failed server.
-        if (rules.Count > 0
-            && pools.Values.Any(static pool => pool.Definition is { Quiesce: true, Persistence: not null }))
+        if (rules.Count > 0 && pools.Values.Any(static pool => pool.NeedsTemplateExpiry))
             FileErrors.Catch(static () => File.WriteAllText("/proc/sys/net/ipv4/vs/expire_quiescent_template", "1"));
         foreach (var pool in pools.Values)
         {

@@ -46,6 +46,9 @@ internal sealed class ServerPool
     public IEnumerable<(CheckDefinition Definition, HealthCheck State)> Checks =>
         servers.SelectMany(static server => server.Checks);
 
+    /// <summary>Whether persistence would keep sending new connections to a failed server of weight 0.</summary>
+    public bool NeedsTemplateExpiry => Definition is { Quiesce: true, Persistence: not null };
+
     private string Scheduler => Definition.Scheduler ?? VirtualServer.DefaultScheduler;
 
     private bool HasQuorum => servers.Where(static server => server is { IsUp: true, IsBackup: false })

@@ -74,6 +74,12 @@ public sealed class ServerPoolTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Persistence_MustExpireOnlyIfFailedServersStayInTheTable(bool quiesce) => Assert.Equal(
+        quiesce, Adopt(Web with { Quiesce = quiesce, Persistence = TimeSpan.FromMinutes(5) }).NeedsTemplateExpiry);
+
+    [Theory]
     [InlineData(true, ServiceFinding.VirtualServerDown)]
     [InlineData(false, ServiceFinding.RealServersDown)]
     public void EmptyService_IsAnOutageOnlyOnTheActiveNode(bool isActive, string kind) =>
