@@ -209,14 +209,16 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
 
         var incident = AwaitClosed(on, from);
         on.AwaitMessages(on.Everything, incident, 2);
-        Assert.Equal(EventSeverity.Warning, incident.Severity);
+        // A receiver with the default severity must learn of it in time.
+        on.AwaitMessages(on.Errors, incident, 2);
+        Assert.Equal(EventSeverity.Error, incident.Severity);
         Assert.Contains(incident.Problems, one => one.Problem.Sentence.Contains(Certificate, StringComparison.Ordinal));
-        Assert.Equal((2, 0), (on.Everything.Messages.Count, on.Errors.Messages.Count));
+        Assert.Equal((2, 2), (on.Everything.Messages.Count, on.Errors.Messages.Count));
     }
 
     private void BrokenStandbyConfiguration_DoesNotAbsorbALaterSwitchover(AlertingCluster on)
     {
-        var (from, valid) = (LabClock.Now, S2.Node.Read(HaproxyFile));
+        var (from, valid, errors) = (LabClock.Now, S2.Node.Read(HaproxyFile), on.Errors.Messages.Count);
         S2.Node.Write(HaproxyFile, valid + "this is no configuration\n");
         on.AwaitIncident(from, S1, one => one.EndedAt is null, "is open");
         S2.Node.Write(HaproxyFile, valid);
@@ -228,7 +230,7 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
         var incident = AwaitClosed(on, from);
         Assert.Equal((EventSeverity.Warning, ended.EndedAt), (incident.Severity, incident.EndedAt));
         Assert.Empty(incident.Outages);
-        Assert.Empty(on.Errors.Messages);
+        Assert.Equal(errors, on.Errors.Messages.Count);
     }
 
     private void Run(ReferenceHaproxy haproxy, params Action<AlertingCluster>[] scenarios)

@@ -25,6 +25,8 @@ public sealed class RemedyTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public void RemediesOfAFileConflict_UseOrDiscardTheOtherSide_AndThatOfDriftDoesNeither()
     {
+        // An HAProxy without a frontend is a finding too.
+        cluster.S1.Put(WebServers.Service("web", 80));
         Put(Lab.S1, Other, "other");
         foreach (var (round, verb, kept) in new[] { (1, "rollback", "s2"), (2, "overwrite", "s1") })
         {

@@ -34,6 +34,15 @@ internal static class IncidentGrouping
             || (incident.StartedAt > at && incident.StartedAt - at <= Window);
     }
 
+    /// <summary>
+    /// Whether a backend of the user's files has lost the rest of its servers. The warning about the first ones has no
+    /// topic, because only the probes of an empty backend show whether all clients depend on it.
+    /// </summary>
+    public static bool Escalates(Incident incident, VerdictProblem problem, DateTimeOffset at) =>
+        problem.Level == VerdictLevel.Down && incident.Severity != EventSeverity.Critical
+        && incident.Problems.Any(entry => entry.Problem.Is(nameof(ClusterHealthMessages.HealthServersDown))
+            && Problems.TopicOf(entry.Problem.Id!.Split('/')[^1]) == problem.Topic && at - Quiet <= PeriodOf(entry).To);
+
     /// <summary>Whether two incidents are records of the same cause from two sides of a partition.</summary>
     public static bool AreDuplicates(Incident earlier, Incident later) =>
         earlier.Kind == later.Kind && earlier.Kind != IncidentKind.Switchover

@@ -91,7 +91,7 @@ internal sealed class IncidentRevision(
             ? IncidentKind.Drill : problem.IsPlanned ? IncidentKind.Maintenance : IncidentKind.Failure;
         var host = incidents.FindLastIndex(incident => !incident.IsClosed
             && (incident.Kind == kind || (active.HasLasted && Suits(incident, kind)))
-            && (Overflows(incident, problem)
+            && (Overflows(incident, problem) || Escalates(incident, problem, since)
                 || Accepts(incident, problem.Topic, since, problem.Level == VerdictLevel.Down)));
         if (host < 0 && active.HasLasted) host = Open(kind, since);
         if (host < 0 || Overflows(incidents[host], problem)) return;

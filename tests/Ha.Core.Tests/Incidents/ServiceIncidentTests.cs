@@ -40,12 +40,16 @@ public sealed class ServiceIncidentTests
         Assert.Equal([EventKind.CheckFailed, EventKind.CheckRecovered], tracked.Events.Select(static one => one.Kind));
     }
 
-    [Fact]
-    public void ServerIsDownAndThenAllAre_TheWarningEscalatesOnce()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void ServerIsDownAndThenAllAre_TheWarningEscalatesOnce(bool isPartial)
     {
         tracked.Observations = cluster => cluster with { DownServers = [new("s1", Proxy, "app", "app1")] };
         tracked.Run(20);
-        EmptyBackendFor(20);
+        tracked.Observations =
+            cluster => cluster with { EmptyBackends = [new("s1", Proxy, "app") { IsPartial = isPartial }] };
+        tracked.Run(20);
 
         var id = Assert.Single(tracked.IncidentsOf("s1")).Id;
         Assert.Equal([(id, EventSeverity.Warning), (id, EventSeverity.Critical)], tracked.Alerts);
