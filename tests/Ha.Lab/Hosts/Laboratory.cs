@@ -42,7 +42,10 @@ public sealed class Laboratory : IDisposable
         RemoveLeftOvers();
         Directory.CreateDirectory(Folder);
         var owner = Environment.ProcessId;
-        File.WriteAllText(Path.Combine(Folder, OwnerFile), $"{owner} {StartTime(owner)}");
+        // A lab that starts at the same moment would take an empty file for that of a dead owner.
+        var unfinished = Path.Combine(Folder, OwnerFile + ".new");
+        File.WriteAllText(unfinished, $"{owner} {StartTime(owner)}");
+        File.Move(unfinished, Path.Combine(Folder, OwnerFile));
         Switch = new NetworkSwitch(Id);
         Client = new LabHost(this, "cl", Topology.HasRouter ? TopologyNetwork.RemoteClient : Topology.AddressOf(10));
         Router = Topology.HasRouter ? new LabHost(this, "rt", Topology.AddressOf(1)) : null;
