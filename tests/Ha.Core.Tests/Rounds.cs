@@ -3,9 +3,8 @@ using System.Globalization;
 namespace Ha.Tests;
 
 /// <summary>
-/// How often property tests draw their inputs: the same ones in every run. <c>HA_PROPERTY_TIMES</c> is a factor: 1
-/// takes two seconds, test.sh lets them run for a minute, and an hour is for whoever asks for it
-/// (docs/internals/fault-injection.md).
+/// The number of inputs of a property test, which are the same in every run. <c>HA_PROPERTY_TIMES</c> multiplies it:
+/// the default of 1 takes two seconds, and the long suites take a minute (docs/internals/fault-injection.md).
 /// </summary>
 internal static class Rounds
 {

@@ -126,7 +126,8 @@ internal sealed class KeepalivedPlan
             + ElapsedText.Of(Timers.PauseBefore(priority)));
         differences.Add($"heartbeats use {string.Join(" and ", links)}; VRRP uses "
             + string.Join(" and ", Routers.Select(static router => router.Interface).Distinct()));
-        differences.AddRange(ClientInterfaces.Except(links).Where(_ => links.Count == 1).Select(name =>
+        if (links.Count > 1) return;
+        differences.AddRange(ClientInterfaces.Except(links).Select(name =>
             $"no heartbeat uses {name}, which has virtual IPs; to add that link, append the other node's address "
             + $"there: --peer NAME={peer[0]},ADDRESS"));
     }

@@ -35,7 +35,9 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
             WriteDashboard(dashboard, access);
         NodeStart.HandOver(reading, paths, runsOn: false);
         if (plan is not null) new KeepalivedSwitch(paths, files).TakeOver(cluster!.Current!.Document, plan.Mail);
-        if ((plan is not null || NodeStart.Start(paths)) && !NodeStart.ShowMeeting(paths) && plan is not null)
+        var isStarted = plan is not null || NodeStart.Start(paths);
+        var hasMet = isStarted && NodeStart.ShowMeeting(paths);
+        if (plan is not null && !hasMet)
         {
             throw new SetupException($"{files.Node} is migrated, but the nodes exchange no heartbeats, so VRRP still "
                 + "elects the owner. Allow UDP port 694 between the nodes; the migration then completes by itself");
