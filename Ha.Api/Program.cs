@@ -1,4 +1,5 @@
 using Ha.Api.Access.Audit;
+using Ha.Api.Access.Masking;
 using Ha.Api.Access.Security;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Users;
@@ -10,6 +11,8 @@ using Ha.Api.Cluster.Configuration;
 using Ha.Api.Cluster.Drills;
 using Ha.Api.Cluster.Fencing;
 using Ha.Api.Cluster.Groups;
+using Ha.Api.Cluster.History;
+using Ha.Api.Cluster.Live;
 using Ha.Api.Cluster.Nodes;
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Cluster.Resources;
@@ -21,13 +24,10 @@ using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.LoadBalancing.Haproxy;
 using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Monitoring.Health;
-using Ha.Api.Monitoring.History;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Api.Monitoring.Metrics;
 using Ha.Api.Monitoring.Statistics;
 using Ha.Api.Rest.Documentation;
-using Ha.Api.Rest.Live;
-using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 

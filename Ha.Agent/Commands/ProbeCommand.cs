@@ -1,5 +1,5 @@
+using Ha.Agent.Checks;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Monitoring.Checks;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Model;
 

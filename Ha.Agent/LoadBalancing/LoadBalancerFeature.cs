@@ -1,11 +1,11 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.LoadBalancing.LocalInstall;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
-using Ha.Agent.ManagedFiles.LocalInstall;
 using Ha.Agent.ManagedFiles.Rollouts;
-using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Node.Features;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;

@@ -1,5 +1,5 @@
+using Ha.Agent.Checks;
 using Ha.Agent.LoadBalancing.Haproxy;
-using Ha.Agent.Monitoring.Checks;
 using Ha.Agent.Node.Features;
 using Ha.Core.Driver;
 

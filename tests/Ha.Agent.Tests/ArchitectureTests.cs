@@ -7,22 +7,19 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
 {
     protected override IReadOnlyList<string> Layers =>
     [
-        // The host
-        "Linux.Hosting", "Linux.Interop", "Linux.Netlink", "Node.Media", "Linux.Programs",
-        // The node's state, the loop's infrastructure, and the lifecycle of features
-        "Node.State", "Node.Journal", "Node.Configuration", "Linux.Systemd", "Node.Loop", "Node.Logging",
-        "Node.Features",
-        // The parts of the features
-        "ManagedFiles.Files", "ManagedFiles.Rollouts", "Resources.Respawn", "Resources.Hooks", "Monitoring.Checks",
-        "Monitoring.Connectivity", "Monitoring.Incidents", "Safety.Arbiter", "Safety.Fencing", "LoadBalancing.Haproxy",
-        "LoadBalancing.Certificates", "LoadBalancing.Services", "ManagedFiles.LocalInstall", "Addresses.Vips",
-        "Addresses.Clients", "Resources.Ocf", "Monitoring.Probes", "Resources.Agents", "LoadBalancing.Ipvs",
-        "Addresses.Vrrp", "Administration.Validation", "Administration.Provisioning", "Node.Control",
-        "Administration.Backups",
-        // The features that connect those parts
-        "Safety", "LoadBalancing", "Addresses", "Resources", "Monitoring.Drills", "Monitoring", "Administration",
-        "Node",
-        // The daemon, and the command line that starts it
-        "Daemon", "Commands",
+        "Linux.Hosting", "Linux.Interop", "Linux.Netlink", "Linux.Sockets", "Linux.Programs", "Linux.Systemd",
+        "Node.Media", "Node.State", "Node.Journal", "Node.Configuration", "Node.Loop", "Node.Logging", "Node.Features",
+        "Node.Hooks", "Node.Control", "Node",
+        "Checks",
+        "ManagedFiles.Files", "ManagedFiles.Rollouts",
+        "LoadBalancing.Haproxy", "LoadBalancing.Certificates", "LoadBalancing.Services", "LoadBalancing.LocalInstall",
+        "LoadBalancing.Ipvs", "LoadBalancing",
+        "Addresses.Vips", "Addresses.Clients", "Addresses.Vrrp", "Addresses",
+        "Safety.Arbiter", "Safety.Fencing", "Safety",
+        "Resources.Respawn", "Resources.Ocf", "Resources.Agents", "Resources",
+        "Monitoring.Connectivity", "Monitoring.Incidents", "Monitoring.Probes", "Monitoring.Drills", "Monitoring",
+        "Administration.Validation", "Administration.Provisioning", "Administration.Backups", "Administration",
+        "Daemon",
+        "Commands",
     ];
 }

@@ -7,17 +7,16 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ap
 {
     protected override IReadOnlyList<string> Layers =>
     [
-        // Infrastructure
         "Infrastructure.Hosting", "Infrastructure.Storage", "Infrastructure.Agent", "Infrastructure.Journal",
-        "Infrastructure.Sharing", "Rest.Problems",
-        // Access control
-        "Access.Tokens", "Access.Users", "Rest.Masking", "Rest.Requests", "Access.Audit", "Access.Security",
-        // Features
-        "Cluster.Operations", "Rest.Documentation", "Alerts.Settings", "Cluster.Backups", "Cluster.Takeovers",
-        "Cluster.Status", "Cluster.Nodes", "Monitoring.Incidents", "Alerts.Webhooks", "Alerts.CheckIns", "Alerts.Setup",
-        "LoadBalancing.Haproxy", "Cluster.Configuration", "LoadBalancing.Services", "Monitoring.Metrics",
-        "Cluster.Fencing", "Cluster.Resources", "Cluster.Simulations", "Monitoring.History", "Monitoring.Statistics",
-        "Cluster.Groups", "Cluster.Drills", "Access.SignIn", "Rest.Live", "Monitoring.Health",
+        "Infrastructure.Sharing",
+        "Rest.Problems", "Rest.Requests", "Rest.Documentation",
+        "Access.Tokens", "Access.Users", "Access.Masking", "Access.Audit", "Access.Security", "Access.SignIn",
+        "Cluster.Operations", "Cluster.Backups", "Cluster.Takeovers", "Cluster.Status", "Cluster.Nodes",
+        "Cluster.Configuration", "Cluster.Fencing", "Cluster.Resources", "Cluster.Simulations", "Cluster.History",
+        "Cluster.Groups", "Cluster.Drills", "Cluster.Live",
+        "LoadBalancing.Haproxy", "LoadBalancing.Services",
+        "Monitoring.Incidents", "Monitoring.Metrics", "Monitoring.Statistics", "Monitoring.Health",
+        "Alerts.Settings", "Alerts.Webhooks", "Alerts.CheckIns", "Alerts.Setup",
     ];
 
     // One generated serializer lists the types of all folders, so that their common metadata exists once.

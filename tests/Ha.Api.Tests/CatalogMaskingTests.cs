@@ -1,5 +1,5 @@
 using System.Reflection;
-using Ha.Api.Rest.Masking;
+using Ha.Api.Access.Masking;
 using Ha.Core.Catalog;
 using Ha.Core.Masking;
 

@@ -1,8 +1,8 @@
 using System.Data.Common;
 using System.Net;
+using Ha.Api.Cluster.History;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Monitoring.History;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
+using Ha.Api.Cluster.History;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Monitoring.History;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;

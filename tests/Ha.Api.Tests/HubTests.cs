@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.WebSockets;
 using System.Text.Json;
+using Ha.Api.Cluster.Live;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Live;
 
 namespace Ha.Api.Tests;
 

@@ -1,8 +1,8 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Cluster.History;
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Monitoring.History;
 using Ha.Api.Monitoring.Incidents;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;

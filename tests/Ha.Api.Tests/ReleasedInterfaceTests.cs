@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Ha.Api.Cluster.Live;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Live;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Tests.LoadBalancer;
 using Ha.Tests;

@@ -1,8 +1,8 @@
 using System.Net;
 using Ha.Api.Access.Security;
 using Ha.Api.Cluster.Configuration;
+using Ha.Api.Cluster.Live;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Live;
 using Ha.Api.Rest.Requests;
 
 namespace Ha.Api.Tests;

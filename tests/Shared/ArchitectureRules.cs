@@ -37,6 +37,15 @@ public abstract class ArchitectureRules(Assembly assembly, string root)
             + string.Join('\n', uses[true].Select(static use => $"{use.From} uses {use.To}")));
     }
 
+    // Together with the order of the layers, this rules out a cycle between two top-level folders.
+    [Fact]
+    public void LayersOfATopLevelFolder_AreAdjacent()
+    {
+        var folders = Layers.Select(static layer => layer.Split('.')[0]).ToList();
+
+        Assert.Equal(folders.Distinct(), folders.Where((folder, at) => at == 0 || folder != folders[at - 1]));
+    }
+
     [Fact]
     public void Project_ReferencesNoOtherProgram() => Assert.DoesNotContain(
         assembly.GetReferencedAssemblies(), static other => other.Name is "ha-agent" or "ha-api" or "ha-web");

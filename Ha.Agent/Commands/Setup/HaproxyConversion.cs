@@ -1,5 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
-using Ha.Agent.Node.Configuration;
+using Ha.Agent.Linux.Systemd;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Model;
 

@@ -5,7 +5,7 @@ using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
-using Ha.Agent.Resources.Hooks;
+using Ha.Agent.Node.Hooks;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;

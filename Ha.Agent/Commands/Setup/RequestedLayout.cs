@@ -1,5 +1,6 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Systemd;
 using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;

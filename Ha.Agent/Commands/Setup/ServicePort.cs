@@ -1,7 +1,7 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.LoadBalancing.Haproxy;
-using Ha.Agent.Node.Configuration;
+using Ha.Agent.Linux.Sockets;
+using Ha.Agent.Linux.Systemd;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Programs;
-using Ha.Agent.Node.Configuration;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Linux.Systemd;

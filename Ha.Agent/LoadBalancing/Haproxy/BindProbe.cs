@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Interop;
+using Ha.Agent.Linux.Sockets;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 

@@ -1,8 +1,8 @@
+using Ha.Agent.Checks;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Monitoring.Checks;
 using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Hooks;
 using Ha.Agent.Node.Loop;
-using Ha.Agent.Resources.Hooks;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;

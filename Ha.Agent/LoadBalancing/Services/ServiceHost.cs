@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Configuration.Documents;

@@ -1,5 +1,5 @@
+using Ha.Agent.Checks;
 using Ha.Agent.Linux.Netlink;
-using Ha.Agent.Monitoring.Checks;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;

@@ -1,5 +1,5 @@
 using Ha.Agent.LoadBalancing;
-using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;

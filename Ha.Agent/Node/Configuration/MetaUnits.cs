@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Systemd;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 

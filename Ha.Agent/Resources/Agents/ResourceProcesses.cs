@@ -1,5 +1,5 @@
 using Ha.Agent.Linux.Programs;
-using Ha.Agent.Monitoring.Probes;
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.Node.Configuration;
 using Ha.Core.Model;
 

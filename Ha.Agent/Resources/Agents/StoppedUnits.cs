@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Linux.Systemd;
-using Ha.Agent.Node.Configuration;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;

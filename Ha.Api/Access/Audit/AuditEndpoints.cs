@@ -1,7 +1,7 @@
+using Ha.Api.Access.Masking;
 using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;

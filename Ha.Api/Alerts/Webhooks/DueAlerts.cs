@@ -1,8 +1,8 @@
+using Ha.Api.Access.Masking;
 using Ha.Api.Alerts.Settings;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Monitoring.Incidents;
-using Ha.Api.Rest.Masking;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;

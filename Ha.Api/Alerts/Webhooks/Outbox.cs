@@ -1,9 +1,9 @@
+using Ha.Api.Access.Masking;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Journal;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Rest.Masking;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;

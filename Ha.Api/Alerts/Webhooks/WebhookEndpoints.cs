@@ -4,6 +4,7 @@ using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;

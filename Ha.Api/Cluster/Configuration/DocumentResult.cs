@@ -1,5 +1,5 @@
 using System.Reflection;
-using Ha.Api.Rest.Masking;
+using Ha.Api.Access.Masking;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Http.Metadata;

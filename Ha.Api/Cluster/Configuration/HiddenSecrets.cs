@@ -1,4 +1,4 @@
-using Ha.Api.Rest.Masking;
+using Ha.Api.Access.Masking;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
 

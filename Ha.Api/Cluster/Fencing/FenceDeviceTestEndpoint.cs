@@ -1,7 +1,7 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
+using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Rest.Problems;
 using Ha.Core.Contracts;
 

@@ -1,7 +1,7 @@
+using Ha.Api.Cluster.History;
 using Ha.Api.Cluster.Status;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Monitoring.History;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;

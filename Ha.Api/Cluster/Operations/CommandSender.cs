@@ -1,8 +1,8 @@
 using System.Reflection;
 using Ha.Api.Access.Audit;
+using Ha.Api.Access.Masking;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;

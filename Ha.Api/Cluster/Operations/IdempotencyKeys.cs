@@ -1,14 +1,9 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Cluster.Operations;
-
-/// <summary>Endpoint metadata: the Idempotency-Key header is supported, and shown in OpenAPI.</summary>
-internal sealed class TakesIdempotencyKey
-{
-    public static readonly TakesIdempotencyKey Yes = new();
-}
 
 /// <summary>Maps idempotency keys to their requests for at least a day.</summary>
 internal sealed class IdempotencyKeys(
@@ -74,7 +69,7 @@ internal readonly record struct EarlierRequest(bool OtherRequest, string? Result
 /// <param name="Fingerprint">Hash of path and body.</param>
 internal readonly record struct KeyReading(string? Hash, string? Fingerprint, ProblemError? Error)
 {
-    public const string Header = "Idempotency-Key";
+    private const string Header = TakesIdempotencyKey.Header;
     private const int MaxLength = 255;
 
     public static readonly KeyReading None = new(null, null, null);

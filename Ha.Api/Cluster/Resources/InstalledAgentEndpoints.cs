@@ -1,6 +1,6 @@
 using Ha.Api.Access.Users;
+using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;

@@ -1,7 +1,7 @@
+using Ha.Api.Access.Masking;
 using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;

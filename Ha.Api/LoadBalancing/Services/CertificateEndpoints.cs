@@ -1,6 +1,7 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
+using Ha.Api.Cluster.Operations;
 using Ha.Api.Rest.Documentation;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;

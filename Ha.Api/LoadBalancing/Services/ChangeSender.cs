@@ -1,7 +1,7 @@
 using Ha.Api.Access.Audit;
+using Ha.Api.Access.Masking;
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
@@ -21,7 +21,7 @@ internal sealed class ChangeSender(
         var note = AuditNote.Of(context);
         note.Reason = query.Reason;
         var actor = context.User.Identity!.Name!;
-        var key = context.Request.Headers.ContainsKey(KeyReading.Header)
+        var key = context.Request.Headers.ContainsKey(TakesIdempotencyKey.Header)
             ? KeyReading.From(context.Request, actor, Fingerprint(request)) : KeyReading.None;
         if (key.Error is { } error) return ProblemResult.Malformed(error);
         var earlier = key.Hash is null ? EarlierRequest.None : keys.Remember(key.Hash, key.Fingerprint!);

@@ -1,3 +1,4 @@
+using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.LoadBalancing.Services;
 using Ha.Core.Contracts;

@@ -1,6 +1,6 @@
+using Ha.Api.Access.Masking;
 using Ha.Api.Cluster.Status;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Rest.Masking;
 using Ha.Api.Rest.Problems;
 using Ha.Core.Contracts;
 

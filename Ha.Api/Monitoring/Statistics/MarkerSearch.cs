@@ -1,6 +1,6 @@
+using Ha.Api.Cluster.History;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Monitoring.History;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Core.Contracts;
 using Microsoft.Data.Sqlite;

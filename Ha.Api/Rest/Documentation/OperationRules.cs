@@ -1,4 +1,3 @@
-using Ha.Api.Cluster.Operations;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
@@ -50,7 +49,7 @@ internal sealed class OperationRules : IOperationFilter
         {
             (operation.Parameters ??= []).Add(new OpenApiParameter
             {
-                Name = KeyReading.Header, In = ParameterLocation.Header,
+                Name = TakesIdempotencyKey.Header, In = ParameterLocation.Header,
                 Description =
                     "A unique key that the client chooses. Retries with the same key and request run only once. The " +
                     "key is retained for at least a day.",

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Agent.Node.Control;
+using Ha.Agent.Administration.Validation;
 using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety.Fencing;
 using Ha.Agent.Tests.Resources;

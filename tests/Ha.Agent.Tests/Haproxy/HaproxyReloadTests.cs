@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;

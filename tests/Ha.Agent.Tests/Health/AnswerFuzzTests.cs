@@ -1,5 +1,5 @@
 using System.Text;
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests.Health;

@@ -1,4 +1,4 @@
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Core.Catalog;
 using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Driver;

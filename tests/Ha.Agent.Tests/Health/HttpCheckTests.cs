@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text;
+using Ha.Agent.Checks;
 using Ha.Agent.Linux.Interop;
-using Ha.Agent.Monitoring.Checks;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Model;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Core.Catalog;
 using Ha.Core.Model;
 

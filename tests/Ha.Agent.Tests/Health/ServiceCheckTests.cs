@@ -1,4 +1,4 @@
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;

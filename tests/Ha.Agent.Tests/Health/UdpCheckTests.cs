@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Ha.Agent.Monitoring.Checks;
+using Ha.Agent.Checks;
 using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Ha.Agent.Linux.Programs;
-using Ha.Agent.Resources.Hooks;
+using Ha.Agent.Node.Hooks;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

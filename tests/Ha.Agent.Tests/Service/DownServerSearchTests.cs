@@ -1,4 +1,3 @@
-using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Monitoring.Probes;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration;

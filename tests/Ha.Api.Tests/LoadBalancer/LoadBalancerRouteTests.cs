@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ha.Api.Cluster.Operations;
 using Ha.Api.LoadBalancing.Services;
 using static Ha.Api.Tests.LoadBalancer.SampleLoadBalancer;
 

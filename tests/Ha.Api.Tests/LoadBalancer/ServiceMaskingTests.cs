@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ha.Api.Access.Masking;
 using Ha.Api.Cluster.Configuration;
 using Ha.Api.LoadBalancing.Haproxy;
-using Ha.Api.Rest.Masking;
 using Ha.Core.Masking;
 
 namespace Ha.Api.Tests.LoadBalancer;

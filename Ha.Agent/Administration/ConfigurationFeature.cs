@@ -1,0 +1,107 @@
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.LoadBalancing;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Features;
+using Ha.Agent.Node.State;
+using Ha.Agent.Resources.Agents;
+using Ha.Agent.Safety;
+using Ha.Agent.Safety.Arbiter;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+
+namespace Ha.Agent.Administration;
+
+/// <summary>Validates commands and cluster configurations, and stores and activates what the nodes have agreed.
+/// </summary>
+internal sealed class ConfigurationFeature : Feature
+{
+    private readonly AgentContext agent;
+    private readonly FeatureSet features;
+    private readonly DocumentWarnings warnings;
+    private readonly DocumentReader reader;
+    private readonly DocumentCheck documents;
+    private readonly CommandRequests commands;
+    private readonly AgentRequests agents;
+    private readonly StoredOperations stored;
+
+    public ConfigurationFeature(AgentContext agent, FeatureSet features, DocumentWarnings warnings,
+        SafetyFeature safety, LoadBalancerFeature balancer)
+    {
+        (this.agent, this.features, this.warnings) = (agent, features, warnings);
+        var inventory = new AgentInventory(agent.Environment, agent.Groups);
+        reader = new(agent.Facts, Current);
+        documents = new(agent.Facts, new ResourceCheck(agent.Environment, inventory), safety.Fences.Check, Current)
+        {
+            Node = agent.Node, Arbiter = new(safety.Identity, ArbiterProgram.Own),
+            Services = balancer.Generator.CheckIfReadable,
+        };
+        commands = new(agent.Commands, reader, new(agent.Publication, () => agent.Store.Current), documents.FindAsync,
+            balancer.Merger.Restrict, agent.Reports.OfDocument);
+        agents = new(inventory, safety.Fences.Agents, safety.Fences.Tester, Current);
+        stored = new(agent.Store);
+    }
+
+    public override void Register(FeatureRoutes routes)
+    {
+        routes.OnRequestAsync(ControlMethod.Command, commands.RespondAsync);
+        routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
+        foreach (var method in (ControlMethod[])[ControlMethod.Configuration, ControlMethod.ConfigurationHistory,
+            ControlMethod.ConfigurationDifferences, ControlMethod.ConfigurationConflicts])
+            routes.OnRequest(method, call => ConfigurationReplies.Of(call.Request, agent.Store.State));
+        foreach (var method in
+            (ControlMethod[])[ControlMethod.ResourceAgents, ControlMethod.FenceAgents, ControlMethod.TestFenceDevice])
+            routes.OnRequestAsync(method, call => agents.RespondAsync(call.Request).WaitAsync(call.Cancellation));
+        routes.OnMessage(PeerTopics.ValidationRequest,
+            new PeerValidationResponder(reader, documents, agent.Inputs.SendToPeers).Receive);
+        routes.OnEffect<RespondToCommand>(agent.Commands.Complete);
+        routes.OnEffect<ReadDocument>(request => DocumentReader.Read(request, agent.Inputs.TryPost));
+        routes.OnEffect<StoreConfiguration>(Activate);
+        routes.OnEffect<StoreIntents>(changed => agent.Store.Store(changed.Intents));
+        routes.OnEffect<RememberFullView>(_ => agent.Store.RememberFullView());
+    }
+
+    public override ClusterSnapshot Complete(ClusterSnapshot snapshot) => stored.Complete(
+        warnings.Findings is var found && found.Any()
+            ? snapshot with { Warnings = [.. snapshot.Warnings, .. found.Select(static finding => $"{finding}")] }
+            : snapshot);
+
+    public override void Dispose()
+    {
+        // The store outlives all features.
+    }
+
+    private ConfigurationDocument? Current() => agent.Store.Current.Current?.Document;
+
+    private async Task<ControlReply> DescribeAsync(ControlCall call)
+    {
+        if (await agent.Publication.StateAsync(call.Cancellation) is not { } published)
+            return call.Fail("the heartbeat loop is not responding; see 'ha-agent status'");
+        using var json = JsonDocument.Parse(ConfigurationText.Write(Current()! with { Conflicts = [] }));
+        return call.Reply with
+        {
+            Situation = new()
+            {
+                Node = agent.Node, Coordinator = published.Snapshot.View?.Coordinator, State = published.State,
+                KeepaliveMs = (long)agent.Settings.Keepalive.TotalMilliseconds,
+                DeadtimeMs = (long)agent.Settings.Deadtime.TotalMilliseconds, Configuration = json.RootElement.Clone(),
+            },
+        };
+    }
+
+    private void Activate(StoreConfiguration adopted)
+    {
+        var before = Current();
+        agent.Store.Store(adopted.History, adopted.Sides);
+        if (adopted.History.Current is { } current) WarnAbout(current.Document, before);
+        features.Configure(agent.Configuration = adopted.Active);
+    }
+
+    // Away from the loop: this runs resource agents.
+    private void WarnAbout(ConfigurationDocument adopted, ConfigurationDocument? before) => _ = Task.Run(async () =>
+    {
+        warnings.Refresh();
+        DocumentReplies.Warn(await documents.FindMissingAsync(adopted, before), agent.Reports.OfDocument);
+    });
+}

@@ -1,0 +1,123 @@
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.LoadBalancing.LocalInstall;
+
+/// <summary>Validates, installs and restores versions of file sets on this node.</summary>
+/// <param name="journals">The directory of the <see cref="UndoJournal"/>s.</param>
+internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string journals) : ILocalFiles
+{
+    private readonly DiskFiles disk = new(blobs);
+
+    public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) => Guarded(() =>
+    {
+        var (service, writes) = (ServiceOf(proposed.Definition), WritesOf(previous, proposed));
+        if (writes.Count == 0) return service.Validate();
+        // Without the privilege, only the validation between installation and reload remains.
+        ImmutableArray<FileError> errors = [];
+        return StagedView.TryRun(writes, disk, () => errors = service.Validate()) ? errors : [];
+    });
+
+    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) => Guarded(() =>
+    {
+        var hasEdits = target.Files.Except(previous?.Files ?? []).Any(static file => file.Origin == FileOrigin.User);
+        var haproxy = HaproxyOf(target.Definition);
+        var frontends = hasEdits && haproxy is { IsRunning: true }
+            ? new FrontendComparison(haproxy.Settings, host.Environment) : null;
+        var errors = ServiceOf(target.Definition).Load(() =>
+        {
+            var writes = WritesOf(previous, target);
+            UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
+            // An adopted edit is on disk already, but the service may not have loaded it.
+            return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
+        });
+        return errors.IsEmpty && frontends?.FindRegression(haproxy!.Status) is { } regression
+            ? [new() { Node = host.Node, Message = regression }] : errors;
+    });
+
+    public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) => Guarded(() =>
+        ServiceOf((previous ?? failed).Definition).Load(() => UndoJournal.Of(journals, failed.Name).Undo(failed)));
+
+    public void Complete(FileSetContent installed)
+    {
+        HaproxyOf(installed.Definition)?.State.EndRollout();
+        UndoJournal.Of(journals, installed.Name).Discard();
+    }
+
+    public ImmutableArray<FileError> Recover() => Guarded(() =>
+    {
+        foreach (var directory in Directory.Exists(journals) ? Directory.GetDirectories(journals) : [])
+            new UndoJournal(directory).Recover();
+        return [];
+    });
+
+    // The mode of a generated file cannot be adopted, and must not block a certificate's renewal.
+    public ImmutableArray<string> FindDrift(FileSetContent installed) =>
+    [
+        .. installed.Files.Where(file => file.Origin == FileOrigin.User ? !disk.Has(file) : !disk.HasContent(file))
+            .Select(static file => file.Path),
+    ];
+
+    public ChangeRejection? CheckDefinition(FileSetDefinition definition) =>
+        FileAdmission.CheckDefinition(definition, host.Configuration());
+
+    public ChangeRejection? CheckPath(FileSetDefinition definition, string path) => AdmissionOf(definition).Check(path);
+
+    public ImportResult Import(FileSetDefinition definition, string path, bool withLoaded = true) =>
+        AdmissionOf(definition).Import(path, withLoaded, disk);
+
+    public ImmutableArray<FileSetContent> ImplicitSets() =>
+    [
+        .. from resource in host.Configuration().Groups.SelectMany(static g => g.Resources).Where(HaproxySettings.Knows)
+           let settings = host.Haproxies.SettingsOf(resource.Id)
+           where settings is not null
+           select new FileSetContent(
+               resource.Id, new() { Resource = resource.Id, Directories = [.. settings.Directories] }, []),
+    ];
+
+    public ImmutableArray<string> Unmanaged(FileSetContent content) =>
+        [.. AdmissionOf(content.Definition).Addable.Except(content.Files.Select(static file => file.Path))];
+
+    public GeneratedLayout? LayoutOf(string resource) =>
+        host.Haproxies.SettingsOf(resource) is ({ Unit: null } or { Command: not null }) and var settings
+            ? settings.Generated : null;
+
+    public bool IsActive(FileSetDefinition definition) => host.Serves(definition.Resource);
+
+    private HaproxyInstance? HaproxyOf(FileSetDefinition definition) =>
+        definition.Resource is { } resource ? host.Haproxies.Find(resource) : null;
+
+    private IFileService ServiceOf(FileSetDefinition definition) =>
+        (IFileService?)HaproxyOf(definition)?.Rollout ?? new CommandService(definition, host);
+
+    private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition),
+        new(host.Haproxies.All.Select(static haproxy => haproxy.Settings.Generated.Directory)));
+
+    private List<FileWrite> WritesOf(FileSetContent? previous, FileSetContent target)
+    {
+        var confinement = new Confinement(target.Definition.Directories);
+        var before = previous?.Files ?? [];
+        var removed = before.Where(static file => file.Origin != FileOrigin.User).Select(static file => file.Path)
+            .Except(target.Files.Select(static file => file.Path));
+        return
+        [
+            .. target.Files.Except(before).Select(DiskFiles.NoWiderThanOnDisk).Where(file => !disk.Has(file))
+                .Select(file => new FileWrite(confinement.Locate(file.Path), file)),
+            .. removed.Select(path => new FileWrite(confinement.Locate(path), File: null)),
+        ];
+    }
+
+    private ImmutableArray<FileError> Guarded(Func<ImmutableArray<FileError>> operation)
+    {
+        try
+        {
+            return operation();
+        }
+        catch (Exception error) when (RevisionStore.IsFailure(error))
+        {
+            return [new() { Node = host.Node, Message = error.Message }];
+        }
+    }
+}
