@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using Ha.Hosting;
+using Ha.Web.Activation;
 using Ha.Web.Components;
 using Ha.Web.Security;
 using Microsoft.AspNetCore.Antiforgery;
@@ -58,12 +59,25 @@ internal static class WebApplicationRun
         }
 
         ConfigureServices(builder, options, pins);
+        var sockets = new ListeningSockets();
+        ConfigureActivation(builder, options, sockets);
+        return await ServeAsync(builder, sockets);
+    }
+
+    private static async Task<int> ServeAsync(WebApplicationBuilder builder, ListeningSockets sockets)
+    {
         await using var app = builder.Build();
         ConfigurePipeline(app);
         try
         {
-            await app.RunAsync();
-            return Done;
+            await app.StartAsync();
+            await app.WaitForShutdownAsync();
+            if (app.Services.GetService<IdleExit>() is not { IsIdle: true }
+                || app.Services.GetRequiredService<IHostLifetime>() is StopSignals { WasReceived: true }) return Done;
+            await Console.Out.WriteLineAsync("ha-web is idle, and starts again with the next connection.");
+            await Console.Error.WriteLineAsync($"ha-web: cannot run {ListeningSockets.Activator}: "
+                + $"{sockets.AwaitConnection()}; set --idle-timeout to 0");
+            return Failed;
         }
         catch (Exception error) when (error is IOException or SocketException)
         {
@@ -71,6 +85,17 @@ internal static class WebApplicationRun
             await Console.Error.WriteLineAsync($"ha-web: cannot listen on {addresses}: {error.Message}; see --urls");
             return Failed;
         }
+    }
+
+    private static void ConfigureActivation(WebApplicationBuilder builder, WebOptions options, ListeningSockets sockets)
+    {
+        builder.WebHost.UseSockets(transport => transport.CreateBoundListenSocket = sockets.Bind);
+        if (options.IdleTimeout == TimeSpan.Zero || !File.Exists(ListeningSockets.Activator)) return;
+        builder.Services.AddSingleton(
+            services => ActivatorUtilities.CreateInstance<IdleExit>(services, options.IdleTimeout, sockets));
+        builder.Services.AddHostedService(static services => services.GetRequiredService<IdleExit>());
+        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.ConfigureEndpointDefaults(listen =>
+            listen.Use(kestrel.ApplicationServices.GetRequiredService<IdleExit>().Count)));
     }
 
     private static string KeyFolder(WebOptions options) => Path.Combine(options.StateDirectory, "keys");

@@ -1,3 +1,5 @@
+using Ha.Core.Primitives;
+
 namespace Ha.Web;
 
 /// <summary>
@@ -11,7 +13,7 @@ internal sealed record WebOptions
     public const string Usage =
         """
         usage: ha-web --api https://NODE:8443[,https://NODE:8443…] [--urls http://0.0.0.0:8080]
-                      [--state-dir DIR] [--api-fingerprint SHA256[,SHA256…]]
+                      [--state-dir DIR] [--api-fingerprint SHA256[,SHA256…]] [--idle-timeout SECONDS]
 
           --api              Connect to these APIs, one URL per node. The first one that responds is used.
           --urls             Listen on these URLs. Default: http://127.0.0.1:8080
@@ -19,6 +21,8 @@ internal sealed record WebOptions
                              to stay signed in after a failover. Default: /var/lib/ha-appliance/web
           --api-fingerprint  Accept only API certificates with these SHA-256 fingerprints. Default: accept a certificate
                              that the system trusts, or the first one seen at each address.
+          --idle-timeout     Free the memory after this time without a connection, until the next one arrives.
+                             Requires systemd-socket-activate. Default: 0, which keeps the server running.
           --Section:Key=VALUE  Override an appsettings.json setting, such as --Kestrel:Certificates:Default:Path=…
         """;
 
@@ -31,6 +35,9 @@ internal sealed record WebOptions
     /// <summary>SHA-256 fingerprints, upper-case hexadecimal; empty: trust on first use.</summary>
     public required ImmutableArray<string> Fingerprints { get; init; }
 
+    /// <summary>Zero if the server keeps running.</summary>
+    public TimeSpan IdleTimeout { get; init; }
+
     /// <summary>Reports all errors at once, each with its remedy.</summary>
     public static (WebOptions? Options, ImmutableArray<string> Errors) Read(IConfiguration configuration)
     {
@@ -38,9 +45,12 @@ internal sealed record WebOptions
         var apis = ReadApis(configuration["api"], errors);
         var fingerprints = ReadFingerprints(configuration["api-fingerprint"], errors);
         var stateDirectory = configuration["state-dir"] is { Length: > 0 } given ? given : DefaultStateDirectory;
+        var idleTimeout = ReadIdleTimeout(configuration["idle-timeout"], errors);
         if (errors.Count > 0) return (null, errors.ToImmutable());
-        var options = new WebOptions { Apis = apis, StateDirectory = stateDirectory, Fingerprints = fingerprints };
-        return (options, []);
+        return (new()
+        {
+            Apis = apis, StateDirectory = stateDirectory, Fingerprints = fingerprints, IdleTimeout = idleTimeout,
+        }, []);
     }
 
     /// <summary>
@@ -48,7 +58,7 @@ internal sealed record WebOptions
     /// </summary>
     public static ImmutableArray<string> UnknownArguments(IEnumerable<string> args)
     {
-        string[] known = ["--api", "--urls", "--state-dir", "--api-fingerprint"];
+        string[] known = ["--api", "--urls", "--state-dir", "--api-fingerprint", "--idle-timeout"];
         return
         [
             .. args.Where(arg => arg.StartsWith('-')).Select(arg => arg.Split('=', 2)[0])
@@ -101,6 +111,14 @@ internal sealed record WebOptions
         }
 
         return fingerprints.ToImmutable();
+    }
+
+    private static TimeSpan ReadIdleTimeout(string? text, ImmutableArray<string>.Builder errors)
+    {
+        if (string.IsNullOrEmpty(text)) return TimeSpan.Zero;
+        if (Unsigned.TryParse(text, out int seconds)) return TimeSpan.FromSeconds(seconds);
+        errors.Add($"--idle-timeout: '{text}' is not a number of seconds; use 0 to keep the server running");
+        return TimeSpan.Zero;
     }
 
     private static string[] SplitList(string? text) =>

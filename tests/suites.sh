@@ -66,6 +66,7 @@ install_tools() {
     if selected api; then names+=(prometheus python3-aiosmtpd); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
     if selected web end-to-end packages; then names+=(chromium-headless-shell); fi
+    if selected web; then names+=(systemd); fi
     if selected web && ! command -v npm >/dev/null; then names+=(nodejs npm); fi
     need_packages "${names[@]}"
     if selected web; then step "installing the OpenID Connect provider" tests/oidc-provider/install.sh; fi

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Ha.Hosting;
 
 namespace Ha.Web.Client;
 
@@ -80,10 +81,6 @@ internal sealed class CertificatePins
         }
     }
 
-    private void Write(ImmutableSortedDictionary<string, string> known)
-    {
-        var temporary = file + ".new";
-        File.WriteAllBytes(temporary, JsonSerializer.SerializeToUtf8Bytes(known));
-        File.Move(temporary, file, overwrite: true);
-    }
+    private void Write(ImmutableSortedDictionary<string, string> known) =>
+        DurableFile.Replace(file, JsonSerializer.SerializeToUtf8Bytes(known));
 }

@@ -12,6 +12,8 @@ public sealed class StopSignals(IHostApplicationLifetime program) : IHostLifetim
     private static readonly PosixSignal[] Known = [PosixSignal.SIGTERM, PosixSignal.SIGINT, PosixSignal.SIGQUIT];
     private PosixSignalRegistration[] registrations = [];
 
+    public bool WasReceived { get; private set; }
+
     public Task WaitForStartAsync(CancellationToken cancellationToken)
     {
         registrations = [.. Known.Select(signal => PosixSignalRegistration.Create(signal, Stop))];
@@ -24,7 +26,7 @@ public sealed class StopSignals(IHostApplicationLifetime program) : IHostLifetim
 
     private void Stop(PosixSignalContext request)
     {
-        request.Cancel = true;
+        request.Cancel = WasReceived = true;
         program.ApplicationStarted.Register(program.StopApplication);
     }
 }

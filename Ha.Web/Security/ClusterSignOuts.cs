@@ -23,6 +23,9 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
     private readonly IDataProtector protector = protection.CreateProtector("sign-outs");
     private readonly ConcurrentDictionary<object, ClaimsPrincipal> openPages = new();
 
+    /// <summary>Whether a sign-out waits for an API to accept it.</summary>
+    public bool ArePending => Directory.Exists(folder) && Directory.EnumerateFiles(folder).Any();
+
     /// <summary>Ends a session here and reports that to the cluster.</summary>
     public async Task EndAsync(ClaimsPrincipal user)
     {

@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text;
+using Ha.Hosting;
 
 namespace Ha.Web.Security;
 
@@ -36,10 +38,8 @@ internal static class EndedSessions
                 Ended.Remove(over.Key);
 
             if (file is null) return;
-            var temporary = $"{file}.{Guid.NewGuid():N}";
-            File.WriteAllLines(temporary,
-                Ended.Select(pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key} {pair.Value}")));
-            File.Move(temporary, file, overwrite: true);
+            DurableFile.Replace(file, Encoding.UTF8.GetBytes(string.Concat(Ended.Select(
+                static pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key} {pair.Value}\n")))));
         }
     }
 

@@ -223,7 +223,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
         {
             // Of the running dashboard, not of its settings.
             Assert.Contains($"--api https://{server.Host.Address}:8443,https://{other.Host.Address}:8443 ",
-                server.Run("pgrep", "--list-full", "ha-web"), StringComparison.Ordinal);
+                server.Run("pgrep", "--list-full", "--uid", "ha-web"), StringComparison.Ordinal);
         }
 
         Eventually(() => Call(replacement, user, "session").ExitCode == 0

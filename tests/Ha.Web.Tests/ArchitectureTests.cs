@@ -7,6 +7,6 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-we
 {
     protected override IReadOnlyList<string> Layers =>
     [
-        "Client", "Model", "Security", "Components",
+        "Client", "Model", "Security", "Activation", "Components",
     ];
 }

@@ -10,6 +10,7 @@ internal sealed class DashboardProcess : IAsyncDisposable
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(120);
     private readonly IEnumerable<Uri> apis;
     private Process? process;
+    private string[] options = [];
 
     private DashboardProcess(IEnumerable<Uri> apis) => this.apis = apis;
 
@@ -21,6 +22,9 @@ internal sealed class DashboardProcess : IAsyncDisposable
 
     /// <summary>Whether a test has killed or frozen it.</summary>
     public bool WasDisturbed { get; private set; }
+
+    /// <summary>Whether another program holds its ports until the next connection.</summary>
+    public bool IsIdle => File.ReadAllText($"/proc/{Id}/comm").StartsWith("systemd-socket", StringComparison.Ordinal);
 
     /// <summary>What it has used of the processor so far.</summary>
     public TimeSpan ProcessorTime
@@ -35,6 +39,15 @@ internal sealed class DashboardProcess : IAsyncDisposable
     public static async Task<DashboardProcess> StartAsync(params IEnumerable<Uri> apis)
     {
         var dashboard = new DashboardProcess(apis);
+        await dashboard.StartAgainAsync();
+        return dashboard;
+    }
+
+    /// <summary>One that has a second port, and is idle after two seconds.</summary>
+    public static async Task<DashboardProcess> StartOnDemandAsync(Uri api, Uri second)
+    {
+        var dashboard = new DashboardProcess([api]);
+        dashboard.options = ["--idle-timeout", "2", "--urls", $"{dashboard.Address};{second}"];
         await dashboard.StartAgainAsync();
         return dashboard;
     }
@@ -89,6 +102,7 @@ internal sealed class DashboardProcess : IAsyncDisposable
         [
             Path.Combine(AppContext.BaseDirectory, "ha-web.dll"),
             "--urls", Address.AbsoluteUri, "--api", string.Join(',', apis), "--state-dir", StateDirectory,
+            .. options,
         ];
         Array.ForEach(arguments, start.ArgumentList.Add);
         var listening = new TaskCompletionSource<Uri>(TaskCreationOptions.RunContinuationsAsynchronously);
