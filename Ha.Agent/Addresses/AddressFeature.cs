@@ -31,12 +31,9 @@ internal sealed class AddressFeature : Feature
         Keeper = new(announcer, agent.Settings.Media.Select(medium => medium.Interface),
             new KeeperCallbacks(MayClaim, input => agent.Inputs.TryPost(input))
             {
-                NodeOf = NodeWith, Changed = clients.Changed, Paths = paths, IsLeaving = IsLeaving,
-                HardwareOf = node => Node(node)?.Hardware ?? [], HasClients = HasClients,
-                IsGone = node => Node(node) is { State: NodeState.Dead or NodeState.Left },
-                IsDeaf = node => Node(node) is { IsDeaf: true }, IsServedOn = IsServedOn, Comes = clients.Expect,
+                Peers = new(agent.View.Cluster), Changed = clients.Changed, Paths = paths, IsServedOn = IsServedOn,
                 FindObstacle = new DrainObstacles(agent.Node, agent.View.Configuration, agent.Publication).Find,
-                AbandonClients = clients.Abandon, ReturnDelay = ReturnDelay, Cluster = agent.View.Cluster,
+                AbandonClients = clients.Abandon, Comes = clients.Expect, ReturnDelay = ReturnDelay,
                 IsShared = resource => bridge?.Shares(resource) == true,
             }, PrepareKeeper);
         clients.Start(() => Keeper.Managed);
@@ -92,18 +89,10 @@ internal sealed class AddressFeature : Feature
 
     private bool MayClaim() => agent.Authority.IsValid(LoopClocks.Monotonic);
 
-    private string? NodeWith(string hardware) => agent.Cluster?.Nodes
-        .FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;
-
-    private NodeSnapshot? Node(string name) =>
-        agent.Cluster?.Nodes.FirstOrDefault(node => node.Name == name);
-
     // An announcement would reset the clients of a node that has taken over, before the cluster has chosen the owner.
     private TimeSpan ReturnDelay(string resource) =>
         agent.Cluster is { } cluster && HealAnnouncements.MayRunElsewhere(cluster, resource)
             ? agent.Settings.Deadtime : TimeSpan.Zero;
-
-    private bool IsLeaving() => Node(agent.Node) is { State: NodeState.Leaving };
 
     // Addresses alone leave their service behind, unless that is an HAProxy which has just failed.
     private bool IsServedOn(string address)
@@ -113,11 +102,6 @@ internal sealed class AddressFeature : Feature
             && !now.Groups.Any(group => group.FindWarmHaproxy() is { } haproxy
                 && !haproxies.Serves(haproxy.Id) && HaproxyTurns.GroupsBefore(group, now).Contains(own));
     }
-
-    private bool HasClients(string node, string resource) =>
-        agent.Cluster?.Groups.SelectMany(static group => group.Resources)
-            .FirstOrDefault(other => other.Id == resource)
-            ?.Nodes.FirstOrDefault(state => state.Node == node)?.Drain is not null;
 
     // Just below the loop: leases must not run out on a busy machine, nor cost a heartbeat.
     private void PrepareKeeper()

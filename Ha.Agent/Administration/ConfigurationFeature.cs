@@ -47,8 +47,7 @@ internal sealed class ConfigurationFeature : Feature
     {
         routes.OnRequestAsync(ControlMethod.Command, commands.RespondAsync);
         routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
-        foreach (var method in (ControlMethod[])[ControlMethod.Configuration, ControlMethod.ConfigurationHistory,
-            ControlMethod.ConfigurationDifferences, ControlMethod.ConfigurationConflicts])
+        foreach (var method in ConfigurationReplies.Methods)
             routes.OnRequest(method, call => ConfigurationReplies.Of(call.Request, agent.Store.State));
         foreach (var method in
             (ControlMethod[])[ControlMethod.ResourceAgents, ControlMethod.FenceAgents, ControlMethod.TestFenceDevice])

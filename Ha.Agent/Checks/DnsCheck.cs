@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Catalog;
 using Ha.Core.Model;
 
@@ -56,7 +57,7 @@ internal sealed class DnsCheck : ICheckKind
         }
     }
 
-    private static byte[] Receive(CheckSocket socket, int length)
+    private static byte[] Receive(ProbeSocket socket, int length)
     {
         var bytes = new byte[length];
         for (var at = 0; at < length;)

@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
@@ -18,14 +19,13 @@ internal sealed class HttpCheck(ScriptEnvironment environment, ProgramRun progra
             : Probe(attempt, url, static socket => new HttpPipe(socket.Send, socket.Receive));
     }
 
-    public static CheckFinding Probe(CheckAttempt attempt, Uri url, Func<CheckSocket, HttpPipe> wrap)
+    public static CheckFinding Probe(CheckAttempt attempt, Uri url, Func<ProbeSocket, HttpPipe> wrap)
     {
         var address = IPAddress.Parse(attempt.Parameter(CheckParameters.Address, url.IdnHost));
         using var socket = CheckSocket.Open(attempt, address, SocketType.Stream, ProtocolType.Tcp);
         socket.Connect(new IPEndPoint(address, url.Port));
         using var pipe = wrap(socket);
-        pipe.Send(Encoding.ASCII.GetBytes($"GET {url.PathAndQuery} HTTP/1.1\r\nHost: {Host(url)}\r\n"
-            + "User-Agent: ha-agent\r\nAccept: */*\r\nConnection: close\r\n\r\n"));
+        pipe.Send(Encoding.ASCII.GetBytes(HttpText.Request(Host(url), url.PathAndQuery)));
         var wanted = attempt.Parameter(CheckParameters.Contains);
         var response = HttpCheckResponse.Read(pipe.Receive, wanted.Length > 0);
         if (!response.Problem.IsNone) return CheckFinding.Bad(response.Problem);

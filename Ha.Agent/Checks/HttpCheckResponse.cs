@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Catalog;
 using Ha.Core.Primitives;
 
@@ -62,15 +63,8 @@ internal sealed class HttpCheckResponse
         }
     }
 
-    private static (int Status, string Reason)? ParseStatus(string line)
-    {
-        // "HTTP/1.1 200 OK"
-        if (line.Length < 12 || !line.StartsWith("HTTP/1.", StringComparison.Ordinal) || !char.IsAsciiDigit(line[7])
-            || line[8] != ' ' || (line.Length > 12 && line[12] != ' ')
-            || !Unsigned.TryParse(line.AsSpan(9, 3), out int status)
-            || status < 100) return null;
-        return (status, line.Length > 13 ? Printable(line[13..]) : "");
-    }
+    private static (int Status, string Reason)? ParseStatus(string line) =>
+        HttpText.StatusOf(line) is { } status ? (status, line.Length > 13 ? Printable(line[13..]) : "") : null;
 
     private static string Printable(string text) =>
         string.Concat(text.Take(MaxReasonLength).Select(c => c is >= ' ' and <= '~' ? c : '?'));

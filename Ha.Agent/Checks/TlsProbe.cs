@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Catalog;
 using Ha.Core.Model;
 
@@ -34,7 +35,7 @@ internal sealed class TlsProbe(CheckAttempt attempt, DateTimeOffset now)
         }
     }
 
-    private HttpPipe Wrap(CheckSocket socket, string name)
+    private HttpPipe Wrap(ProbeSocket socket, string name)
     {
         var options = new SslClientAuthenticationOptions
         {
@@ -93,7 +94,7 @@ internal sealed class TlsProbe(CheckAttempt attempt, DateTimeOffset now)
     }
 
     /// <summary>Adapts the socket for <c>SslStream</c>.</summary>
-    private sealed class SocketStream(CheckSocket socket) : Stream
+    private sealed class SocketStream(ProbeSocket socket) : Stream
     {
         public override bool CanRead => true;
 

@@ -217,7 +217,7 @@ internal static class ConfigurationCommands
         try
         {
             // Reads one byte over the limit, so that the parser reports the size.
-            if (DurableFile.Read(file, ConfigurationReader.MaxBytes) is { } text) return text;
+            if (StateFile.Read(file, ConfigurationReader.MaxBytes) is { } text) return text;
             errors.WriteLine($"ha-agent: {file} does not exist");
         }
         catch (StateException e)

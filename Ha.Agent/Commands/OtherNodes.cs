@@ -22,8 +22,7 @@ internal sealed class OtherNodes(Action<string> notify)
             using var agent = ControlClient.Connect(paths.RuntimeDirectory);
             var (reachable, silent) = Split(agent.ReadSnapshot());
             foreach (var node in silent) notify($"prerequisites on {node.Name} were not checked: {WhyNot(node)}");
-            return reachable.Count == 0 ? []
-                : CollectFindings(paths, agent, reachable, ConfigurationText.Write(document));
+            return reachable.Count == 0 ? [] : CollectFindings(agent, reachable, ConfigurationText.Write(document));
         }
         catch (NotRunningException)
         {
@@ -38,30 +37,17 @@ internal sealed class OtherNodes(Action<string> notify)
     }
 
     private ImmutableArray<(string Node, DocumentFinding Finding)> CollectFindings(
-        AgentPaths paths, ControlClient agent, List<string> nodes, byte[] text)
+        ControlClient agent, List<string> nodes, byte[] text)
     {
-        var (hash, clock) = (ConfigurationText.Hash(text), Stopwatch.StartNew());
-        var findings = ImmutableArray.CreateBuilder<(string, DocumentFinding)>();
-        agent.Request(new(ControlMethod.Subscribe));
-        using (var requests = ControlClient.Connect(paths.RuntimeDirectory))
-        {
-            var request = PeerTopics.ValidationRequest.Message(Encoding.UTF8.GetString(text));
-            requests.Request(new(ControlMethod.SendToPeers) { Message = request });
-        }
-
-        while (nodes.Count > 0 && WaitTimeout - clock.Elapsed is { Ticks: > 0 } left)
-        {
-            if (agent.Next(left)?.Message is not { Node: { } node } message
-                || message.Topic != PeerTopics.ValidationResponse.Name
-                || JsonSerializer.Deserialize(message.Text, ValidationJson.Default.ValidationResponse)
-                    is not { } response
-                || response.Hash != hash || !nodes.Remove(node)) continue;
-            findings.AddRange(response.Findings.Select(finding => (node, finding)));
-        }
-
-        foreach (var node in nodes)
+        var hash = ConfigurationText.Hash(text);
+        var responses = new PeerResponses<ValidationResponse>(nodes, PeerTopics.ValidationResponse, reply =>
+            JsonSerializer.Deserialize(reply, ValidationJson.Default.ValidationResponse) is { } response
+            && response.Hash == hash ? response : null);
+        agent.QueryPeers(PeerTopics.ValidationRequest.Message(Encoding.UTF8.GetString(text)), responses, WaitTimeout);
+        foreach (var node in responses.Missing)
             notify($"{node} did not report its prerequisites within {WaitTimeout.TotalSeconds} s");
-        return findings.ToImmutable();
+        return [.. responses.Received.SelectMany(
+            static reply => reply.Value.Findings, static (reply, finding) => (reply.Key, finding))];
     }
 
     private static string WhyNot(NodeSnapshot node) => node.Product == NodeProduct.Heartbeat

@@ -61,6 +61,8 @@ internal sealed class HaproxyFeature : Feature
     {
         routes.OnEffect<ApplyServerIntents>(Instances.Apply);
         routes.OnBlockingRequest(ControlMethod.Haproxy, call => call.Reply with { Haproxy = Instances.Status() });
+        routes.OnBlockingRequest(ControlMethod.HaproxyTexts, call =>
+            call.Reply with { HaproxyTexts = [.. Instances.All.Select(static haproxy => haproxy.ReadTexts())] });
         routes.OnBlockingRequest(ControlMethod.HaproxyReload, Reload);
         routes.OnRequestAsync(ControlMethod.Counters, async call => call.Reply with
         {

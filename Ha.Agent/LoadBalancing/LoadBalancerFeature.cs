@@ -27,6 +27,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly ConfigurationEditor editor;
     private readonly PeerWatch peerWatch;
     private readonly ServicePlanner planner;
+    private readonly GeneratedFiles generated;
 
     public LoadBalancerFeature(AgentContext agent, LocalServices local)
     {
@@ -73,11 +74,10 @@ internal sealed class LoadBalancerFeature : Feature
             id => local.Haproxies.Query(id, "show peers") is { Problem: null } shown ? shown.Text : null,
             set => Files.Submit(new(set, ServiceRollback.Actor, "the nodes or their addresses have changed", [])),
             TimeProvider.System);
-        Files.Generate = Generator.Generate;
-        Files.MergeCertificates = new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve;
-        Files.ConfigurationFailed = failure => _ = Task.Run(() => rollback.RestoreAsync(failure));
-        Files.UndoingVersions = () => store.Current.Records
-            .Where(static record => record.Actor == ServiceRollback.Actor).Select(static record => record.Version);
+        generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve,
+            failure => _ = Task.Run(() => rollback.RestoreAsync(failure)),
+            () => store.Current.Records.Where(static record => record.Actor == ServiceRollback.Actor)
+                .Select(static record => record.Version));
         Files.Changed += Certificates.Wake;
     }
 
@@ -103,7 +103,7 @@ internal sealed class LoadBalancerFeature : Feature
         routes.OnMessage(PeerTopics.TablePeers, Peers.Receive);
     }
 
-    public override void Start() => Files.Start();
+    public override void Start() => Files.Start(generated);
 
     public override void Observe(ClusterSnapshot snapshot) => Files.Observe(snapshot);
 

@@ -18,15 +18,20 @@ internal sealed class ConnectivityFeature : Feature
         traffic = new(HeldDuringPartition, agent.Inputs.TryPost, reports.Warn);
 
         IEnumerable<(string Resource, IPAddress Address)> HeldDuringPartition() =>
-            agent.Cluster?.Nodes.Any(static node => node.MayStillServe || node.State == NodeState.HalfConnected) == true
+            agent.Cluster is { } cluster && MayBePartitioned(cluster)
                 ? addresses.Managed.Where(static vip => vip.Phase == AddressPhase.Held)
                     .Select(static vip => (vip.Resource, vip.Settings.Address))
                 : [];
     }
+
+    public override void Observe(ClusterSnapshot snapshot) => traffic.Observe(MayBePartitioned(snapshot));
 
     public override void Dispose()
     {
         pings.Dispose();
         traffic.Dispose();
     }
+
+    private static bool MayBePartitioned(ClusterSnapshot cluster) =>
+        cluster.Nodes.Any(static node => node.MayStillServe || node.State == NodeState.HalfConnected);
 }

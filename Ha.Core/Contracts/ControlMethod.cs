@@ -121,4 +121,7 @@ public enum ControlMethod
 
     /// <summary>The objects that wait for an operator's choice → <see cref="ControlReply.Conflicts"/>.</summary>
     ConfigurationConflicts = 27,
+
+    /// <summary>The text of each HAProxy's configuration → <see cref="ControlReply.HaproxyTexts"/>.</summary>
+    HaproxyTexts = 28,
 }

@@ -133,6 +133,9 @@ public sealed record ControlReply
     /// <summary>Answer to haproxy.</summary>
     public ImmutableArray<HaproxyStatus>? Haproxy { get; init; }
 
+    /// <summary>The response to haproxyTexts.</summary>
+    public ImmutableArray<HaproxyTexts>? HaproxyTexts { get; init; }
+
     /// <summary>Answer to results.</summary>
     public ImmutableArray<ResourceResults>? Results { get; init; }
 

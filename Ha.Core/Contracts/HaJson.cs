@@ -5,6 +5,7 @@ namespace Ha.Core.Contracts;
 /// Control socket, journal, REST, SignalR and webhooks all use it, so that one shape has one spelling.
 /// </summary>
 [JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     Converters = [typeof(CamelCaseEnumConverter<NodeState>), typeof(CamelCaseEnumConverter<NodeMode>),

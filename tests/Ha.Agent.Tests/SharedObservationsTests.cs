@@ -170,7 +170,8 @@ public sealed class SharedObservationsTests : IDisposable
         public Member(string name)
         {
             cluster = ExampleCluster.Snapshot() with { Node = name };
-            detector = new(new KeeperCallbacks(() => true, _ => { }) { Cluster = () => cluster }, Probe, _ => false);
+            detector = new(KeeperParts.Callbacks(() => true, _ => { }) with { Peers = new(() => cluster) },
+                Probe, _ => false);
             Observations = new SharedObservations(publication, detector, Post, Warnings.Add);
             Observations.Register(Routes);
             publication.Complete = Observations.Complete;

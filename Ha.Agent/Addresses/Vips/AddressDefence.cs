@@ -65,8 +65,8 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
             || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)
             || callbacks.IsShared(vip.Resource)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
-        if (vip.PassedOn is { } passed && callbacks.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
-        var node = callbacks.NodeOf(claim.HardwareText);
+        if (vip.PassedOn is { } passed && callbacks.Peers.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
+        var node = callbacks.Peers.NodeOf(claim.HardwareText);
         if (rateLimit.Allows(EventKind.AddressConflict, vip.Resource, out var repeats))
         {
             callbacks.Report(EventKind.AddressConflict, EventSeverity.Error, vip.Resource, node is null
@@ -76,7 +76,7 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
 
         var now = LoopClocks.Monotonic;
         // Clients follow the last announcement, and a node that receives nothing can neither serve nor respond.
-        if (node is not null && callbacks.IsDeaf(node))
+        if (node is not null && callbacks.Peers.IsDeaf(node))
         {
             vip.DefendAt = MonotonicTime.Min(vip.DefendAt, now + RecallDelay);
             return;

@@ -123,7 +123,7 @@ internal sealed class ConnectionDrains(
         left.NextCount = now + CountPause;
         left.Count = connections.Count(vip, left.To);
         left.HadAny |= left.Count > 0;
-        if (callbacks.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + MaxShutdownDrain);
+        if (callbacks.Peers.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + MaxShutdownDrain);
         var isOrphaned = !left.IsTaken && now - left.Since >= TakeoverTimeout;
         var isNeeded = left.EndedBecause is null
             && (left.Count > 0 || !left.IsSilent || vip.ForwardsToThirdNode(left));

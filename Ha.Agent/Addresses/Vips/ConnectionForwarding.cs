@@ -38,7 +38,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
     // Of several interfaces of a node, the one that answers for the address.
     public string? HardwareBehind(ManagedAddress vip, string node)
     {
-        var hardware = callbacks.HardwareOf(node);
+        var hardware = callbacks.Peers.HardwareOf(node);
         return vip.Reported?.Hardware is { Length: > 0 } seen && hardware.Contains(seen) ? seen
             : hardware is [var only] ? only : null;
     }
@@ -47,8 +47,8 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
     {
         passed.NextPoll = now + PollInterval;
         var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
-            || (now - passed.Since >= ReportTimeout && !callbacks.HasClients(passed.Node, vip.Resource))
-            || callbacks.IsGone(passed.Node);
+            || (now - passed.Since >= ReportTimeout && !callbacks.Peers.HasClients(passed.Node, vip.Resource))
+            || callbacks.Peers.IsGone(passed.Node);
         if (isOver) EndForwarding(vip);
     }
 

@@ -57,7 +57,7 @@ internal sealed class DuplicateDetector(
     public void Observe(ManagedAddress vip, NeighbourClaim claim)
     {
         var hardware = claim.HardwareText;
-        if (vip.Phase == AddressPhase.Absent && callbacks.NodeOf(hardware) is null)
+        if (vip.Phase == AddressPhase.Absent && callbacks.Peers.NodeOf(hardware) is null)
             Volatile.Write(ref hasForeignClaim, true);
         if (!IsHeld(vip) || vip.Link is not { } link || link.Index != claim.InterfaceIndex
             || link.HardwareText == hardware || IsHarmless(vip, hardware)) return;
@@ -93,10 +93,10 @@ internal sealed class DuplicateDetector(
 
     // Conflict probes are disabled on networks where a proxy responds for every address.
     private bool IsHarmless(ManagedAddress vip, string hardware) =>
-        (vip.PassedOn is { } draining && callbacks.HardwareOf(draining.Node).Contains(hardware))
-        || (vip.Settings.ConflictProbes == 0 && callbacks.NodeOf(hardware) is null);
+        (vip.PassedOn is { } draining && callbacks.Peers.HardwareOf(draining.Node).Contains(hardware))
+        || (vip.Settings.ConflictProbes == 0 && callbacks.Peers.NodeOf(hardware) is null);
 
-    private bool HasUnreachablePeer() => callbacks.Cluster()?.Nodes.Any(static node =>
+    private bool HasUnreachablePeer() => callbacks.Peers.Cluster()?.Nodes.Any(static node =>
         node is { IsLocal: false, State: NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown }) == true;
 
     private bool CountResponse(Suspect suspect, string hardware)
@@ -132,13 +132,13 @@ internal sealed class DuplicateDetector(
 
     private IEnumerable<DuplicateAddress> Conflicts(ManagedAddress vip)
     {
-        var (suspect, node) = (suspects[vip], callbacks.Cluster()?.Node ?? "");
+        var (suspect, node) = (suspects[vip], callbacks.Peers.Cluster()?.Node ?? "");
         // After an agent has crashed, its kernel responds until the lease expires. Only a running agent announces.
         var leaseRounds = suspect.IsAnnounced ? 0
             : (int)(TimeSpan.FromSeconds(Math.Min(vip.Settings.LeaseSeconds, MaxLeaseWaitSeconds)) / Interval);
         return suspect.Hosts.Keys.Order(StringComparer.Ordinal)
             .Select(hardware =>
-                new DuplicateAddress(node, vip.Resource, vip.AddressText, hardware, callbacks.NodeOf(hardware)))
+                new DuplicateAddress(node, vip.Resource, vip.AddressText, hardware, callbacks.Peers.NodeOf(hardware)))
             .Where(conflict => suspect.Hosts[conflict.Hardware].Responses
                 >= RoundsToConfirm + (conflict.OtherNode is null ? 0 : leaseRounds))
             .DistinctBy(static conflict => conflict.OtherNode ?? conflict.Hardware);

@@ -53,7 +53,7 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
                 || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
                 || (vip.QueriedLink != 0 && vip.QueriedLink != claim.InterfaceIndex)) continue;
             Record(vip, claim.HardwareText, isOwn: false);
-            if (vip.Left is { IsTaken: true } earlier && callbacks.NodeOf(claim.HardwareText) is { } holder)
+            if (vip.Left is { IsTaken: true } earlier && callbacks.Peers.NodeOf(claim.HardwareText) is { } holder)
                 earlier.To = holder;
             if (vip.Left is { IsTaken: false } left)
                 (left.IsTaken, left.NextPoll, left.NextCount) = (true, default, default);

@@ -59,7 +59,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     {
         this.callbacks = callbacks;
         resource = new VirtualIpResource(routes, announcer);
-        probes = new ConflictProbes(resource, frames, callbacks.NodeOf);
+        probes = new ConflictProbes(resource, frames, callbacks.Peers.NodeOf);
         leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
         links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
         owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
@@ -72,7 +72,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
         Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
         interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
-        heals = new HealAnnouncements(callbacks.Cluster);
+        heals = new HealAnnouncements(callbacks.Peers.Cluster);
         returning = new ReturningAddresses(callbacks.Paths, routes);
         awaited = new UnresolvedNeighbours(routes, frames);
         thread = new Thread(() =>

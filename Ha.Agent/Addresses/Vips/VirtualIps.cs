@@ -1,9 +1,7 @@
 using Ha.Agent.Linux.Programs;
-using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
-using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Addresses.Vips;
 
@@ -20,10 +18,10 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     public string Node { get; init; } = "";
 
     /// <summary>Whether keepalived may hold a virtual IP until this node has claimed it.</summary>
-    public Func<string, bool> IsShared { get; init; } = static _ => false;
+    public required Func<string, bool> IsShared { get; init; }
 
     /// <summary>Offers a shared virtual IP to keepalived, and then calls the action that stops it.</summary>
-    public Action<string, Action> HandOver { get; init; } = static (_, stop) => stop();
+    public required Action<string, Action> HandOver { get; init; }
 
     public static bool Knows(ResourceDefinition definition) => definition is { Class: "builtin", Type: "vip" };
 
@@ -96,54 +94,4 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         vip.Settings = settings;
         return vip;
     }
-}
-
-/// <summary>The keeper's calls to the rest of the agent. None of them may block.</summary>
-internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput> Post)
-{
-    /// <summary>The cluster node with a MAC address; null for any other host.</summary>
-    public Func<string, string?> NodeOf { get; init; } = static _ => null;
-
-    /// <summary>Hardware addresses of a node of this cluster; empty when it is not known.</summary>
-    public Func<string, ImmutableArray<string>> HardwareOf { get; init; } = static _ => [];
-
-    /// <summary>Whether a node still has clients that an address has left behind there.</summary>
-    public Func<string, string, bool> HasClients { get; init; } = static (_, _) => true;
-
-    /// <summary>Whether VRRP settles a conflict over a virtual IP.</summary>
-    public Func<string, bool> IsShared { get; init; } = static _ => false;
-
-    public Func<string, bool> IsGone { get; init; } = static _ => false;
-
-    /// <summary>How long an address waits with its announcement after its link has returned.</summary>
-    public Func<string, TimeSpan> ReturnDelay { get; init; } = static _ => TimeSpan.Zero;
-
-    /// <summary>The cluster as this node sees it; null before the first snapshot.</summary>
-    public Func<ClusterSnapshot?> Cluster { get; init; } = static () => null;
-
-    /// <summary>Whether a node receives no packets at all.</summary>
-    public Func<string, bool> IsDeaf { get; init; } = static _ => false;
-
-    /// <summary>Whether the service behind an address goes on here, and takes clients until the last moment.</summary>
-    public Func<string, bool> IsServedOn { get; init; } = static _ => false;
-
-    /// <summary>Why this node can no longer serve the clients of an address; null while it can.</summary>
-    public Func<string, DrainObstacle?> FindObstacle { get; init; } = static _ => null;
-
-    /// <summary>Called when packets cannot be forwarded to a node: its clients of the address must be reset.</summary>
-    public Action<string, IPAddress> AbandonClients { get; init; } = static (_, _) => { };
-
-    /// <summary>Called before an address arrives from another node, with the index of its interface.</summary>
-    public Action<IPAddress, int> Comes { get; init; } = static (_, _) => { };
-
-    public Func<bool> IsLeaving { get; init; } = static () => false;
-
-    /// <summary>The packet filter for clients of addresses that move.</summary>
-    public ClientPaths Paths { get; init; } = new(Path.Combine(Path.GetTempPath(), "ha-client-paths"));
-
-    /// <summary>Called on any thread when an address was added or removed.</summary>
-    public Action Changed { get; init; } = static () => { };
-
-    public void Report(EventKind kind, EventSeverity severity, string subject, Message message) =>
-        Post(new ShellReported { Kind = kind, Severity = severity, Subject = subject, Message = message });
 }

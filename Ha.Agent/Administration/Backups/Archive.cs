@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 
 namespace Ha.Agent.Administration.Backups;
@@ -22,11 +23,18 @@ internal static class Archive
         using var packed = content.CreateScratchFile();
         Write(packed, manifest, content);
         packed.Position = 0;
-        AtomicFile.Write(path, file =>
+        WriteFile(path, file =>
         {
             if (passphrase is null) packed.CopyTo(file);
             else Encryption.Encrypt(packed, file, passphrase);
         });
+    }
+
+    /// <summary>Replaces a file. It has mode 0600 unless <paramref name="write"/> changes that.</summary>
+    public static void WriteFile(string path, Action<FileStream> write)
+    {
+        if (FileErrors.Catch(() => DurableFile.Replace(path, PrivateFile.Mode, write)) is { } error)
+            throw new BackupException($"{path} cannot be written: {error.Message}");
     }
 
     /// <summary>Rejects a path that an archive cannot or must not replace.</summary>

@@ -91,7 +91,7 @@ internal sealed class FileInstaller(BackupLayout layout, Staging staging, string
 
         Keep(name, remove: false);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        AtomicFile.Write(path, file =>
+        Archive.WriteFile(path, file =>
         {
             using var content = File.OpenRead(staging.PathOf(name));
             content.CopyTo(file);

@@ -69,22 +69,14 @@ internal static class PeerArchives
             throw new BackupException($"it runs {peer.Product}, not ha-agent");
         if (peer?.State is not (NodeState.Online or NodeState.Joining or NodeState.Leaving))
             throw new BackupException("it is unreachable");
-        using var replies = ControlClient.Connect(paths.RuntimeDirectory);
-        replies.Request(new(ControlMethod.Subscribe));
         return Pull(kind, request =>
         {
-            var text = JsonSerializer.Serialize(request, BackupJson.Default.ChunkRequest);
-            var query = PeerTopics.ArchiveRequest.Message(text, node);
-            requests.Request(new(ControlMethod.SendToPeers) { Message = query });
-            for (var clock = Stopwatch.StartNew(); ReplyTimeout - clock.Elapsed is { Ticks: > 0 } left;)
-            {
-                if (replies.Next(left)?.Message is { } message && message.Topic == PeerTopics.ArchiveChunk.Name
-                    && message.Node == node
-                    && JsonSerializer.Deserialize(message.Text, BackupJson.Default.ChunkReply) is { } reply
-                    && (reply.Id, reply.Offset) == (request.Id, request.Offset)) return reply;
-            }
-
-            return null;
+            var responses = new PeerResponses<ChunkReply>([node], PeerTopics.ArchiveChunk, text =>
+                JsonSerializer.Deserialize(text, BackupJson.Default.ChunkReply) is { } reply
+                && (reply.Id, reply.Offset) == (request.Id, request.Offset) ? reply : null);
+            var query = JsonSerializer.Serialize(request, BackupJson.Default.ChunkRequest);
+            requests.QueryPeers(PeerTopics.ArchiveRequest.Message(query, node), responses, ReplyTimeout);
+            return responses.Received.GetValueOrDefault(node);
         });
     }
 }

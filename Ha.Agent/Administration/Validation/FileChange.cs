@@ -25,7 +25,7 @@ internal sealed class FileChange(AgentPaths paths, string node, string name, str
             {
                 var present = Path.Combine(paths.ConfigDirectory, file);
                 if (file != name && !File.Exists(present)) continue;
-                DurableFile.Replace(Path.Combine(staging, file),
+                StateFile.Replace(Path.Combine(staging, file),
                     file == name ? Encoding.Latin1.GetBytes(text) : File.ReadAllBytes(present), ModeOf(present));
             }
 
@@ -57,7 +57,7 @@ internal sealed class FileChange(AgentPaths paths, string node, string name, str
     {
         var path = Path.Combine(paths.ConfigDirectory, name);
         var file = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
-        DurableFile.Replace(file, Encoding.Latin1.GetBytes(text), ModeOf(file));
+        StateFile.Replace(file, Encoding.Latin1.GetBytes(text), ModeOf(file));
     }
 
     private static UnixFileMode ModeOf(string file) =>

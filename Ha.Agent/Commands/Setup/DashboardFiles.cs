@@ -98,7 +98,7 @@ internal sealed partial class DashboardFiles(
         foreach (var one in (string[])[folder, webFolder, Path.Combine(webFolder, "keys")])
             Directory.CreateDirectory(one, PrivateFile.DirectoryMode);
         Write(TokenFile, keys.Token + "\n");
-        DurableFile.Replace(CertificateFile, keys.Certificate, PrivateFile.Mode);
+        StateFile.Replace(CertificateFile, keys.Certificate, PrivateFile.Mode);
         Write(ApiSettings, $"""
             {ClusterTexts.Mark}; settings in /etc/default/ha-api take precedence.
             HA_API_TOKEN_FILE={TokenFile}
@@ -106,7 +106,7 @@ internal sealed partial class DashboardFiles(
 
             """);
         var webCertificate = Path.Combine(webFolder, "tls.pfx");
-        DurableFile.Replace(webCertificate, keys.Certificate, PrivateFile.Mode);
+        StateFile.Replace(webCertificate, keys.Certificate, PrivateFile.Mode);
         var id = KeyId().Match(keys.SessionKey).Groups["id"].Value;
         Write(Path.Combine(webFolder, "keys", $"key-{id}.xml"), keys.SessionKey);
         Write(WebSettings, $"""
@@ -133,7 +133,7 @@ internal sealed partial class DashboardFiles(
     }
 
     private static void Write(string path, string text) =>
-        DurableFile.Replace(path, Encoding.UTF8.GetBytes(text), PrivateFile.Mode);
+        StateFile.Replace(path, Encoding.UTF8.GetBytes(text), PrivateFile.Mode);
 
     // ASP.NET's format (IXmlRepository). It creates its own key only when no valid one is left.
     private static string SessionKey(DateTimeOffset now) => $"""

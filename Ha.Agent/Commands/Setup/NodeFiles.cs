@@ -56,7 +56,7 @@ internal sealed class NodeFiles(AgentPaths paths)
             Directory.CreateDirectory(paths.ConfigDirectory, Folder);
             Directory.CreateDirectory(staging, PrivateFile.DirectoryMode);
             foreach (var ((name, mode), text) in Files.Zip([haResources, authKeys, haCf]))
-                DurableFile.Replace(Path.Combine(staging, name), Encoding.Latin1.GetBytes(text), mode);
+                StateFile.Replace(Path.Combine(staging, name), Encoding.Latin1.GetBytes(text), mode);
             var reading = BootstrapFiles.Read(staging, Node, HostFactsReader.Read(paths.ConfigDirectory));
             reading = reading with { Findings = [.. reading.Findings.Select(finding => InPlace(finding, staging))] };
             if (reading.Configuration is not { } bootstrap) throw Refusal(reading.Findings);

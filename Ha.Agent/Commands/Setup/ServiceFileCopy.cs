@@ -103,26 +103,12 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
         File.Copy(local, copy);
     }
 
-    // The content is private until it has its owner and mode. A link at the path is replaced, not followed.
-    private static void Write(string local, ServiceFile file)
+    // The content is private until it has its owner and mode.
+    private static void Write(string local, ServiceFile file) => DurableFile.Replace(local, PrivateFile.Mode, stream =>
     {
-        var temporary = Path.Join(Path.GetDirectoryName(local), $".ha-join-{Guid.NewGuid():N}");
-        try
-        {
-            using (var stream = PrivateFile.Create(temporary))
-            {
-                stream.Write(file.Content);
-                stream.Flush(flushToDisk: true);
-            }
-
-            SetAccess(temporary, file);
-            File.Move(temporary, local, overwrite: true);
-        }
-        finally
-        {
-            if (File.Exists(temporary)) File.Delete(temporary);
-        }
-    }
+        stream.Write(file.Content);
+        SetAccess(stream.DescriptorPath(), file);
+    });
 
     private static void SetAccess(string local, ServiceFile file) => Accounts.SetAccess(local,
         Accounts.UserId(file.Owner) ?? throw new IOException($"this host has no user {file.Owner}"),

@@ -47,7 +47,7 @@ internal sealed class PeerSolicitor : IDisposable
     /// Whether the peer may run keepalived, which sends no heartbeats. Its IPv6 macvlan would answer each request from
     /// the virtual MAC address, and so draw the clients' packets to its port.
     /// </summary>
-    public Func<bool> IsSilenceExpected { get; init; } = static () => false;
+    public required Func<bool> IsSilenceExpected { get; init; }
 
     public void OnReceived(int medium, MonotonicTime now)
     {

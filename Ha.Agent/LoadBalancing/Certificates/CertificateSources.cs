@@ -33,7 +33,7 @@ internal sealed record CertificateSources
     public required Func<IEnumerable<ServiceDefinition>> Services { get; init; }
 
     /// <summary>The versions of services that an operator may still choose in a conflict.</summary>
-    public Func<IEnumerable<ServiceDefinition>> UnusedServices { get; init; } = static () => [];
+    public required Func<IEnumerable<ServiceDefinition>> UnusedServices { get; init; }
 
     public required Action<string> Warn { get; init; }
 

@@ -1,4 +1,3 @@
-using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.ManagedFiles.Files;
 
@@ -37,11 +36,11 @@ internal sealed class DashboardExport(string runtimeDirectory, BlobStore blobs)
     {
         Directory.CreateDirectory(directory, Traversable);
         File.SetUnixFileMode(directory, Traversable); // regardless of the umask
-        var temporary = path + ".new";
-        File.Delete(temporary);
-        using (var file = PrivateFile.Create(temporary, UnixFileMode.UserRead)) file.Write(content);
-        if (Environment.IsPrivilegedProcess && Accounts.UserId(user) is { } id)
-            Accounts.SetAccess(temporary, id, 0, UnixFileMode.UserRead);
-        File.Move(temporary, path, overwrite: true);
+        DurableFile.ReplaceWithoutSync(path, UnixFileMode.UserRead, file =>
+        {
+            file.Write(content);
+            if (Environment.IsPrivilegedProcess && Accounts.UserId(user) is { } id)
+                Accounts.SetAccess(file.DescriptorPath(), id, 0, UnixFileMode.UserRead);
+        });
     }
 }

@@ -1,5 +1,5 @@
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Model;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -14,27 +14,16 @@ internal static class CheckRequest
         var address = IPAddress.Parse(url.Address);
         var host = address.AddressFamily == AddressFamily.InterNetworkV6 ? $"[{url.Address}]" : url.Address;
         var name = $"http://{host}:{url.Port}{url.Path}";
-        using var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        var response = RuntimeSocket.Exchange(socket, new IPEndPoint(address, url.Port),
-            Text($"{host}:{url.Port}", url.Path),
+        var to = new IPEndPoint(address, url.Port);
+        using var socket = ProbeSocket.Tcp(to, limit);
+        var response = RuntimeSocket.Exchange(socket, to, HttpText.Request($"{host}:{url.Port}", url.Path),
             limit, name, static read => read.Span.Contains((byte)'\n'), MaxResponseLength);
         return response.Problem is null
             ? response with { Problem = Evaluate(name, response.Text), IsReached = true }
-            : response with { IsReached = response.IsReached || socket.Connected };
+            : response with { IsReached = response.IsReached || socket.Socket.Connected };
     }
 
-    /// <param name="headers">Further header lines, each with its line end.</param>
-    public static string Text(string host, string path, string headers = "") =>
-        $"GET {path} HTTP/1.1\r\nHost: {host}\r\nUser-Agent: ha-agent\r\nAccept: */*\r\n{headers}"
-        + "Connection: close\r\n\r\n";
-
-    /// <summary>The status code at the start of a response; null if it is not HTTP/1.</summary>
-    public static int? StatusOf(string response) =>
-        response.Split('\n', 2)[0].Trim().Split(' ', 3) is [var version, var code, ..]
-        && version.StartsWith("HTTP/1.", StringComparison.Ordinal)
-        && Unsigned.TryParse(code, out int status) ? status : null;
-
-    private static string? Evaluate(string name, string response) => StatusOf(response) switch
+    private static string? Evaluate(string name, string response) => HttpText.StatusOf(response) switch
     {
         >= 200 and < 400 => null,
         { } status => $"{name} returned HTTP {status}",

@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
@@ -38,7 +39,7 @@ internal sealed class FrontendComparison
         backend.Traffic.Retries + backend.Traffic.ConnectionErrors + backend.Traffic.ResponseErrors > 0;
 
     private static bool Responds(int port, TimeSpan timeout) =>
-        CheckRequest.StatusOf(CheckRequest.Send(new("127.0.0.1", port, "/"), timeout).Text) is < 502 or > 504;
+        HttpText.StatusOf(CheckRequest.Send(new("127.0.0.1", port, "/"), timeout).Text) is < 502 or > 504;
 
     private IEnumerable<int> Ports() => frontends.PortsOf(IPAddress.Loopback)
         .Where(static port => port is { IsHttp: true, HasDefaultRoute: true, DropsFrequentClients: false })

@@ -40,12 +40,13 @@ internal sealed partial class HaproxyControl
     /// <summary>A process that was stopped at the first probe is probed again after this time.</summary>
     private static readonly TimeSpan StoppedLimit = TimeSpan.FromMilliseconds(250);
 
-    public HaproxyProbeResult Probe(TimeSpan limit, bool through)
+    /// <param name="knownMaster">The master of the last probe; 0 if there is none.</param>
+    public HaproxyProbeResult Probe(TimeSpan limit, bool through, int knownMaster = 0)
     {
         var begin = Stopwatch.GetTimestamp();
         while (true)
         {
-            using var found = HaproxyProcesses.Find(settings);
+            using var found = HaproxyProcesses.OfMaster(knownMaster, settings) ?? HaproxyProcesses.Find(settings);
             if (found.All.IsEmpty)
             {
                 return new(new(OperationOutcome.NotRunning, found.ForeignPid == 0 ? "HAProxy is not running."

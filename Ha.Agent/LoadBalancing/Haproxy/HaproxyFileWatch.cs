@@ -29,12 +29,18 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
     private readonly NameServerWatch nameServers = new();
     private HaproxyFilesCheck? certificatesOf;
     private HaproxyFiles? changedFiles;
+    private volatile KeptText? loadedText;
     private MonotonicTime nextFiles, nextUnread;
     private string reportedFailure = "";
     private bool warnedOfDirectory, warnedOfUnread;
 
     /// <summary>May be read on any thread.</summary>
     public ImmutableArray<HaproxyCertificate> EndingCertificates { get; private set; } = [];
+
+    /// <summary>What the running HAProxy has loaded; null if the files changed before they were read. Any thread.
+    /// </summary>
+    public HaproxyContent? LoadedText =>
+        loadedText is { } kept && kept.Hash == state.Current.LoadedHash ? kept.Text : null;
 
     public MonotonicTime NextDeadline(ProcessRun run) =>
         run.IsRunning ? MonotonicTime.Min(nextFiles, nextUnread) : nextFiles;
@@ -44,6 +50,7 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
         if (time >= nextFiles)
         {
             CheckFiles(of);
+            KeepLoadedText(of);
             CheckCertificates();
             CheckNameServers(of);
             WarnOfUnreadDirectory(of);
@@ -54,6 +61,15 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
         }
 
         if (run.IsRunning && time >= nextUnread) CheckPendingReload();
+    }
+
+    // HAProxy cannot report its configuration, and the files may be edited later.
+    private void KeepLoadedText(HaproxySettings of)
+    {
+        var (_, _, check, loaded) = state.Current;
+        if (loaded is null || loaded == loadedText?.Hash || loaded != check?.Hash) return;
+        var text = HaproxyFiles.ReadText(of.Config);
+        if (!check.Files.HaveChanged) loadedText = new(loaded, text);
     }
 
     // A virtual IP may arrive at any moment, and its clients must get the configuration that is on disk.
@@ -191,4 +207,6 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
             state.Checked(now, host.Control(now).Check(host.OwnCall(HaproxyHost.MaxCheck)));
         host.EndOwnCall();
     }
+
+    private sealed record KeptText(string Hash, HaproxyContent Text);
 }

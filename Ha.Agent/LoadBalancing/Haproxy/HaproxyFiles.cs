@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Interop;
+using Ha.Core.Contracts;
 using Ha.Core.Model;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
@@ -15,6 +16,9 @@ internal readonly record struct SeenFile(string Path, FileStatus? Status);
 /// <param name="Certificates">The server certificates among them.</param>
 internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray<string> Certificates)
 {
+    private const int MaxTextFiles = 100;
+    private const int MaxTextBytes = 1024 * 1024;
+
     /// <summary>Finds them; the main file alone when it cannot be read.</summary>
     /// <param name="config">Files and directories, separated by spaces.</param>
     public static HaproxyFiles Find(string config, IEnumerable<string> environment) =>
@@ -24,6 +28,25 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
     public static IEnumerable<string> Parsed(string config) => HaproxyParameters.ConfigPaths(config)
         .SelectMany(static path => !Directory.Exists(path) ? [path] : HaproxyFileSearch.Entries(path).Where(
             static file => file.EndsWith(".cfg", StringComparison.Ordinal) && !Path.GetFileName(file).StartsWith('.')));
+
+    /// <summary>The text of the parsed files, for a comparison.</summary>
+    public static HaproxyContent ReadText(string config)
+    {
+        try
+        {
+            List<SeenFile> files =
+                [.. Parsed(config).Take(MaxTextFiles).Select(static path => new SeenFile(path, FileStatus.Of(path)))];
+            if (files.Find(static file => file.Status is not { IsFile: true }).Path is { } missing)
+                return new([], $"{missing} is missing, or is not a regular file.");
+            return files.Sum(static file => file.Status!.Value.Length) > MaxTextBytes
+                ? new([], $"{config} is larger than {MaxTextBytes >> 20} MiB. Compare it on the nodes with diff.")
+                : new([.. files.Select(static file => new HaproxyFileText(file.Path, File.ReadAllText(file.Path)))]);
+        }
+        catch (Exception unreadable) when (IsUnreadable(unreadable))
+        {
+            return new([], unreadable.Message);
+        }
+    }
 
     /// <summary>The lines of files; none if one of them cannot be read.</summary>
     public static IEnumerable<string> Lines(IEnumerable<string> files)

@@ -13,10 +13,10 @@ internal sealed record HaproxyContext(string Node, string SocketDirectory, Progr
     IReadOnlyList<string> Environment, Action<ClusterInput> Post)
 {
     /// <summary>Whether clients come through a resource here.</summary>
-    public Func<string, HaproxyTurn> Turn { get; init; } = static _ => HaproxyTurn.Unknown;
+    public required Func<string, HaproxyTurn> Turn { get; init; }
 
     /// <summary>Restarts a resource while another node serves its clients, if one can. Blocks.</summary>
-    public Action<string> Evacuate { get; init; } = static _ => { };
+    public required Action<string> Evacuate { get; init; }
 
     /// <summary>Controls the units of this host; null if the host does not run systemd.</summary>
     public SystemdUnit? Systemd { get; init; }

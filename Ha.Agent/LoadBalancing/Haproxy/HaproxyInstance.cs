@@ -96,6 +96,13 @@ internal sealed class HaproxyInstance : IDisposable
         };
     }
 
+    public HaproxyTexts ReadTexts()
+    {
+        var configuration = Status().Configuration;
+        return new(host.Node, host.Id, configuration, HaproxyFiles.ReadText(configuration.Path),
+            configuration.IsLoaded == false ? files.LoadedText : null);
+    }
+
     public void KillProcesses()
     {
         using var found = HaproxyProcesses.Find(Settings);

@@ -219,7 +219,8 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     private OperationResult Monitor(ProgramCall call, HaproxySettings of)
     {
         var before = state.Run;
-        var probe = state.TolerateDelay(host.Control(of).Probe(Min(of.CheckTimeout, call.Limit), through: true));
+        var probe = state.TolerateDelay(
+            host.Control(of).Probe(Min(of.CheckTimeout, call.Limit), through: true, before.Master));
         if (probe.IsHealthy) state.NoteHealthy();
 
         if (probe.IsHealthy || of.Unit is null) return ApplyProbe(call, of, probe);

@@ -27,11 +27,22 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int f
     public IEnumerable<RunningProcess> Workers => Master is { } master
         ? All.Where(process => process.Parent == master.Id && !process.HasEnded) : [];
 
-    public static HaproxyProcesses Find(HaproxySettings settings)
+    public static HaproxyProcesses Find(HaproxySettings settings) => Find(settings, ProcessTable.Ids());
+
+    /// <summary>A master and its workers, without a search of all processes; null if it has no worker.</summary>
+    public static HaproxyProcesses? OfMaster(int master, HaproxySettings settings)
+    {
+        var found = Find(settings, RunningProcess.ChildrenOf(master).Prepend(master));
+        if (found.Master is not null) return found;
+        found.Dispose();
+        return null;
+    }
+
+    private static HaproxyProcesses Find(HaproxySettings settings, IEnumerable<int> candidates)
     {
         var all = ImmutableArray.CreateBuilder<RunningProcess>();
         var unmanaged = new List<int>();
-        foreach (var id in ProcessTable.Ids())
+        foreach (var id in candidates)
         {
             var arguments = RunningProcess.CommandLine(id);
             if (RunningProcess.Belongs(id, arguments, settings))

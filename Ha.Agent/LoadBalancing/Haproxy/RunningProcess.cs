@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -63,6 +64,10 @@ internal sealed unsafe class RunningProcess : IDisposable
 
     /// <summary>The ids of its children as the kernel lists them; only good for noticing a change.</summary>
     public string Children => ReadText($"/proc/{Id}/task/{Id}/children");
+
+    /// <summary>Empty if the kernel does not list them.</summary>
+    public static IEnumerable<int> ChildrenOf(int id) => ReadText($"/proc/{id}/task/{id}/children").Split(' ')
+        .Select(static word => Unsigned.Parse<int>(word)).OfType<int>();
 
     public static RunningProcess? Open(int id, HaproxySettings settings)
     {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Ha.Agent.Linux.Sockets;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -28,51 +29,29 @@ internal static class RuntimeSocket
     /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
     public static SocketResponse Query(string path, TimeSpan limit, string line, Action<Socket> late)
     {
-        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        var socket = new ProbeSocket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified, limit);
         var response = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
             static _ => false, MaxResponseLength);
-        if (response.IsLate) late(socket);
+        if (response.IsLate) late(socket.Socket);
         else socket.Dispose();
         return response;
     }
 
     /// <summary>One exchange: connects, sends, reads until the other side closes or enough was read.</summary>
     /// <param name="name">The destination as error messages name it.</param>
-    public static SocketResponse Exchange(Socket socket, System.Net.EndPoint place, string request, TimeSpan limit,
+    public static SocketResponse Exchange(ProbeSocket socket, EndPoint place, string request, TimeSpan limit,
         string name, Func<ReadOnlyMemory<byte>, bool> isEnough, int longest)
     {
-        var begin = Stopwatch.GetTimestamp();
-        bool InTime(SelectMode mode)
-        {
-            var left = limit - Stopwatch.GetElapsedTime(begin);
-            return left > TimeSpan.Zero && socket.Poll(left, mode);
-        }
-
-        var late = Late(name, limit);
         var buffer = ArrayPool<byte>.Shared.Rent(Buffer);
         try
         {
-            socket.Blocking = false;
-            if (!Connect(socket, place))
-            {
-                if (!InTime(SelectMode.SelectWrite)) return late;
-                if (socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error) is int code and not 0)
-                    throw new SocketException(code);
-            }
-
-            var rest = Encoding.UTF8.GetBytes(request).AsMemory();
-            while (rest.Length > 0)
-            {
-                if (!InTime(SelectMode.SelectWrite)) return late;
-                rest = rest[socket.Send(rest.Span)..];
-            }
-
+            socket.Connect(place);
+            socket.Send(Encoding.UTF8.GetBytes(request));
             // The master takes the end of our side for "that was all", and a web server for a client that went away.
-            if (socket.AddressFamily == AddressFamily.Unix) socket.Shutdown(SocketShutdown.Send);
+            if (place is UnixDomainSocketEndPoint) socket.Socket.Shutdown(SocketShutdown.Send);
             using var response = new MemoryStream();
             while (!isEnough(response.GetBuffer().AsMemory(0, (int)response.Length)))
             {
-                if (!InTime(SelectMode.SelectRead)) return late;
                 var length = socket.Receive(buffer);
                 if (length == 0) break;
                 if (response.Length + length > longest)
@@ -81,6 +60,10 @@ internal static class RuntimeSocket
             }
 
             return new(Encoding.UTF8.GetString(response.GetBuffer(), 0, (int)response.Length), null);
+        }
+        catch (TimeoutException)
+        {
+            return Late(name, limit);
         }
         catch (SocketException refused)
         {
@@ -92,20 +75,6 @@ internal static class RuntimeSocket
         finally
         {
             ArrayPool<byte>.Shared.Return(buffer);
-        }
-    }
-
-    // A listener whose queue is full is as silent as one that does not read.
-    private static bool Connect(Socket socket, System.Net.EndPoint place)
-    {
-        try
-        {
-            socket.Connect(place);
-            return true;
-        }
-        catch (SocketException waits) when (waits.SocketErrorCode is SocketError.WouldBlock or SocketError.InProgress)
-        {
-            return false;
         }
     }
 }

@@ -17,7 +17,7 @@ internal sealed class PeerDirectory(
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(1);
 
     private readonly object gate = new();
-    private readonly Dictionary<string, Dictionary<string, TablePeer>> byResource = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PeerResponses<TablePeer>> byResource = new(StringComparer.Ordinal);
     private int pending;
 
     /// <summary>Loop: queues a peer's request or response.</summary>
@@ -30,9 +30,9 @@ internal sealed class PeerDirectory(
     /// <summary>Discards the entries and requests them again, without waiting.</summary>
     public void Request(string resource, IEnumerable<string> members)
     {
-        lock (gate) byResource[resource] = new(StringComparer.Ordinal);
-        if (describe(resource) is { } own) Store(resource, own);
-        foreach (var member in members.Where(member => member != node)) Send(member, new(resource));
+        lock (gate) byResource[resource] = new(nodes, PeerTopics.TablePeers, text => EntryOf(resource, text));
+        if (describe(resource) is { } own) Store(Message(node, new(resource, own)));
+        foreach (var member in members.Where(member => member != node)) send(Message(member, new(resource)));
     }
 
     /// <summary>Like <see cref="Merge"/>, but first requests the entries and waits briefly.</summary>
@@ -43,7 +43,7 @@ internal sealed class PeerDirectory(
         var clock = Stopwatch.StartNew();
         lock (gate)
         {
-            while (!members.All(byResource[resource].ContainsKey)
+            while (!members.All(byResource[resource].Received.ContainsKey)
                 && ResponseTimeout - clock.Elapsed is { Ticks: > 0 } left)
                 Monitor.Wait(gate, left);
             return Merge(resource, stored);
@@ -56,8 +56,8 @@ internal sealed class PeerDirectory(
         lock (gate)
         {
             return [.. nodes.Order(StringComparer.Ordinal)
-                .Select(name => byResource.GetValueOrDefault(resource)?.GetValueOrDefault(name)
-                    ?? stored.FirstOrDefault(peer => peer.Node == name))
+                .Select(name => byResource.GetValueOrDefault(resource)?.Received.GetValueOrDefault(name) is { } entry
+                    ? entry with { Node = name } : stored.FirstOrDefault(peer => peer.Node == name))
                 .OfType<TablePeer>().DistinctBy(static peer => peer.Name)];
         }
     }
@@ -66,10 +66,9 @@ internal sealed class PeerDirectory(
     {
         try
         {
-            if (JsonSerializer.Deserialize(message.Text, LoadBalancerJson.Default.PeerAnnouncement)
-                is not var (resource, peer)) return;
-            if (peer is not null) Store(resource, peer with { Node = message.Peer });
-            else if (describe(resource) is { } own) Send(message.Peer, new(resource, own));
+            if (Parse(message.Text) is not var (resource, peer)) return;
+            if (peer is not null) Store(PeerTopics.TablePeers.Message(message.Text, message.Peer));
+            else if (describe(resource) is { } own) send(Message(message.Peer, new(resource, own)));
         }
         catch (JsonException)
         {
@@ -81,19 +80,25 @@ internal sealed class PeerDirectory(
         }
     }
 
-    private void Store(string resource, TablePeer peer)
+    private void Store(PeerMessage response)
     {
-        if (peer.Name.Length is 0 or > 255 || peer.Name.AsSpan().ContainsAnyExceptInRange('!', '~')
-            || HostPort.TryParse(peer.Address) is not { IsName: false }) return;
         lock (gate)
         {
-            if (byResource.TryGetValue(resource, out var entries)) entries[peer.Node] = peer;
+            foreach (var responses in byResource.Values) responses.Take(response);
             Monitor.PulseAll(gate);
         }
     }
 
-    private void Send(string to, PeerAnnouncement announcement) => send(PeerTopics.TablePeers.Message(
-        JsonSerializer.Serialize(announcement, LoadBalancerJson.Default.PeerAnnouncement), to));
+    private static TablePeer? EntryOf(string resource, string text) =>
+        Parse(text) is { Peer: { Name.Length: > 0 and <= 255 } peer } announcement && announcement.Resource == resource
+        && !peer.Name.AsSpan().ContainsAnyExceptInRange('!', '~')
+        && HostPort.TryParse(peer.Address) is { IsName: false } ? peer : null;
+
+    private static PeerAnnouncement? Parse(string text) =>
+        JsonSerializer.Deserialize(text, LoadBalancerJson.Default.PeerAnnouncement);
+
+    private static PeerMessage Message(string peer, PeerAnnouncement announcement) => PeerTopics.TablePeers.Message(
+        JsonSerializer.Serialize(announcement, LoadBalancerJson.Default.PeerAnnouncement), peer);
 }
 
 /// <summary>The sender's entry for an HAProxy resource or, without one, the request for the receiver's.</summary>

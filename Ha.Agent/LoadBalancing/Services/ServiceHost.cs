@@ -1,4 +1,3 @@
-using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Configuration.Documents;
@@ -17,7 +16,7 @@ internal sealed record ServiceHost
     public required string Node { get; init; }
 
     /// <summary>The health of the services in use.</summary>
-    public Func<ImmutableArray<ServiceHealth>> States { get; init; } = static () => [];
+    public required Func<ImmutableArray<ServiceHealth>> States { get; init; }
 
     public required BlobStore Blobs { get; init; }
 

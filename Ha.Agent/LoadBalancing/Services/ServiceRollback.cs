@@ -19,7 +19,7 @@ internal sealed class ServiceRollback(ConfigurationEditor editor, ServicePlanner
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
 
     /// <summary>Whether a set still lacks its configuration. A retry may succeed while the rollback waits.</summary>
-    public Func<string, bool> HasFailed { get; init; } = static _ => true;
+    public required Func<string, bool> HasFailed { get; init; }
 
     /// <summary>Submits the live services as a new version, unless the services have changed again.</summary>
     public async Task RestoreAsync(ConfigurationFailure failure)

@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Core.Contracts;
 
@@ -107,14 +108,9 @@ internal sealed class DiskFiles(BlobStore blobs)
         if (user is null || group is null)
             throw new IOException($"{file.Path} belongs to {file.Owner}; create that user and group on this node");
         File.Delete(path);
-        using var stream = new FileStream(path, new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew, Access = FileAccess.Write, BufferSize = 0,
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        });
+        using var stream = PrivateFile.Create(path);
         stream.Write(blobs.Read(file.Hash));
-        // By descriptor, because the owner of the directory could replace the name with a link.
-        Accounts.SetAccess($"/proc/self/fd/{stream.SafeFileHandle.DangerousGetHandle()}", user.Value, group.Value,
-            (UnixFileMode)FileModes.Of(file));
+        stream.Flush();
+        Accounts.SetAccess(stream.DescriptorPath(), user.Value, group.Value, (UnixFileMode)FileModes.Of(file));
     }
 }

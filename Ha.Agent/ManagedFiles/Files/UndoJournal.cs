@@ -10,7 +10,9 @@ namespace Ha.Agent.ManagedFiles.Files;
 /// <param name="IsWhole">Whether the disk has all of that version. If not, a restart undoes it.</param>
 internal sealed record UndoRecord(string Target, ImmutableArray<FileWrite> Originals, bool IsWhole);
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(UndoRecord))]
 internal sealed partial class UndoJson : JsonSerializerContext;
 
@@ -81,6 +83,6 @@ internal sealed class UndoJournal(string directory)
     private UndoRecord? Read() => !File.Exists(RecordPath) ? null
         : JsonSerializer.Deserialize(File.ReadAllBytes(RecordPath), UndoJson.Default.UndoRecord);
 
-    private void Save(UndoRecord record) => DurableFile.Replace(
+    private void Save(UndoRecord record) => StateFile.Replace(
         RecordPath, JsonSerializer.SerializeToUtf8Bytes(record, UndoJson.Default.UndoRecord), PrivateFile.Mode);
 }

@@ -31,6 +31,7 @@ internal sealed class FileSets : IDisposable
     private readonly RolloutThreads _threads = new();
     private readonly Inbox<SideMessageReceived> _inbox = new();
     private volatile ClusterSnapshot? _snapshot;
+    private GeneratedFiles? _generated;
     private int _inboxCount;
 
     /// <param name="local">This node's disk and services.</param>
@@ -40,8 +41,8 @@ internal sealed class FileSets : IDisposable
     {
         (_options, Blobs, _configuration, _warn) = (options, blobs, configuration, warn);
         var effects = new RolloutEffects(Send, _threads.Schedule, input => post(input),
-            (document, content) => Generate(document, content), failure => ConfigurationFailed(failure),
-            sides => MergeCertificates(sides));
+            (document, content) => Generated.Generate(document, content), failure => Generated.Undo(failure),
+            sides => Generated.MergeCertificates(sides));
         _context = new RolloutContext(
             options.Node, NewId(), new RevisionStore(new StoreDisk(options.StateDirectory, blobs)), local, effects);
         _node = new RolloutNode(_context, warn);
@@ -52,19 +53,6 @@ internal sealed class FileSets : IDisposable
 
     /// <summary>Follows a commit, the end of a rollout or a change of leadership. Handlers must not block.</summary>
     public Action? Changed { get; set; }
-
-    /// <summary>Generates all files of the <c>services</c> section for a proposed version of an HAProxy set.</summary>
-    public Func<ConfigurationDocument, FileSetContent, Generation> Generate { get; set; } =
-        static (_, _) => new([], []);
-
-    /// <summary>Decides which files of managed certificates a merge keeps.</summary>
-    public Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates { get; set; } = static _ => [];
-
-    /// <summary>Is called on the coordinator when a configuration cannot be rolled out. It must not block.</summary>
-    public Action<ConfigurationFailure> ConfigurationFailed { get; set; } = static _ => { };
-
-    /// <summary>The versions of the configuration by which the cluster has undone failed changes.</summary>
-    public Func<IEnumerable<ConfigurationVersion>> UndoingVersions { get; set; } = static () => [];
 
     public string Node => _options.Node;
 
@@ -83,9 +71,12 @@ internal sealed class FileSets : IDisposable
     public IEnumerable<ServiceFinding> Findings =>
         Overview.Sets.Values.SelectMany(set => set.Findings(Node, Overview.Cluster.Coordinator == Node));
 
+    private GeneratedFiles Generated => _generated ?? throw new InvalidOperationException("it has not been started");
+
     /// <summary>Recovers from a crash and reads the store. Call it before the engine starts any resource.</summary>
-    public void Start()
+    public void Start(GeneratedFiles generated)
     {
+        _generated = generated;
         foreach (var error in Local.Recover())
             _warn($"An interrupted installation of managed files cannot be undone: {error.Message}");
         new DefectGuard("The store of managed files cannot be read", _warn).Run(_node.Load);
@@ -181,7 +172,7 @@ internal sealed class FileSets : IDisposable
 
     /// <summary>The rollout of the files that a configuration generates, even before it has begun.</summary>
     public Rollout OfConfiguration(string set, ConfigurationVersion version) =>
-        _node.Recent.Find(set, version, UndoingVersions()) ?? RecentRollouts.Interrupted(
+        _node.Recent.Find(set, version, Generated.UndoingVersions()) ?? RecentRollouts.Interrupted(
             RecentRollouts.Queued(RecentRollouts.IdOf(set, version), set), Node,
             "the cluster restored earlier services");
 

@@ -41,14 +41,14 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
     }
 
     public byte[]? ReadRecord(string folder, string name) =>
-        DurableFile.Read(Path.Join(stateDirectory, RecordPath(folder, name)), MaxRecordBytes);
+        StateFile.Read(Path.Join(stateDirectory, RecordPath(folder, name)), MaxRecordBytes);
 
     public void WriteRecord(string folder, string name, byte[] content)
     {
         blobs.Flush();
         var path = Path.Join(stateDirectory, RecordPath(folder, name));
         CreateParent(path);
-        DurableFile.Replace(path, content, PrivateFile.Mode);
+        StateFile.Replace(path, content, PrivateFile.Mode);
     }
 
     public bool Exists(string path) => File.Exists(path);

@@ -15,6 +15,7 @@ internal sealed class ClientTrafficWatch : IDisposable
     private readonly Func<ClusterInput, bool> post;
     private readonly Action<string> warn;
     private readonly ManualResetEvent closed = new(initialState: false);
+    private readonly ManualResetEvent isPartitioned = new(initialState: false);
     private readonly Thread thread;
     private readonly List<TrafficSocket> sockets = [];
     private List<(string Resource, IPAddress Address)> addresses = [];
@@ -29,24 +30,33 @@ internal sealed class ClientTrafficWatch : IDisposable
         thread = BackgroundThread.Start("client traffic", Work);
     }
 
+    /// <summary>The thread sleeps while the cluster is whole.</summary>
+    public void Observe(bool mayBePartitioned) => _ = mayBePartitioned ? isPartitioned.Set() : isPartitioned.Reset();
+
     public void Dispose()
     {
         closed.Set();
         thread.Join();
+        isPartitioned.Dispose();
         closed.Dispose();
     }
 
     private void Work()
     {
-        while (!closed.WaitOne(ClientTrafficSeen.Interval))
+        do
         {
             if (sockets.Count > 0) Report();
             var wanted = watched().ToList();
             if (!wanted.SequenceEqual(addresses)) Open(wanted);
         }
+        while (AwaitTurn());
 
         Close();
     }
+
+    // A partition's first sample starts without a delay.
+    private bool AwaitTurn() => sockets.Count == 0 && !isPartitioned.WaitOne(0)
+        ? WaitHandle.WaitAny([closed, isPartitioned]) != 0 : !closed.WaitOne(ClientTrafficSeen.Interval);
 
     private void Report()
     {

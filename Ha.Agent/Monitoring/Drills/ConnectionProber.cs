@@ -1,3 +1,5 @@
+using Ha.Agent.Linux.Sockets;
+
 namespace Ha.Agent.Monitoring.Drills;
 
 /// <param name="Failed">Connections that were refused or took more than a second.</param>
@@ -62,13 +64,9 @@ internal sealed class ConnectionProber : IDisposable
         lock (gate) tried++;
         try
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(end.Token);
-            limit.CancelAfter(ConnectTimeout);
-            using var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp)
-            {
-                LingerState = new LingerOption(true, 0), // leaves no TIME_WAIT state
-            };
-            await socket.ConnectAsync(service, limit.Token);
+            using var socket = ProbeSocket.Tcp(service, ConnectTimeout);
+            socket.ResetOnClose();
+            await socket.ConnectAsync(service, end.Token);
             lock (gate)
             {
                 letIn++;

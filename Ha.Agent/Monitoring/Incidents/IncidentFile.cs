@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Node.State;
 using Ha.Core.Monitoring.Incidents;
 
@@ -73,7 +74,7 @@ internal sealed class IncidentFile : IDisposable
         for (var isLast = false; !isLast;)
         {
             Volatile.Write(ref writingSince, 0);
-            isLast = closed.WaitOne(Interval);
+            isLast = closed.WaitOne(LoopClocks.UntilPoll(Interval));
             Volatile.Write(ref writingSince, Stopwatch.GetTimestamp());
             var stored = Interlocked.Exchange(ref unwritten, null);
             try
@@ -81,7 +82,7 @@ internal sealed class IncidentFile : IDisposable
                 if (stored is not null)
                 {
                     if (!File.Exists(bootMark)) File.WriteAllBytes(bootMark, []);
-                    DurableFile.Replace(
+                    StateFile.Replace(
                         path, JsonSerializer.SerializeToUtf8Bytes(stored, IncidentJson.Default.StoredIncidents),
                         PrivateFile.Mode);
                 }

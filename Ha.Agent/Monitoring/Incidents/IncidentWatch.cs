@@ -88,7 +88,7 @@ internal sealed class IncidentWatch : IDisposable
         Action round = Round;
         for (var isLast = false; !isLast;)
         {
-            isLast = closed.WaitOne(Interval);
+            isLast = closed.WaitOne(LoopClocks.UntilPoll(Interval));
             guard.Run(round);
         }
 

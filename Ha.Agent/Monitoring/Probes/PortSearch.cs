@@ -13,6 +13,9 @@ internal sealed record FoundPort(ServicePort Port, int? Process = 0);
 /// <summary>Finds the ports that the services of this node offer on a virtual IP.</summary>
 internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefinition, ListenerOwner, bool> owns)
 {
+    // Another program holds the port of an idle dashboard.
+    private const string DashboardUnit = "ha-web.service";
+
     private static readonly string[] AdministrativePrograms = ["sshd", "ha-agent", "ha-api", "ha-web"];
 
     private readonly ListenerOwners owners = new();
@@ -81,7 +84,8 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
 
     // HAProxy's configuration alone decides which of its listeners serve clients.
     private static bool IsUnmanagedService(ListenerOwner? owner, bool hasHaproxy) =>
-        !AdministrativePrograms.Contains(owner?.Name) && !(hasHaproxy && owner?.Name is null or "haproxy");
+        !AdministrativePrograms.Contains(owner?.Name) && owner?.ControlGroups.Contains(DashboardUnit) != true
+        && !(hasHaproxy && owner?.Name is null or "haproxy");
 
     // Requests would trip a rate limit, which does not see TCP probes. No rule keeps a ClientHello out of the log.
     private static string ProtocolOf(FrontendPort port) => port switch

@@ -1,5 +1,5 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 
@@ -51,6 +51,7 @@ internal sealed class ProbeAttempt : IDisposable
 
     private readonly IPEndPoint endPoint;
     private readonly string protocol;
+    private readonly ProbeSocket connection;
     private readonly byte[] response = new byte[StatusBytes];
     private int received;
 
@@ -59,11 +60,11 @@ internal sealed class ProbeAttempt : IDisposable
     public ProbeAttempt(IPEndPoint endPoint, string protocol)
     {
         (this.endPoint, this.protocol) = (endPoint, protocol);
-        Socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { Blocking = false };
+        connection = ProbeSocket.Tcp(endPoint, Timeout);
     }
 
     /// <summary>The socket to wait for: for writing until <see cref="IsConnected"/>, then for reading.</summary>
-    public Socket Socket { get; }
+    public Socket Socket => connection.Socket;
 
     /// <summary>Whether the request has been sent.</summary>
     public bool IsConnected { get; private set; }
@@ -80,15 +81,15 @@ internal sealed class ProbeAttempt : IDisposable
                 // As in HAProxy's own check: the kernel withholds the final ACK for 200 ms, and the close sends a
                 // reset before that. The application's accept() never sees the connection.
                 Socket.SetRawSocketOption(TcpLevel, QuickAck, BitConverter.GetBytes(0));
-                Socket.LingerState = new LingerOption(enable: true, seconds: 0);
+                connection.ResetOnClose();
             }
 
-            Socket.Connect(endPoint);
+            connection.BeginConnect(endPoint);
             return null;
         }
         catch (SocketException e)
         {
-            return e.SocketErrorCode is SocketError.WouldBlock or SocketError.InProgress ? null : Failure(e);
+            return Failure(e);
         }
     }
 
@@ -110,17 +111,16 @@ internal sealed class ProbeAttempt : IDisposable
         ? new(AttemptOutcome.NoResponse, ProbeMessages.ProbeResponseTimedOut(Name, Timeout).Text)
         : new(AttemptOutcome.NotConnected, ProbeMessages.ProbeConnectTimedOut(Name, Timeout).Text);
 
-    public void Dispose() => Socket.Dispose();
+    public void Dispose() => connection.Dispose();
 
     private AttemptResult? Send()
     {
-        var error = (int)Socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.Error)!;
-        if (error != 0) return Failure(new SocketException(error));
+        connection.EndConnect();
         if (protocol == ProbeProtocol.Tcp) return new(AttemptOutcome.Connected);
         IsConnected = true;
         // The send buffer of a new socket takes the whole request.
         Socket.Send(protocol == ProbeProtocol.Tls ? ClientHello
-            : Encoding.ASCII.GetBytes(CheckRequest.Text(endPoint.ToString(), "/", $"{ProxyNames.ProbeHeader}: 1\r\n")));
+            : Encoding.ASCII.GetBytes(HttpText.Request(endPoint.ToString(), "/", $"{ProxyNames.ProbeHeader}: 1\r\n")));
         return null;
     }
 
@@ -132,7 +132,7 @@ internal sealed class ProbeAttempt : IDisposable
         if (protocol == ProbeProtocol.Tls)
             return response[0] is TlsHandshake or TlsAlert ? new(AttemptOutcome.Responded) : Invalid();
         if (count > 0 && received < StatusBytes) return null;
-        return CheckRequest.StatusOf(Encoding.ASCII.GetString(response, 0, received)) switch
+        return HttpText.StatusOf(Encoding.ASCII.GetString(response, 0, received)) switch
         {
             null => Invalid(),
             int status and >= 502 and <= 504 =>

@@ -7,7 +7,9 @@ namespace Ha.Agent.Monitoring.Probes;
 /// <param name="Probes">The array of <see cref="ServiceProbe"/>.</param>
 internal sealed record ProbeMessage(DateTimeOffset SentAt, JsonElement Probes);
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault)]
 [JsonSerializable(typeof(ProbeMessage))]
 [JsonSerializable(typeof(ImmutableArray<ServiceProbe>))]

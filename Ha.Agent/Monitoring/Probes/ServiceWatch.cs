@@ -97,7 +97,7 @@ internal sealed class ServiceWatch : IDisposable
 
     private void Work()
     {
-        for (; !closed.WaitOne(interval); round++) guard.Run(Round);
+        for (; !closed.WaitOne(LoopClocks.UntilPoll(interval)); round++) guard.Run(Round);
         sources.Planner.Dispose();
     }
 

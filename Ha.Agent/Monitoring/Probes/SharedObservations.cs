@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
@@ -29,12 +30,11 @@ internal sealed class SharedObservations : IDisposable
     private readonly SharedList<AlertSender> senders;
     private readonly ConcurrentQueue<SideMessageReceived> received = new();
     private readonly DefectGuard guard;
-    private readonly Lock gate = new();
-    private readonly Timer timer;
+    private readonly ManualResetEvent closed = new(initialState: false);
+    private Thread? thread;
     private volatile Lists current = new([], []);
     private long tick;
     private long nextForeignClaim;
-    private bool isDisposed;
 
     /// <param name="post">Passes a message to the engine.</param>
     public SharedObservations(
@@ -53,13 +53,16 @@ internal sealed class SharedObservations : IDisposable
         {
             RepeatDelay = RepeatDelay, Clock = Now,
         };
-        timer = new Timer(_ => Tick());
     }
 
     /// <summary>Takes the reports of this node's ha-api.</summary>
     public LocalAlertSender LocalSender { get; } = new(Interval);
 
-    public void Start() => timer.Change(Interval, Interval);
+    // Not a timer of the runtime: each of its ticks wakes about ten threads.
+    public void Start() => thread = BackgroundThread.Start("observations", () =>
+    {
+        while (!closed.WaitOne(LoopClocks.UntilPoll(Interval))) Tick();
+    });
 
     public void Register(FeatureRoutes routes)
     {
@@ -84,20 +87,18 @@ internal sealed class SharedObservations : IDisposable
     public ClusterSnapshot Complete(ClusterSnapshot snapshot) => current.AddTo(snapshot);
 
     /// <summary>Sends this node's changes, and requests a snapshot if a list has changed.</summary>
-    public void Tick()
-    {
-        lock (gate) guard.Run(Round);
-    }
+    public void Tick() => guard.Run(Round);
 
     public void Dispose()
     {
-        timer.Dispose();
-        lock (gate) isDisposed = true;
+        closed.Set();
+        thread?.Join();
+        closed.Dispose();
     }
 
     private void Round()
     {
-        if (isDisposed || publication.Current?.Snapshot is not { } cluster) return;
+        if (publication.Current?.Snapshot is not { } cluster) return;
         tick++;
         // A node outside any view can still hold an address.
         if (cluster.View is null) cluster = cluster with { View = new("", cluster.Node, [cluster.Node]) };

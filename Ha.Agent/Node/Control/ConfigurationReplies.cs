@@ -8,44 +8,37 @@ namespace Ha.Agent.Node.Control;
 /// <summary>Responds to configuration requests from this node's stored history.</summary>
 internal static class ConfigurationReplies
 {
-    public static ControlReply Of(ControlRequest request, NodeConfigurations node)
-    {
-        var history = node.History;
-        if (history.Current is null) return Failed(request, "this node has no cluster configuration yet");
-        return request.Method switch
+    private static readonly Dictionary<ControlMethod, Func<ControlRequest, NodeConfigurations, ControlReply>> Replies =
+        new()
         {
-            ControlMethod.ConfigurationHistory => new ControlReply
-            {
-                Id = request.Id, History = [.. history.Records.Reverse().Select(record => View(record, node))],
-            },
-            ControlMethod.ConfigurationDifferences => Differences(request, history),
-            ControlMethod.ConfigurationConflicts => new ControlReply
-            {
-                Id = request.Id,
-                Conflicts = [.. ConfigurationDiff.OfConflicts(history.Current.Document).Take(ObjectConflict.MaxListed)],
-            },
-            ControlMethod.Configuration => Find(history, request.Version, history.Current) is { } record
-                ? new ControlReply
-                {
-                    Id = request.Id,
-                    // No mask would find the secrets in the unused versions.
-                    Configuration = View(record, node) with
-                    {
-                        Document = ConfigurationText.Write(record.Document with { Conflicts = [] }),
-                    },
-                }
-                : Unknown(request, request.Version, history),
-            ControlMethod.Snapshot or ControlMethod.Events or ControlMethod.Subscribe or ControlMethod.Command
-                or ControlMethod.Situation or ControlMethod.Haproxy or ControlMethod.HaproxyReload
-                or ControlMethod.Results or ControlMethod.Power or ControlMethod.SendToPeers or ControlMethod.Jitter
-                or ControlMethod.Drill or ControlMethod.Backup or ControlMethod.PrepareRestart
-                or ControlMethod.Incidents or ControlMethod.AlertSender or ControlMethod.Files
-                or ControlMethod.Services or ControlMethod.Certificates or ControlMethod.Counters
-                or ControlMethod.SupportBundle
-                or ControlMethod.ResourceAgents or ControlMethod.FenceAgents or ControlMethod.TestFenceDevice =>
-                throw new System.Diagnostics.UnreachableException($"{request.Method} is not a configuration method"),
+            [ControlMethod.Configuration] = Document,
+            [ControlMethod.ConfigurationHistory] = History,
+            [ControlMethod.ConfigurationDifferences] = static (request, node) => Differences(request, node.History),
+            [ControlMethod.ConfigurationConflicts] = Conflicts,
         };
+
+    public static IEnumerable<ControlMethod> Methods => Replies.Keys;
+
+    public static ControlReply Of(ControlRequest request, NodeConfigurations node) => node.History.Current is null
+        ? Failed(request, "this node has no cluster configuration yet") : Replies[request.Method](request, node);
+
+    private static ControlReply Document(ControlRequest request, NodeConfigurations node)
+    {
+        if (Find(node.History, request.Version, node.History.Current!) is not { } record)
+            return Unknown(request, request.Version, node.History);
+        // No mask would find the secrets in the unused versions.
+        var text = ConfigurationText.Write(record.Document with { Conflicts = [] });
+        return new() { Id = request.Id, Configuration = View(record, node) with { Document = text } };
     }
+
+    private static ControlReply History(ControlRequest request, NodeConfigurations node) =>
+        new() { Id = request.Id, History = [.. node.History.Records.Reverse().Select(record => View(record, node))] };
+
+    private static ControlReply Conflicts(ControlRequest request, NodeConfigurations node) => new()
+    {
+        Id = request.Id,
+        Conflicts = [.. ConfigurationDiff.OfConflicts(node.History.Current!.Document).Take(ObjectConflict.MaxListed)],
+    };
 
     private static ControlReply Differences(ControlRequest request, ConfigurationHistory history)
     {

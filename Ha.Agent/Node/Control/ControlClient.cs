@@ -9,9 +9,12 @@ internal sealed class ControlClient : IDisposable
     private static readonly TimeSpan ReplyLimit = TimeSpan.FromSeconds(15);
     private readonly Socket socket;
     private readonly LineBuffer lines = new();
+    private readonly string runtimeDirectory;
+    private ControlClient? subscription;
     private long lastId;
 
-    private ControlClient(Socket socket) => this.socket = socket;
+    private ControlClient(Socket socket, string runtimeDirectory) =>
+        (this.socket, this.runtimeDirectory) = (socket, runtimeDirectory);
 
     /// <exception cref="NotRunningException">No agent responds.</exception>
     /// <exception cref="RequestFailedException">This user lacks permission.</exception>
@@ -23,7 +26,7 @@ internal sealed class ControlClient : IDisposable
         try
         {
             connection.Connect(new UnixDomainSocketEndPoint(path));
-            return new ControlClient(connection);
+            return new ControlClient(connection, runtimeDirectory);
         }
         catch (SocketException e)
         {
@@ -68,6 +71,24 @@ internal sealed class ControlClient : IDisposable
         ? JsonSerializer.Deserialize(line.Span, HaJson.Default.ControlPush)
         : null;
 
+    /// <summary>Sends a request to other nodes, and collects responses until all have arrived or the time is over.
+    /// </summary>
+    public void QueryPeers<T>(PeerMessage request, PeerResponses<T> responses, TimeSpan timeout)
+        where T : class
+    {
+        if (subscription is null)
+        {
+            subscription = Connect(runtimeDirectory);
+            subscription.Request(new(ControlMethod.Subscribe));
+        }
+
+        Request(new(ControlMethod.SendToPeers) { Message = request });
+        for (var clock = Stopwatch.StartNew(); !responses.IsComplete && timeout - clock.Elapsed is { Ticks: > 0 } left;)
+        {
+            if (subscription.Next(left)?.Message is { } message) responses.Take(message);
+        }
+    }
+
     /// <summary>Sends one request on a connection of its own.</summary>
     public static ControlReply Request(AgentPaths paths, ControlRequest request)
     {
@@ -107,7 +128,11 @@ internal sealed class ControlClient : IDisposable
         }
     }
 
-    public void Dispose() => socket.Dispose();
+    public void Dispose()
+    {
+        subscription?.Dispose();
+        socket.Dispose();
+    }
 
     private void Send(byte[] line)
     {

@@ -10,6 +10,9 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
 {
     private const int Page = 100;
 
+    // The runtime's timers use a coarse clock, and may fire this much too early.
+    private static readonly TimeSpan TimerError = TimeSpan.FromMilliseconds(10);
+
     /// <summary>Pushes until it is cancelled or sending fails.</summary>
     public async Task RunAsync(long? after, CancellationToken cancellation)
     {
@@ -32,9 +35,9 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
             var more = await PushEventsAsync(position, cancellation);
             var all = more == position;
             position = more;
-            if (LoopClocks.Monotonic >= nextAlive)
+            if (nextAlive - LoopClocks.Monotonic <= TimerError)
             {
-                nextAlive = LoopClocks.Monotonic + ControlProtocol.AliveInterval;
+                nextAlive = LoopClocks.Monotonic + LoopClocks.UntilPoll(ControlProtocol.AliveInterval);
                 await send(ControlLine.Of(new ControlPush { Alive = sources.AliveSign() }), cancellation);
             }
 

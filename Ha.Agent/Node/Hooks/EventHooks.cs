@@ -26,7 +26,7 @@ internal sealed record HookLimits
 /// </summary>
 internal sealed class EventHooks : Feature
 {
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ReportRetry = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan ReportLimit = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ShortagePause = TimeSpan.FromMilliseconds(500);

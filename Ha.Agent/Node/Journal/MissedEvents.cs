@@ -165,7 +165,9 @@ internal sealed record MissedEventsMessage
     public ImmutableArray<ClusterEvent>? Events { get; init; }
 }
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(MissedEventsMessage))]
 internal sealed partial class MissedEventsJson : JsonSerializerContext;

@@ -11,6 +11,16 @@ internal sealed class CollectionScheduler
 {
     private const long Enough = 4_000_000;
     private const long TooMuch = 4 * Enough;
+
+    // Each page that holds garbage once stays locked, so an agent that allocates little collects earlier.
+    private const long EnoughWhenIdle = Enough / 4;
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(3);
+
+    // One full collection returns the memory that the start has used. It needs a small heap and a long pause.
+    private const long MaxReleasedHeap = 24_000_000;
+    private static readonly TimeSpan ReleaseDelay = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan MaxReleaseDuration = TimeSpan.FromMilliseconds(200);
+
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMilliseconds(2);
 
     // Takeovers and moves create the garbage, and must not wait for a collection. Deferring it is cheap, because its
@@ -20,6 +30,9 @@ internal sealed class CollectionScheduler
     private long collectedAt;
     private long knownVersion;
     private MonotonicTime quietAt;
+    private MonotonicTime idleAt;
+    private MonotonicTime? releaseAt;
+    private bool isReleaseDue;
 
     private static long Allocated => GC.GetTotalAllocatedBytes(precise: false);
 
@@ -29,12 +42,21 @@ internal sealed class CollectionScheduler
     public bool IsDue(MonotonicTime now, MonotonicTime busyAt, long version)
     {
         if (version != knownVersion) (knownVersion, quietAt) = (version, now + QuietPeriod);
-        return Allocated - collectedAt >= (busyAt - now > MaxDuration && now >= quietAt ? Enough : TooMuch);
+        releaseAt ??= now + ReleaseDelay;
+        var isQuiet = busyAt - now > MaxDuration && now >= quietAt;
+        isReleaseDue = isQuiet && now >= releaseAt && busyAt - now > MaxReleaseDuration;
+        var limit = !isQuiet ? TooMuch : now >= idleAt ? EnoughWhenIdle : Enough;
+        if (!isReleaseDue && Allocated - collectedAt < limit) return false;
+        idleAt = now + IdleInterval;
+        return true;
     }
 
     public void Collect()
     {
         collectedAt = Allocated;
-        GC.Collect(0, GCCollectionMode.Forced, blocking: true);
+        if (isReleaseDue) releaseAt = MonotonicTime.Never;
+        if (isReleaseDue && GC.GetTotalMemory(forceFullCollection: false) < MaxReleasedHeap)
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        else GC.Collect(0, GCCollectionMode.Forced, blocking: true);
     }
 }

@@ -13,6 +13,10 @@ internal sealed record LoopClocks(Func<ClusterTime> Now, Func<long> SuspendedMic
     /// <summary>CLOCK_MONOTONIC of this machine.</summary>
     public static MonotonicTime Monotonic => new(Stopwatch.GetTimestamp() / (Stopwatch.Frequency / 1_000_000));
 
+    /// <summary>The wait until the next poll; see <see cref="PollSchedule"/>.</summary>
+    public static TimeSpan UntilPoll(TimeSpan interval) =>
+        PollSchedule.UntilNext(Stopwatch.GetElapsedTime(0), interval);
+
     private static ClusterTime ReadNow() =>
         new(Monotonic, (DateTime.UtcNow.Ticks - UnixEpochTicks) / TimeSpan.TicksPerMillisecond);
 }

@@ -43,7 +43,7 @@ internal static unsafe class MemoryCeiling
     {
         while (true)
         {
-            Thread.Sleep(Interval);
+            Thread.Sleep(LoopClocks.UntilPoll(Interval));
             if (GC.GetTotalMemory(false) < threshold) continue;
             // Garbage does not count.
             GC.Collect();

@@ -80,7 +80,7 @@ internal sealed class BackgroundFileWriter : IDisposable
             prepare();
             foreach (var (name, content) in files)
             {
-                DurableFile.Replace(Path.Combine(directory, name), content, PrivateFile.Mode);
+                StateFile.Replace(Path.Combine(directory, name), content, PrivateFile.Mode);
                 lock (gate)
                     if (ReferenceEquals(unwritten.GetValueOrDefault(name), content)) unwritten.Remove(name);
             }

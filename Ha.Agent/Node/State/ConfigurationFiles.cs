@@ -40,7 +40,7 @@ internal static class ConfigurationFiles
         var findings = ImmutableArray.CreateBuilder<ConfigurationFinding>();
         var intents = ReadIntents(directory, findings);
         var path = DocumentPath(directory);
-        if (DurableFile.Read(path, MaxBytes) is not { } content)
+        if (StateFile.Read(path, MaxBytes) is not { } content)
         {
             var imported = bootstrap.Import();
             return new(DocumentCompiler.Compile(imported, bootstrap.HaCf.Nodes),
@@ -106,11 +106,11 @@ internal static class ConfigurationFiles
             {
                 var file = Path.Combine(folder, FileName(record));
                 kept.Add(file);
-                if (!File.Exists(file)) DurableFile.Replace(file, StoredConfiguration.Write(record), PrivateFile.Mode);
+                if (!File.Exists(file)) StateFile.Replace(file, StoredConfiguration.Write(record), PrivateFile.Mode);
             }
 
             if (history.Current is { } current)
-                DurableFile.Replace(DocumentPath(directory), ConfigurationText.Write(current.Document),
+                StateFile.Replace(DocumentPath(directory), ConfigurationText.Write(current.Document),
                     PrivateFile.Mode);
             foreach (var file in Directory.GetFiles(folder, "*.json"))
                 if (!kept.Contains(file)) File.Delete(file);
@@ -123,7 +123,7 @@ internal static class ConfigurationFiles
     }
 
     /// <exception cref="StateException">It could not be made durable.</exception>
-    public static void Write(string directory, ClusterIntents intents) => DurableFile.Replace(IntentsPath(directory),
+    public static void Write(string directory, ClusterIntents intents) => StateFile.Replace(IntentsPath(directory),
         JsonSerializer.SerializeToUtf8Bytes(intents, HaJson.Default.ClusterIntents), PrivateFile.Mode);
 
     // Two configurations can share a version number, so the name includes the hash.
@@ -137,7 +137,7 @@ internal static class ConfigurationFiles
         var files = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json") : [];
         foreach (var path in files.Order(StringComparer.Ordinal))
         {
-            if (DurableFile.Read(path, MaxBytes) is { } content && StoredConfiguration.Read(content) is { } record)
+            if (StateFile.Read(path, MaxBytes) is { } content && StoredConfiguration.Read(content) is { } record)
             {
                 known.Add(record);
                 continue;
@@ -164,7 +164,7 @@ internal static class ConfigurationFiles
         string directory, ImmutableArray<ConfigurationFinding>.Builder findings)
     {
         var path = IntentsPath(directory);
-        if (DurableFile.Read(path, MaxIntentBytes) is not { } content) return ClusterIntents.None;
+        if (StateFile.Read(path, MaxIntentBytes) is not { } content) return ClusterIntents.None;
         if (HaJson.Default.ClusterIntents.ParseOrDefault(content) is { } intents) return intents;
 
         findings.Add(new(FindingSeverity.Warning, path, 0, "", "the file cannot be read, so standby, maintenance mode "

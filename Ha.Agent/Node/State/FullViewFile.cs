@@ -11,14 +11,14 @@ internal sealed class FullViewFile(string path, string bootId)
     private const int MaxBytes = 64;
 
     public static FullViewFile Of(string runtimeDirectory) => new(Path.Combine(runtimeDirectory, "full-view"),
-        Encoding.ASCII.GetString(DurableFile.Read("/proc/sys/kernel/random/boot_id", MaxBytes) ?? []).Trim());
+        Encoding.ASCII.GetString(StateFile.Read("/proc/sys/kernel/random/boot_id", MaxBytes) ?? []).Trim());
 
     /// <summary>Whether a full view was recorded since boot; false if the file is unreadable.</summary>
     public bool Read()
     {
         try
         {
-            return bootId.Length > 0 && DurableFile.Read(path, MaxBytes) is { } content
+            return bootId.Length > 0 && StateFile.Read(path, MaxBytes) is { } content
                 && Encoding.ASCII.GetString(content).Trim() == bootId;
         }
         catch (StateException)
@@ -29,6 +29,6 @@ internal sealed class FullViewFile(string path, string bootId)
 
     public void Write()
     {
-        if (bootId.Length > 0) DurableFile.Replace(path, Encoding.ASCII.GetBytes(bootId + "\n"), PrivateFile.Mode);
+        if (bootId.Length > 0) StateFile.Replace(path, Encoding.ASCII.GetBytes(bootId + "\n"), PrivateFile.Mode);
     }
 }

@@ -58,7 +58,7 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
 
         try
         {
-            DurableFile.Replace(places[^1], Text((uint)next), PrivateFile.Mode);
+            StateFile.Replace(places[^1], Text((uint)next), PrivateFile.Mode);
         }
         catch (StateException refused)
         {
@@ -75,7 +75,7 @@ internal sealed class GenerationFile(string stateDirectory, string runtimeDirect
         byte[]? content;
         try
         {
-            content = DurableFile.Read(path, Digits + 1);
+            content = StateFile.Read(path, Digits + 1);
         }
         catch (StateException unreadable)
         {

@@ -46,7 +46,9 @@ internal sealed record StoredConfiguration
     }
 }
 
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true)]
 [JsonSerializable(typeof(StoredConfiguration))]
 [JsonSerializable(typeof(JsonElement))]
 internal sealed partial class StoredJson : JsonSerializerContext;

@@ -46,7 +46,7 @@ internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
     {
         try
         {
-            DurableFile.Replace(Path.Combine(runtimeDirectory, Name), content, PrivateFile.Mode);
+            StateFile.Replace(Path.Combine(runtimeDirectory, Name), content, PrivateFile.Mode);
         }
         catch (StateException refused)
         {
@@ -62,7 +62,7 @@ internal sealed class UuidFile(string stateDirectory, string runtimeDirectory)
         readable = true;
         try
         {
-            return DurableFile.Read(path, Length);
+            return StateFile.Read(path, Length);
         }
         catch (StateException unreadable)
         {

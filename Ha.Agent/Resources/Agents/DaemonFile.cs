@@ -1,3 +1,5 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Primitives;
 
@@ -49,10 +51,10 @@ internal static class DaemonFile
             }
 
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            var text = string.Concat(daemons.Select(static daemon => string.Create(
+                CultureInfo.InvariantCulture, $"{daemon.Mark.Value} {daemon.Id} {daemon.Started} {daemon.Group}\n")));
             // A partial list would turn a living daemon into an orphan.
-            File.WriteAllLines(path + ".new", daemons.Select(static daemon => string.Create(
-                CultureInfo.InvariantCulture, $"{daemon.Mark.Value} {daemon.Id} {daemon.Started} {daemon.Group}")));
-            File.Move(path + ".new", path, overwrite: true);
+            DurableFile.ReplaceWithoutSync(path, PrivateFile.Mode, file => file.Write(Encoding.ASCII.GetBytes(text)));
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

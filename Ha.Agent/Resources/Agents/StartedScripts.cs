@@ -67,7 +67,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
                     .ToImmutableArray());
             try
             {
-                DurableFile.Replace(
+                StateFile.Replace(
                     path, JsonSerializer.SerializeToUtf8Bytes(content, StartedJson.Default.StartedScriptsFile),
                     PrivateFile.Mode);
             }
@@ -84,7 +84,7 @@ internal sealed class StartedScripts(string? path = null, string boot = "")
         if (path is null) return found;
         try
         {
-            if (DurableFile.Read(path, MaxBytes) is not { } content
+            if (StateFile.Read(path, MaxBytes) is not { } content
                 || JsonSerializer.Deserialize(content, StartedJson.Default.StartedScriptsFile) is not { } file
                 || file.Boot != boot) return found;
             foreach (var one in file.Scripts)

@@ -8,6 +8,7 @@ namespace Ha.Core.Configuration.Documents;
 
 /// <summary>JSON of the document. <see cref="ConfigurationText"/> writes and reads it.</summary>
 [JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,

@@ -124,7 +124,8 @@ public sealed class ArchiveTests : IDisposable
     {
         File.WriteAllText(Saved, "earlier");
 
-        Assert.Throws<BackupException>(() => AtomicFile.Write(Saved, static _ => throw new IOException("disk full")));
+        Assert.Throws<BackupException>(
+            () => Archive.WriteFile(Saved, static _ => throw new IOException("disk full")));
 
         Assert.Equal("earlier", File.ReadAllText(Assert.Single(Directory.GetFiles(folder.Path))));
     }

@@ -55,7 +55,7 @@ internal sealed class CertificateCluster : TimeProvider, IDisposable
         Node = node, RuntimeDirectory = Folder.File(node), Blobs = Blobs, Committed = () => Content,
         LayoutOf = static _ => Layout, Submit = Submit, Find = id => rollouts.GetValueOrDefault(id),
         IsLeader = () => Leader == node, Services = () => Services, Warn = Warnings.Enqueue, Clock = this,
-        IsCoordinator = () => Leader == node, LegoPaths = [Folder.File("lego")],
+        IsCoordinator = () => Leader == node, LegoPaths = [Folder.File("lego")], UnusedServices = static () => [],
     };
 
     public string? Text(string path) => Content.Files.FirstOrDefault(file => file.Path == path) is { } found

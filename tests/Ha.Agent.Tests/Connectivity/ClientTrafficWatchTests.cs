@@ -44,6 +44,7 @@ public sealed class ClientTrafficWatchTests : IDisposable
             .. Enumerable.Range(0, more).Select(i => ($"more{i}", IPAddress.Parse($"10.80.{i / 200}.{i % 200}"))),
         ];
         using var watch = node.Run(() => new ClientTrafficWatch(() => watched, Post, warnings.Enqueue));
+        watch.Observe(mayBePartitioned: true);
 
         Wait.Until(() =>
         {

@@ -201,6 +201,7 @@ internal sealed class HaproxyBench : IDisposable
         var incarnation = new HaproxyInstances(new HaproxyContext(
             "s1", folder.File("run"), new ProgramRun(null, null), Environment, Posted.Enqueue)
         {
+            Evacuate = static _ => { },
             Turn = _ =>
             {
                 Looks++;

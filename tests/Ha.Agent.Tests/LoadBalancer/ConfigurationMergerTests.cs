@@ -123,7 +123,10 @@ public sealed class ConfigurationMergerTests : IDisposable
         cluster.Put(Site("x", 81));
         var live = cluster.Document.Version;
         Merge(Site("web"), Site("y", 82));
-        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static why => Assert.Fail(why.Text));
+        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static why => Assert.Fail(why.Text))
+        {
+            HasFailed = static _ => true,
+        };
 
         await rollback.RestoreAsync(new(ServiceCluster.Set, cluster.Document.Version, live, []));
         cluster.Put(Site("z", 83));

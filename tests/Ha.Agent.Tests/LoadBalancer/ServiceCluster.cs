@@ -51,7 +51,7 @@ internal sealed class ServiceCluster : IDisposable
             RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
             CheckNewAddress = static address => address.GetAddressBytes()[0] == 10 ? "outside the subnets" : null,
             CheckServers = (_, service, _) => [.. service.Servers.Select(server => CheckedServer(server.Address))],
-            SelinuxDirectory = Folder.File("selinux"),
+            SelinuxDirectory = Folder.File("selinux"), States = static () => [],
             NodeAddresses = static () => [IPAddress.Parse("192.0.2.202"), IPAddress.Parse("fd00::202")],
         };
         generator = new(Host,

@@ -258,7 +258,10 @@ public sealed class ServiceRequestTests : IDisposable
         Assert.Contains(failed.Orders, order => order.Then == vip.Id && order.Kind == OrderKind.Optional);
         Assert.Contains(failed.Locations, location => location.Resource == vip.Id && location.Node == "s1");
         Assert.Equal(vip.Id, Assert.Single(failed.Checks).Effect?.Group);
-        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static note => Assert.Fail(note.Text));
+        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static note => Assert.Fail(note.Text))
+        {
+            HasFailed = static _ => true,
+        };
 
         await rollback.RestoreAsync(new(Set, failed.Version, live.Version, []));
         Assert.Empty(ConfigurationDiff.Between(live, cluster.Document));

@@ -45,7 +45,7 @@ internal sealed class MergeAgent : IDisposable
             Unavailable = () => Obstacle is { } cause ? new() { Kind = ChangeRejectionKind.Unavailable, Detail = cause }
                 : null,
             RolloutOf = (_, version) => RolloutOf(version), NodeAddresses = static () => Array.Empty<IPAddress>(),
-            CheckNewAddress = static _ => null,
+            CheckNewAddress = static _ => null, States = static () => [],
         };
         var generator = new ServiceGenerator(services, static (_, known) => known);
         var planner = new ServicePlanner(services, generator, cluster.Facts);

@@ -31,7 +31,7 @@ public sealed class PeerSolicitorTests : IDisposable
         (routes, solicitor) = hosts.One.Run(() =>
         {
             var opened = new RouteSocket();
-            return (opened, new PeerSolicitor(Media, Keepalive, opened));
+            return (opened, new PeerSolicitor(Media, Keepalive, opened) { IsSilenceExpected = static () => false });
         });
     }
 
@@ -121,7 +121,8 @@ public sealed class PeerSolicitorTests : IDisposable
     {
         ImmutableArray<MediumDefinition> odd =
             [new UnicastMedium("eth0", "10.77.0.1", 694), new UnicastMedium("eth9", "10.77.0.2", 694)];
-        using var pending = hosts.One.Run(() => new PeerSolicitor(odd, Keepalive, routes));
+        using var pending = hosts.One.Run(
+            () => new PeerSolicitor(odd, Keepalive, routes) { IsSilenceExpected = static () => false });
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
         pending.SolicitSilentPeers(now);

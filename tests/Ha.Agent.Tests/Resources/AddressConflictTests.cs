@@ -8,6 +8,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Tests.Resources;
 
@@ -31,11 +32,17 @@ public sealed class AddressConflictTests : IDisposable
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer()));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
             announcer, ["eth0"],
-            new KeeperCallbacks(() => true, posted.Enqueue) { NodeOf = _ => node, IsDeaf = name => name == "deaf" },
+            KeeperParts.Callbacks(() => true, posted.Enqueue) with { Peers = new(Cluster) },
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
-        addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
+        addresses = KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper);
         foreignMac = Text(LinkOfTwo().HardwareAddress.Span);
     }
+
+    // The other host is a node only if the test names it.
+    private ClusterSnapshot Cluster() => ExampleCluster.Snapshot() with
+    {
+        Nodes = node is { } name ? [KeeperParts.Peer(name, foreignMac) with { IsDeaf = name == "deaf" }] : [],
+    };
 
     public void Dispose()
     {

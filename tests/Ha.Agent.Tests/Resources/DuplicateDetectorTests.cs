@@ -22,9 +22,9 @@ public sealed class DuplicateDetectorTests
     private MonotonicTime now;
 
     public DuplicateDetectorTests() => detector = new DuplicateDetector(
-        new KeeperCallbacks(() => true, _ => Assert.Fail("the engine must not be involved"))
+        KeeperParts.Callbacks(() => true, _ => Assert.Fail("the engine must not be involved")) with
         {
-            Cluster = () => cluster, NodeOf = hardware => hardware == Peer ? "s2" : null, HardwareOf = _ => [Peer],
+            Peers = new(() => cluster with { Nodes = [cluster.Nodes[0], cluster.Nodes[1] with { Hardware = [Peer] }] }),
         },
         probed.AddRange, hardware => hardware is Own or OwnSecond);
 

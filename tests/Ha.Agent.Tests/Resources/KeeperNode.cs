@@ -7,6 +7,7 @@ using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Hosts;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Scheduling;
@@ -41,14 +42,15 @@ internal sealed class KeeperNode : IDisposable
         service = Listen(Host);
         See("1", "2");
         clients = new ClientWatch(publication, Post);
-        keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperCallbacks(() => true, Posted.Enqueue)
+        var callbacks = KeeperParts.Callbacks(() => true, Posted.Enqueue);
+        keeper = Host.Run(() => new VirtualIpKeeper(announcer, [], callbacks with
         {
             IsServedOn = static _ => true, Paths = new ClientPaths(folder.File("paths"), RunNft),
-            HardwareOf = node => KnowsHardware ? [$"02:00:00:00:00:0{node}"] : [],
+            Peers = new(Cluster),
             FindObstacle = _ => Obstacle, Changed = clients.Changed, AbandonClients = clients.Abandon,
         }));
         Host.Run(() => clients.Start(() => keeper.Managed));
-        addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
+        addresses = KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper);
     }
 
     public TestHost Host { get; } = new();
@@ -116,6 +118,21 @@ internal sealed class KeeperNode : IDisposable
             View = new ViewSnapshot($"{members.Length}", members[0], [.. members]),
             Nodes = [cluster.Nodes[1] with { Name = name == "1" ? "2" : "1", IsLocal = false }],
         });
+    }
+
+    // Every node that has had an address still drains its connections.
+    private ClusterSnapshot Cluster()
+    {
+        var (cluster, names) = (ExampleCluster.Snapshot(), (string[])["1", "2", "3"]);
+        var draining = names.Select(static node =>
+            new ResourceOnNode(node, ResourceState.Stopped, "") { Drain = new(1, DateTimeOffset.MaxValue) });
+        return cluster with
+        {
+            Nodes = [.. names.Where(node => node != name)
+                .Select(node => KeeperParts.Peer(node, KnowsHardware ? [$"02:00:00:00:00:0{node}"] : []))],
+            Groups = [cluster.Groups[0] with { Resources = [.. keeper.Managed.Select(vip =>
+                cluster.Groups[0].Resources[0] with { Id = vip.Resource, Nodes = [.. draining] })] }],
+        };
     }
 
     public void Dispose()

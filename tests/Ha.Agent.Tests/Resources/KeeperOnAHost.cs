@@ -35,14 +35,14 @@ public abstract class KeeperOnAHost : IDisposable
     {
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer(() => mayClaim)));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], new KeeperCallbacks(() => mayClaim, Post)
+            announcer, ["eth0"], KeeperParts.Callbacks(() => mayClaim, Post) with
             {
                 ReturnDelay = _ => returnDelay, Paths = new ClientPaths(folder.File("paths")),
             },
             // As in the agent: a busy machine must not keep it from renewing a lease of a second.
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
         keeper.Guard([Address, "fd77::100"]);
-        addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
+        addresses = KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper);
     }
 
     public void Dispose()

@@ -26,9 +26,9 @@ public sealed class LocalResourcesTests : IDisposable
     public LocalResourcesTests()
     {
         (routes, announcer) = host.Run(() => (new RouteSocket(), new ArpAnnouncer()));
-        keeper = host.Run(() => new VirtualIpKeeper(announcer, [], new KeeperCallbacks(() => true, _ => { })));
+        keeper = host.Run(() => new VirtualIpKeeper(announcer, [], KeeperParts.Callbacks(() => true, _ => { })));
         resources = new LocalResources(
-            new VirtualIps(new VirtualIpResource(routes, announcer), keeper),
+            KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper),
             new AgentClasses(folder.Environment, folder.Programs), end =>
             {
                 threads[end.Number] = Environment.CurrentManagedThreadId;

@@ -35,8 +35,8 @@ public sealed class VirtualIpSpeedTests : IDisposable
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer()));
         hosts.One.Run(() => RealTime.ScheduleCallingThread(1));
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], new KeeperCallbacks(() => true, _ => { })));
-        addresses = new VirtualIps(new VirtualIpResource(routes, announcer), keeper);
+            announcer, ["eth0"], KeeperParts.Callbacks(() => true, _ => { })));
+        addresses = KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper);
     }
 
     public void Dispose()

@@ -2,40 +2,20 @@ using Ha.Agent.Linux.Interop;
 
 namespace Ha.Agent.Node.State;
 
-/// <summary>Small files that are replaced atomically, even across a crash or power loss.</summary>
-internal static class DurableFile
+/// <summary>The agent's small files. An error names its remedy.</summary>
+internal static class StateFile
 {
-    /// <summary>Replaces a file: temporary file, fsync, rename, fsync of the directory.</summary>
-    /// <exception cref="StateException">The write failed; the old content remains.</exception>
-    public static void Replace(string path, ReadOnlySpan<byte> content, UnixFileMode mode)
+    /// <exception cref="StateException">The write failed.</exception>
+    public static void Replace(string path, byte[] content, UnixFileMode mode)
     {
-        var temporary = path + ".new";
         try
         {
-            var options = new FileStreamOptions
-            {
-                Mode = FileMode.Create, Access = FileAccess.Write, UnixCreateMode = mode, BufferSize = 0,
-            };
-            using (var stream = new FileStream(temporary, options))
-            {
-                stream.Write(content);
-                stream.Flush(flushToDisk: true);
-            }
-
-            File.Move(temporary, path, overwrite: true);
+            DurableFile.Replace(path, mode, file => file.Write(content));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new StateException($"{path} cannot be written: {failure.Message}; free space on its file system, or "
                 + "make the directory writable by the agent", failure);
-        }
-
-        var directory = Path.GetDirectoryName(Path.GetFullPath(path))!;
-        var errno = Libc.SyncDirectory(directory);
-        if (errno != Errno.None)
-        {
-            throw new StateException(
-                $"{directory} cannot be synced to disk: {Errno.Text(errno)}; check the disk (dmesg)");
         }
     }
 

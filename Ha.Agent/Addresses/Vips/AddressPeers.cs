@@ -1,0 +1,33 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>What the keeper of the virtual IPs reads from the latest snapshot about the nodes.</summary>
+internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
+{
+    /// <summary>Null before the first snapshot.</summary>
+    public ClusterSnapshot? Cluster() => cluster();
+
+    /// <summary>The other node with a MAC address; null for any other host.</summary>
+    public string? NodeOf(string hardware) =>
+        cluster()?.Nodes.FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;
+
+    /// <summary>The MAC addresses of a node; empty if they are unknown.</summary>
+    public ImmutableArray<string> HardwareOf(string node) => Find(node)?.Hardware ?? [];
+
+    /// <summary>Whether a node still drains the connections of a virtual IP.</summary>
+    public bool HasClients(string node, string resource) =>
+        cluster()?.Groups.SelectMany(static group => group.Resources).FirstOrDefault(other => other.Id == resource)
+            ?.Nodes.FirstOrDefault(state => state.Node == node)?.Drain is not null;
+
+    public bool IsGone(string node) => Find(node) is { State: NodeState.Dead or NodeState.Left };
+
+    /// <summary>Whether a node receives no packets at all.</summary>
+    public bool IsDeaf(string node) => Find(node) is { IsDeaf: true };
+
+    /// <summary>Whether this node is shutting down.</summary>
+    public bool IsLeaving() => cluster()?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving })
+        == true;
+
+    private NodeSnapshot? Find(string name) => cluster()?.Nodes.FirstOrDefault(node => node.Name == name);
+}
