@@ -17,6 +17,7 @@ namespace Ha.Api;
 
 /// <summary>JSON metadata for ha-api's own types; the shared types are in HaJson.</summary>
 [JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(StoredToken))]

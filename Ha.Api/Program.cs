@@ -43,7 +43,7 @@ internal static class Program
     {
         var parts = builder.Services;
         ApiJson.AddTo(parts);
-        RequestLimits.AddTo(builder, options);
+        RequestLimits.AddTo(builder);
         TlsCertificate.AddTo(builder, options);
         BearerAuthentication.AddTo(parts);
         UserParts.AddTo(parts);
@@ -62,17 +62,16 @@ internal static class Program
         LoadBalancerRoutes.AddTo(parts);
         WebhookParts.AddTo(parts);
         AlertSetupParts.AddTo(parts);
-        OpenApiDocument.AddTo(parts);
 
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseStateHeaders();
         app.UseProblems();
-        app.UseOpenApiDocument();
+        app.UseOpenApiDocument(parts);
         app.UseAuthentication();
         app.Use(AuditLog.NoteAsync);
         app.Use(ConnectionSlot.NoteAsync);
-        app.UseRateLimiter();
+        app.UseRequestRate(options);
         app.UseAuthorization();
         app.UseLargeRequests();
         app.Use(static (context, next) => context.Request.Path == ApiOptions.HubPath

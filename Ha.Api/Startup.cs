@@ -64,8 +64,9 @@ internal static class Startup
     /// <summary>The command line overrides the environment, which overrides the files.</summary>
     internal static (WebApplicationBuilder Builder, ApiOptions Options) Configure(CommandLine line, TextWriter output)
     {
-        var builder = WebApplication.CreateBuilder(
+        var builder = WebApplication.CreateSlimBuilder(
             new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
+        builder.WebHost.UseKestrelHttpsConfiguration();
         foreach (var file in builder.Configuration.Sources.OfType<JsonConfigurationSource>())
             file.ReloadOnChange = false; // nothing here is read again, and each watch costs an inotify instance
         if (Environment.GetEnvironmentVariable(InstalledService.TokenFileVariable) is { Length: > 0 } tokenFile)

@@ -138,7 +138,7 @@ public sealed class AlertServiceTests : IAsyncLifetime
         EventSeverity severity = EventSeverity.Error, string query = "", string secret = "")
     {
         using var request = new WebhookRequest(
-            new TargetGuard(new WebhookOptions { AllowLoopback = true }, static () => []), TimeProvider.System);
+            Guards.Of(new WebhookOptions { AllowLoopback = true }, static () => []), TimeProvider.System);
         var webhook = new SharedWebhook(
             "wh-1", mock.Origin + PathOf(format) + query, secret, true, null, severity, "[]", 0, 0) { Format = format };
         var message = new WebhookMessage

@@ -74,7 +74,7 @@ internal sealed class AuditCluster : TimeProvider, IDisposable
         private readonly AuditCluster cluster;
         private readonly string path;
         private readonly (int MaxEntries, int Days) retention;
-        private SqliteFile<AuditContext> file = null!;
+        private ModelledFile<AuditContext> file = null!;
 
         public Node(AuditCluster cluster, string name, string path, int maxEntries, int days)
         {
@@ -132,7 +132,7 @@ internal sealed class AuditCluster : TimeProvider, IDisposable
 
         private void Start()
         {
-            file = new(path, static options => new AuditContext(options), cluster, NullLogger.Instance);
+            file = new(path, AuditMigrations.All, cluster, NullLogger.Instance);
             Store = new(file, new() { HistoryDays = retention.Days }, cluster)
             {
                 MaxEntries = retention.MaxEntries, MaxMinorEntries = retention.MaxEntries,

@@ -22,7 +22,7 @@ public sealed class CheckInTests : IAsyncLifetime, IDisposable
 
     public CheckInTests()
     {
-        request = new(new TargetGuard(options, static () => []), node);
+        request = new(Guards.Of(options, static () => []), node);
         last = new(node.Agent, node);
         sender = new(node.Store, last, request, node.Agent, node, NullLogger<CheckInSender>.Instance);
     }

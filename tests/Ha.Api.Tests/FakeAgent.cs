@@ -42,6 +42,9 @@ internal sealed class FakeAgent : IAsyncDisposable
     /// <summary>What the node's own HAProxies are found to do.</summary>
     public ImmutableArray<HaproxyStatus> Haproxies { get; set; } = [];
 
+    /// <summary>What an HAProxy runs whose file has changed.</summary>
+    public string? LoadedHaproxyText { get; set; }
+
     /// <summary>Which HAProxy was reloaded, and for whom.</summary>
     public List<(string Resource, string? Actor)> Reloads { get; } = [];
 
@@ -256,6 +259,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                         ? new ControlReply { Id = request.Id, Answer = response } : null;
                 case ControlMethod.Haproxy:
                     return new ControlReply { Id = request.Id, Haproxy = Haproxies };
+                case ControlMethod.HaproxyTexts:
+                    return new ControlReply { Id = request.Id, HaproxyTexts = [.. Haproxies.Select(TextsOf)] };
                 case ControlMethod.HaproxyReload:
                     Reloads.Add((request.Resource!, request.Actor));
                     return new ControlReply { Id = request.Id, Error = ReloadProblem };
@@ -379,5 +384,13 @@ internal sealed class FakeAgent : IAsyncDisposable
         listener.Dispose();
         File.Delete(path);
         stop.Dispose();
+    }
+
+    private HaproxyTexts TextsOf(HaproxyStatus status)
+    {
+        var file = status.Configuration.Path;
+        return new(status.Node, status.Resource, status.Configuration,
+            new(File.Exists(file) ? [new(file, File.ReadAllText(file))] : []),
+            LoadedHaproxyText is { } loaded ? new([new(file, loaded)]) : null);
     }
 }

@@ -1,8 +1,6 @@
-using Ha.Api.Rest.Documentation;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Swashbuckle.AspNetCore.Swagger;
 
 namespace Ha.Api.Tests;
 
@@ -14,16 +12,5 @@ public sealed class FootprintTests(SharedApi shared)
     public void DataProtection_IsNotRegistered() => Assert.Null(shared.Api.Parts.GetService<IDataProtectionProvider>());
 
     [Fact]
-    public async Task OrdinaryRequest_DoesNotResolveTheOpenApiGenerator()
-    {
-        await using var noServices = new ServiceCollection().BuildServiceProvider();
-        var app = new ApplicationBuilder(shared.Api.Parts);
-        app.UseOpenApiDocument();
-        app.Run(static _ => Task.CompletedTask);
-        var request = new DefaultHttpContext { RequestServices = noServices, Request = { Path = "/api/v1/cluster" } };
-
-        await app.Build()(request);
-
-        Assert.Equal(StatusCodes.Status200OK, request.Response.StatusCode);
-    }
+    public void OpenApiGenerator_IsNotRegistered() => Assert.Null(shared.Api.Parts.GetService<ISwaggerProvider>());
 }

@@ -1,7 +1,6 @@
 using Ha.Api.LoadBalancing.Haproxy;
 using Ha.Core.Masking;
 using Ha.Core.Primitives;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;
 
@@ -47,8 +46,7 @@ public sealed class HaproxyFilesTests : IDisposable
         await using var api = await ApiApplication.StartAsync();
         Prepare(api, null, "s1", Status("s1", file, "aaaa"));
         await StateOfAsync(api);
-        await Until.TrueAsync(
-            () => api.Parts.GetRequiredService<LoadedTexts>().Of(api.Agent.Haproxies[0]) is not null, "it was seen");
+        api.Agent.LoadedHaproxyText = Common;
 
         await WriteAsync("haproxy.cfg", Common + "    stats auth anna:hunter2\n");
         api.Agent.Haproxies = [Status("s1", file, "bbbb", isLoaded: false)];
@@ -60,35 +58,25 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Fact]
-    public async Task FileThatChangedAfterTheAgentsCheck_IsNotTakenForTheLoadedText()
+    public async Task LoadedTextIsUnknown_ARemarkReplacesTheLines()
     {
-        var file = await WriteAsync("haproxy.cfg", Common);
         await using var api = await ApiApplication.StartAsync();
-        var loaded = api.Parts.GetRequiredService<LoadedTexts>();
-        var status = Status("s1", file, "aaaa");
+        Prepare(api, null, "s1", Status("s1", await WriteAsync("haproxy.cfg", Common), "bbbb", isLoaded: false));
+        await StateOfAsync(api);
 
-        loaded.Note(status with { Configuration = status.Configuration with { CheckedAt = DateTimeOffset.UnixEpoch } });
-        Assert.Null(loaded.Of(status));
+        var difference = Assert.Single(await LoadAsync(api));
 
-        loaded.Note(status);
-        await WriteAsync("haproxy.cfg", Common + "    default_backend copied-with-its-old-time\n");
-        loaded.Note(status);
-        Assert.Equal("    bind *:80", Assert.Single(loaded.Of(status)!.Files).Lines.Last(line => line.Length > 0));
+        Assert.Empty(difference.Lines);
+        Assert.NotNull(difference.Remark);
     }
 
     [Fact]
-    public async Task ConfigNamesAFileAndADirectory_AllTheirFilesAreRead_AndThePathsAreNoSecret()
+    public void ConfigNamesAFileAndADirectory_ThePathsAreNoSecret()
     {
-        var main = await WriteAsync("haproxy.cfg", Common);
-        var part = await WriteAsync("conf.d/app.cfg", "backend app\n");
-        await WriteAsync("conf.d/app.cfg.orig", "backend old\n");
-        File.SetLastWriteTimeUtc(part, DateTime.UtcNow.AddHours(1));
-        var config = $"{main} {directory}/conf.d";
+        const string Config = "/etc/haproxy/haproxy.cfg /etc/haproxy/conf.d";
 
-        Assert.Equal([main, part], ConfigurationText.Read(config).Files.Select(static file => file.Path));
-        Assert.Equal(File.GetLastWriteTimeUtc(part), ConfigurationText.WrittenAt(config).UtcDateTime);
-        Assert.Equal(config, SafeValues.Parameter("config", config));
-        Assert.Equal("***", SafeValues.Parameter("config", $"{main} hunter2"));
+        Assert.Equal(Config, SafeValues.Parameter("config", Config));
+        Assert.Equal("***", SafeValues.Parameter("config", "/etc/haproxy/haproxy.cfg hunter2"));
     }
 
     [Fact]

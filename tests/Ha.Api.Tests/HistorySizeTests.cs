@@ -44,20 +44,19 @@ public sealed class HistorySizeTests(SharedApi shared)
     [Fact]
     public void NewEvents_AreLookedUpAlongAnIndex_HoweverManyNodesReportThem()
     {
-        var plan = Plan(static history =>
-            HistoryProjection.Present(history, [.. Enumerable.Range(1, 160).Select(static node => $"s{node}/1/1")]));
+        var plan = Plan(HistoryProjection.Insert, parameters: 10);
 
-        Assert.StartsWith("SEARCH e USING COVERING INDEX IX_Events_EventId", plan[0], StringComparison.Ordinal);
+        Assert.Contains("SEARCH Events USING COVERING INDEX IX_Events_EventId (EventId=?)", plan);
     }
 
     [Fact]
     public void TheOldest_AreFoundAlongAnIndex()
     {
-        var tooOld = Plan(static history => HistoryProjection.TooOld(history, DateTimeOffset.UnixEpoch));
-        var surplus = Plan(static history => HistoryProjection.Surplus(history, 100_000_000));
+        var (tooOld, surplus) = (Plan(HistoryProjection.TooOld, 1), Plan(HistoryProjection.Surplus, 1));
 
-        Assert.Equal("SEARCH e USING INDEX IX_Events_AtMicroseconds (AtMicroseconds<?)", Assert.Single(tooOld));
-        Assert.Equal("SEARCH e USING INTEGER PRIMARY KEY (rowid<?)", Assert.Single(surplus));
+        Assert.Equal(["SEARCH Events USING COVERING INDEX IX_Events_AtMicroseconds (AtMicroseconds<?)"], tooOld);
+        Assert.Equal("SEARCH Events USING INTEGER PRIMARY KEY (rowid<?)", surplus[0]);
+        Assert.DoesNotContain(surplus, static step => step.StartsWith("SCAN", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -83,8 +82,13 @@ public sealed class HistorySizeTests(SharedApi shared)
 
     private static string[]? Word(string? word) => word is null ? null : [word];
 
+    private List<string> Plan(string sql, int parameters) =>
+        shared.Api.Parts.GetRequiredService<ModelledFile<HistoryContext>>().Run(history => history
+            .Rows($"EXPLAIN QUERY PLAN {sql}", new object[parameters])
+            .Select(static step => step.GetString(3)).ToList());
+
     private List<string> Plan(Func<HistoryContext, IQueryable> query) =>
-        shared.Api.Parts.GetRequiredService<SqliteFile<HistoryContext>>().Use(history =>
+        shared.Api.Parts.GetRequiredService<ModelledFile<HistoryContext>>().Use(history =>
         {
             history.Database.OpenConnection();
             using DbCommand command = query(history).CreateDbCommand();

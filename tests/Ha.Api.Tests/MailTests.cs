@@ -149,7 +149,7 @@ public sealed class MailTests : IDisposable
         using var made = await api.Client.PostAsync(
             "/api/v1/webhooks", CommandTests.Json("""{"url":"mailto:night@example.com","format":"mail"}"""));
         var id = (await made.Content.ReadFromJsonAsync(ApiJson.Shared.Webhook))!.Id;
-        api.Parts.GetRequiredService<SqliteFile<WebhooksContext>>().Use(outbox =>
+        api.Parts.GetRequiredService<ModelledFile<WebhooksContext>>().Use(outbox =>
         {
             outbox.Deliveries.Add(new()
             {
@@ -206,7 +206,7 @@ public sealed class MailTests : IDisposable
             api, "mail-server", JsonSerializer.Serialize(settings, HaJson.Default.MailServerSettings));
 
     private Task<WebhookResponse> SendAsync(string to = "night@example.com") =>
-        new MailRequest(options, node.Store, new TargetGuard(options, static () => []))
+        new MailRequest(options, node.Store, Guards.Of(options, static () => []))
             .SendAsync($"mailto:{to}", "s1/5/1", "❌ node s1 is dead", CancellationToken.None);
 
     private async Task<MailServerSettings> ClusterServerAsync() => options.NodeMailServer()! with

@@ -1,9 +1,9 @@
+using System.Text.Json;
 using Ha.Api.Access.Audit;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Cluster.History;
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Monitoring.Incidents;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
@@ -14,56 +14,95 @@ public sealed class MigrationTests
     [Fact]
     public void HandWrittenMigrations_MakeWhatTheModelSays()
     {
-        Compare<HistoryContext>(options => new HistoryContext(options));
-        Compare<OperationsContext>(options => new OperationsContext(options));
-        Compare<IncidentsContext>(options => new IncidentsContext(options));
-        Compare<AuditContext>(options => new AuditContext(options));
-        Compare<WebhooksContext>(options => new WebhooksContext(options));
+        Compare<HistoryContext>(options => new(options), HistoryMigrations.All);
+        Compare<OperationsContext>(options => new(options), OperationsMigrations.All);
+        Compare<AuditContext>(options => new(options), AuditMigrations.All);
+        Compare<WebhooksContext>(options => new(options), WebhooksMigrations.All);
     }
 
     [Fact]
-    public void AppliedMigrations_AreCompleteOnlyWhenNoneIsMissing()
+    public void Migration_RunsOnce_AndOneThatFailsChangesNothing()
     {
-        using var connection = new SqliteConnection("Data Source=:memory:");
-        connection.Open();
-        using var context = new HistoryContext(
-            new DbContextOptionsBuilder<HistoryContext>().UseSqlite(connection).Options);
-        Assert.False(AppliedMigrations.AreComplete(context));
+        using var database = Open();
+        Migration first = new("1", "CREATE TABLE A (X); INSERT INTO A VALUES (1)");
+        Migration.Apply(database, [first]);
 
-        context.Database.Migrate();
-        Assert.True(AppliedMigrations.AreComplete(context));
+        Assert.Throws<SqliteException>(
+            () => Migration.Apply(database, [first, new("2", "INSERT INTO A VALUES (2); INSERT INTO B VALUES (1)")]));
+        Migration.Apply(database, [first, new("2", "INSERT INTO A VALUES (3)")]);
 
-        context.Database.ExecuteSqlRaw("DELETE FROM __EFMigrationsHistory WHERE MigrationId = '0002_FiltersByTime'");
-        Assert.False(AppliedMigrations.AreComplete(context));
+        Assert.Equal([1, 3], database.Rows("SELECT X FROM A").Select(static row => row.GetInt32(0)));
     }
 
-    private static void Compare<T>(Func<DbContextOptions<T>, T> create) where T : DbContext
+    [Fact]
+    public void AppliedMigrations_AreVisibleToEfCore_WhichOlderReleasesMigrateWith()
     {
-        var directory = Directory.CreateTempSubdirectory("ha-api-");
-        var migrated = Shape(directory, "migrated.db", create, context => context.Database.Migrate());
-        var modelled = Shape(directory, "modelled.db", create, context => context.Database.EnsureCreated());
-        directory.Delete(recursive: true);
-        Assert.NotEmpty(modelled);
-        Assert.Equal(modelled, migrated);
+        using var database = Open();
+        Migration.Apply(database, HistoryMigrations.All);
+
+        using var context = new HistoryContext(OptionsOf<HistoryContext>(database));
+
+        Assert.Equal(["0001_Events", "0002_FiltersByTime"], context.Database.GetAppliedMigrations());
     }
 
-    private static List<string> Shape<T>(
-        DirectoryInfo directory, string name, Func<DbContextOptions<T>, T> create, Action<T> make) where T : DbContext
+    [Fact]
+    public void ReceiversReadWithPlainSql_HaveEveryFieldOfTheModel()
     {
-        var path = Path.Combine(directory.FullName, name);
-        using var context = create(new DbContextOptionsBuilder<T>()
-            .UseSqlite($"Data Source={path};Pooling=False").Options);
-        make(context);
-        return [.. context.Database.SqlQueryRaw<string>(
+        using var database = Open();
+        Migration.Apply(database, WebhooksMigrations.All);
+        using var context = new WebhooksContext(OptionsOf<WebhooksContext>(database));
+        foreach (var type in (Type[])[typeof(WebhookRow), typeof(ServiceWebhookRow)])
+        {
+            var row = Activator.CreateInstance(type)!;
+            foreach (var (at, field) in type.GetProperties().Where(static field => field.CanWrite).Index())
+                field.SetValue(row, SampleOf(field.PropertyType, $"{type.Name} {field.Name}", at + 1));
+            context.Add(row);
+        }
+
+        context.SaveChanges();
+
+        Assert.Equal(context.Webhooks.AsNoTracking().AsEnumerable().Select(Fields).Order(StringComparer.Ordinal),
+            StoredReceivers.Read(database).Select(Fields).Order(StringComparer.Ordinal));
+        static string Fields(WebhookRow row) => JsonSerializer.Serialize(row);
+    }
+
+    private static object SampleOf(Type type, string text, long number) => type == typeof(string) ? text
+        : type == typeof(bool) ? true
+        : type == typeof(long) ? number : Enum.ToObject(Nullable.GetUnderlyingType(type) ?? type, 1);
+
+    private static SqliteConnection Open()
+    {
+        var database = new SqliteConnection("Data Source=:memory:");
+        database.Open();
+        return database;
+    }
+
+    private static DbContextOptions<T> OptionsOf<T>(SqliteConnection database) where T : DbContext =>
+        new DbContextOptionsBuilder<T>().UseSqlite(database).Options;
+
+    // A table that only plain SQL uses has no model.
+    private static void Compare<T>(Func<DbContextOptions<T>, T> create, IEnumerable<Migration> migrations)
+        where T : DbContext
+    {
+        using SqliteConnection migrated = Open(), modelled = Open();
+        Migration.Apply(migrated, migrations);
+        using var context = create(OptionsOf<T>(modelled));
+        context.Database.EnsureCreated();
+        Assert.NotEmpty(context.Model.GetEntityTypes());
+        Assert.All(context.Model.GetEntityTypes().Select(static entity => entity.GetTableName()!),
+            table => Assert.Equal(Shape(modelled, table), Shape(migrated, table)));
+    }
+
+    private static List<string> Shape(SqliteConnection database, string table) =>
+    [
+        .. database.Rows(
             """
-            SELECT m.name || '.' || c.name || ' ' || c.type || ' ' || c."notnull" || ' ' || c.pk AS Value
-            FROM sqlite_master m JOIN pragma_table_info(m.name) c
-            WHERE m.type = 'table' AND m.name NOT LIKE '%EFMigrations%' AND m.name NOT LIKE 'sqlite_%'
+            SELECT name || ' ' || type || ' ' || "notnull" || ' ' || pk FROM pragma_table_info($0)
             UNION ALL
-            SELECT m.name || ' on ' || m.tbl_name || ' (' || group_concat(i.name) || ')' AS Value
+            SELECT m.name || ' (' || group_concat(i.name) || ')'
             FROM sqlite_master m JOIN pragma_index_info(m.name) i
-            WHERE m.type = 'index' AND m.name NOT LIKE 'sqlite_%' GROUP BY m.name
+            WHERE m.type = 'index' AND m.tbl_name = $0 AND m.name NOT LIKE 'sqlite_%' GROUP BY m.name
             ORDER BY 1
-            """).ToList()];
-    }
+            """, table).Select(static row => row.GetString(0)),
+    ];
 }

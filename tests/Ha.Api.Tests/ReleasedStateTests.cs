@@ -112,14 +112,14 @@ public sealed class ReleasedStateTests
         var directory = Directory.CreateDirectory(Path.GetDirectoryName(node.Path)!).FullName;
         foreach (var name in (string[])["statistics.db", "incidents.db"])
             File.Copy(Path.Combine(StateOf("0ed38202"), name), Path.Combine(directory, name));
-        using var incidents = new SqliteFile<IncidentsContext>(
-            Path.Combine(directory, "incidents.db"), static options => new(options), node, NullLogger.Instance);
+        using var incidents = new ArchiveFile(
+            new() { StateDirectory = Path.GetDirectoryName(directory)! }, node, NullLogger<ArchiveFile>.Instance);
         var range = StatisticsRange.All[0];
 
         var owners = Assert.Single(node.Reader.Owners(range).Items).Periods;
         var servers = node.Reader.Report(StatisticsSubject.Service("shop"), range).Series
             .Single(static series => series.Metric == StatisticsMetric.Servers);
-        var archive = incidents.Use(static database => database.Load());
+        var archive = incidents.Load();
 
         Assert.Equal(["s1", "s2"], node.Store.Origins().Order());
         Assert.Equal((1798553230, 1798553340), (owners[0].From.ToUnixTimeSeconds(), owners[^1].To.ToUnixTimeSeconds()));

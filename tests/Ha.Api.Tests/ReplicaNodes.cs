@@ -45,14 +45,14 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
 {
     private readonly OutboxSignal signal = new();
     private readonly AgentClient agent;
-    private readonly SqliteFile<WebhooksContext> file;
+    private readonly ModelledFile<WebhooksContext> file;
     private UserReplicator people;
     private SharedWebhooks webhooks;
 
     public CurrentNode(string name) : base(name)
     {
         agent = new(Options, TimeProvider.System, NullLogger<AgentClient>.Instance);
-        file = new(Options.OwnFile("webhooks.db"), static db => new(db), TimeProvider.System, NullLogger.Instance);
+        file = new(Options.OwnFile("webhooks.db"), WebhooksMigrations.All, TimeProvider.System, NullLogger.Instance);
         (Store, people, webhooks) = Open();
     }
 

@@ -21,7 +21,7 @@ public sealed class TargetGuardTests
     [InlineData("224.0.0.1", true, false)]
     public void Addresses_AreAllowedByTheirNetwork(string address, bool allowPrivate, bool allowed)
     {
-        var guard = new TargetGuard(
+        var guard = Guards.Of(
             new WebhookOptions { AllowPrivateNetworks = allowPrivate }, static () => []);
 
         Assert.Equal(allowed, guard.WhyRefused(IPAddress.Parse(address)) is null);
@@ -31,8 +31,8 @@ public sealed class TargetGuardTests
     public void OwnAndVirtualAddresses_AreThisMachine()
     {
         string[] virtualAddresses = ["192.168.1.100", "fd00::100"];
-        var guard = new TargetGuard(new WebhookOptions(), () => virtualAddresses);
-        var allowing = new TargetGuard(new WebhookOptions { AllowLoopback = true }, () => virtualAddresses);
+        var guard = Guards.Of(new WebhookOptions(), () => virtualAddresses);
+        var allowing = Guards.Of(new WebhookOptions { AllowLoopback = true }, () => virtualAddresses);
 
         // Some of a machine's own addresses are never sent to.
         var own = NetworkInterface.GetAllNetworkInterfaces()
@@ -51,7 +51,7 @@ public sealed class TargetGuardTests
     public async Task NameThatLeadsToThisMachine_IsRefusedWhereTheConnectionIsMade()
     {
         await using var receiver = await Receiver.StartAsync();
-        var guard = new TargetGuard(new WebhookOptions(), static () => []);
+        var guard = Guards.Of(new WebhookOptions(), static () => []);
         using var request = new WebhookRequest(guard, TimeProvider.System);
         var webhook = new WebhookRow
         {

@@ -143,6 +143,6 @@ public sealed partial class WebhookTests
     }
 
     private static IEnumerable<string> Rejected(WebhookSettings settings) => WebhookValidation
-        .Check(settings, stored: null, new TargetGuard(new WebhookOptions { AllowLoopback = true }, static () => []))
+        .Check(settings, stored: null, Guards.Of(new WebhookOptions { AllowLoopback = true }, static () => []))
         .Select(error => error.Pointer);
 }

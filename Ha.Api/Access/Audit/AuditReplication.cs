@@ -1,6 +1,5 @@
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
-using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
 
@@ -14,7 +13,7 @@ internal sealed class AuditReplication(
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan FaultLogInterval = TimeSpan.FromMinutes(5);
 
-    private readonly Signal published = new();
+    private volatile AgentListener? mailbox;
     private int interruptions;
     private long? faultLoggedAt;
 
@@ -22,26 +21,17 @@ internal sealed class AuditReplication(
     public void Publish(AuditRow row)
     {
         exchange.Publish(row);
-        published.Raise();
-    }
-
-    public override void Dispose()
-    {
-        published.Dispose();
-        base.Dispose();
+        mailbox?.Interrupt();
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var listener = agent.Listen(eventCapacity: 0);
-        var (arrival, publication) = (Task.CompletedTask, Task.CompletedTask);
+        using var listener = mailbox = agent.Listen(eventCapacity: 0, PeerTopics.AuditEntries.Name);
         while (!stoppingToken.IsCancellationRequested)
         {
-            if (arrival.IsCompleted) arrival = listener.WaitAsync(IdleInterval, stoppingToken);
-            if (publication.IsCompleted) publication = published.WaitAsync(IdleInterval, stoppingToken);
-            if (await StepAsync(listener.Take().Messages, stoppingToken))
-                await Task.WhenAny(arrival, Task.Delay(BusyInterval, clock, stoppingToken));
-            else await Task.WhenAny(arrival, publication);
+            var isBusy = await StepAsync(listener.Take().Messages, stoppingToken);
+            await listener.WaitAsync(isBusy ? BusyInterval : Polling.UntilNext(IdleInterval), stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Threading.RateLimiting;
 using Ha.Api.Infrastructure.Hosting;
 
 namespace Ha.Api.Access.Security;
@@ -8,23 +7,18 @@ namespace Ha.Api.Access.Security;
 /// Counts invalid tokens per address. Beyond the limit they get 429 and are not logged. A valid token is always
 /// accepted, or an attacker could lock the operators out.
 /// </summary>
-internal sealed class RefusedTokens(ILogger<RefusedTokens> log) : IDisposable
+internal sealed class RefusedTokens(ILogger<RefusedTokens> log)
 {
     private const int AtOnce = 10;
     private static readonly TimeSpan OneMoreEach = TimeSpan.FromSeconds(6);
     private static readonly object WasTooMany = new();
 
-    private readonly PartitionedRateLimiter<string> limiter = PartitionedRateLimiter.Create<string, string>(address =>
-        RateLimitPartition.GetTokenBucketLimiter(address, _ => new TokenBucketRateLimiterOptions
-        {
-            TokenLimit = AtOnce, TokensPerPeriod = 1, ReplenishmentPeriod = OneMoreEach, QueueLimit = 0,
-        }));
+    private readonly RateLimit limit = new(AtOnce, OneMoreEach);
 
     public void Count(HttpContext context)
     {
         var address = AddressOf(context);
-        using var lease = limiter.AttemptAcquire(address);
-        if (lease.IsAcquired) log.TokenRefused(address, context.Request.Path.ToUriComponent());
+        if (limit.Take(address) is null) log.TokenRefused(address, context.Request.Path.ToUriComponent());
         else context.Items[WasTooMany] = OneMoreEach;
     }
 
@@ -43,6 +37,4 @@ internal sealed class RefusedTokens(ILogger<RefusedTokens> log) : IDisposable
         bytes.AsSpan(8).Clear();
         return new IPAddress(bytes) + "/64";
     }
-
-    public void Dispose() => limiter.Dispose();
 }

@@ -1,4 +1,3 @@
-using System.Threading.RateLimiting;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
@@ -17,9 +16,8 @@ internal static class RequestLimits
 
     // Headroom, so that ConnectionLimiter, which knows the trusted clients, rejects before Kestrel does.
     private const int MaxConnections = ApiOptions.MaxConnections + 200;
-    private const int PeriodsPerSecond = 10;
 
-    public static void AddTo(WebApplicationBuilder builder, ApiOptions options)
+    public static void AddTo(WebApplicationBuilder builder)
     {
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
@@ -34,36 +32,24 @@ internal static class RequestLimits
                 listen.Use(next => connection => places.ServeAsync(connection, next)));
         });
         builder.Services.AddSingleton<ConnectionLimiter>();
-        AddRate(builder.Services, options);
     }
+
+    // One rate per token, and per address for anonymous clients. Probes have their own, so that invalid tokens from the
+    // same address cannot make the node look dead.
+    public static void UseRequestRate(this IApplicationBuilder app, ApiOptions options)
+    {
+        var limit = new RateLimit(options.RequestBurst, TimeSpan.FromSeconds(1) / options.RequestsPerSecond);
+        var detail = $"The rate limit of {options.RequestsPerSecond} requests per second is exceeded.";
+        app.Use((context, next) => limit.Take(ClientOf(context)) is { } wait
+            ? new ProblemResult(ProblemType.TooManyRequests, detail) { RetryAfter = wait }.ExecuteAsync(context)
+            : next(context));
+    }
+
+    private static string ClientOf(HttpContext context) =>
+        context.User.Identity is { IsAuthenticated: true, Name: { } name } ? $"actor {name}"
+            : $"{KindOf(context)} {RefusedTokens.AddressOf(context)}";
 
     private static string KindOf(HttpContext context) =>
         context.GetEndpoint()?.Metadata.GetMetadata<IAllowAnonymous>() is null ? "address"
         : context.Request.Path.StartsWithSegments(SignInPath, StringComparison.OrdinalIgnoreCase) ? "sign-in" : "probe";
-
-    // One rate per token, and per address for anonymous clients. Probes have their own, so that invalid tokens from the
-    // same address cannot make the node look dead.
-    private static void AddRate(IServiceCollection parts, ApiOptions options) => parts.AddRateLimiter(limiter =>
-    {
-        limiter.GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(context =>
-            RateLimitPartition.GetTokenBucketLimiter(
-                context.User.Identity is { IsAuthenticated: true, Name: { } name }
-                    ? $"actor {name}"
-                    : $"{KindOf(context)} {RefusedTokens.AddressOf(context)}",
-                _ => new TokenBucketRateLimiterOptions
-                {
-                    TokenLimit = options.RequestBurst,
-                    TokensPerPeriod = Math.Max(1, options.RequestsPerSecond / PeriodsPerSecond),
-                    ReplenishmentPeriod = TimeSpan.FromSeconds(
-                        Math.Max(1, options.RequestsPerSecond / PeriodsPerSecond) / (double)options.RequestsPerSecond),
-                    QueueLimit = 0,
-                }));
-        limiter.RejectionStatusCode = StatusCodes.Status429TooManyRequests;
-        limiter.OnRejected = async (rejected, _) => await new ProblemResult(ProblemType.TooManyRequests,
-            $"The rate limit of {options.RequestsPerSecond} requests per second is exceeded.")
-        {
-            RetryAfter = rejected.Lease.TryGetMetadata(MetadataName.RetryAfter, out var wait)
-                ? wait : TimeSpan.FromSeconds(1),
-        }.ExecuteAsync(rejected.HttpContext);
-    });
 }

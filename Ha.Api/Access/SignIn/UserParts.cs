@@ -14,8 +14,6 @@ internal static class UserParts
         parts.AddRunning<UserReplicator>();
         parts.AddRunning<SignOutStore>().AddRunning<AccountStore>().AddRunning<ProviderStore>();
         parts.AddSingleton<Sessions>();
-        parts.AddSingleton(static provider => new SqliteFile<AuditContext>(
-            provider.GetRequiredService<ApiOptions>().OwnFile("audit.db"), static options => new AuditContext(options),
-            provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<AuditContext>>()));
+        ModelledFile<AuditContext>.AddTo(parts, "audit.db", AuditMigrations.All);
     }
 }

@@ -27,26 +27,18 @@ internal static class RenewalRollout
         var reply = await agent.RequestAsync(new(ControlMethod.Snapshot), CancellationToken.None);
         var nodes = reply.Snapshot!.Nodes.RemoveAll(
             static node => node.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived);
-        var confirmed = new HashSet<string?>(StringComparer.Ordinal);
-        using var listener = agent.Listen(eventCapacity: 0);
+        var responses = new PeerResponses<string>(
+            nodes.Where(static node => !node.IsLocal && IsReachable(node)).Select(static node => node.Name),
+            confirmation, text => text == request.Text ? text : null);
         await agent.StartAsync(CancellationToken.None);
         try
         {
-            var (waiting, nextSend) = (Stopwatch.StartNew(), TimeSpan.Zero);
-            while (nodes.Any(node => IsReachable(node) && !confirmed.Contains(node.Name))
-                && waiting.Elapsed.TotalSeconds < options.RenewalSeconds)
+            for (var waiting = Stopwatch.StartNew(); waiting.Elapsed.TotalSeconds < options.RenewalSeconds;)
             {
-                if (agent.State.Connected && waiting.Elapsed >= nextSend)
-                {
-                    await agent.SendToPeersAsync(request, CancellationToken.None);
-                    nextSend = waiting.Elapsed + ResendInterval;
-                }
-
-                await listener.WaitAsync(PollInterval, CancellationToken.None);
-                confirmed.UnionWith(listener.Take().Messages
-                    .Where(message => message.Topic == confirmation.Name && message.Text == request.Text)
-                    .Select(static message => message.Node));
-                if (isAppliedHere()) confirmed.Add(reply.Snapshot.Node);
+                if (agent.State.Connected)
+                    await agent.QueryPeersAsync(request, responses, ResendInterval, CancellationToken.None);
+                if (responses.IsComplete && isAppliedHere()) break;
+                await Task.Delay(PollInterval);
             }
         }
         finally
@@ -54,7 +46,8 @@ internal static class RenewalRollout
             await agent.StopAsync(CancellationToken.None);
         }
 
-        return [.. nodes.Select(node => (node, confirmed.Contains(node.Name)))];
+        return [.. nodes.Select(
+            node => (node, node.IsLocal ? isAppliedHere() : responses.Received.ContainsKey(node.Name)))];
     }
 
     public static bool IsReachable(NodeSnapshot node) =>

@@ -1,5 +1,6 @@
 using Ha.Api.Alerts.Settings;
 using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Hosting;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.CheckIns;
@@ -51,10 +52,13 @@ internal sealed class CheckInSender(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Tick, clock);
         try
         {
-            while (await timer.WaitForNextTickAsync(stoppingToken)) await CallIfDueAsync(agent.State, stoppingToken);
+            while (true)
+            {
+                await Task.Delay(Polling.UntilNext(Tick), clock, stoppingToken);
+                await CallIfDueAsync(agent.State, stoppingToken);
+            }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {

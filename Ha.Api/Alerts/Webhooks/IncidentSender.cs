@@ -8,7 +8,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Runs one <see cref="IncidentChannel"/> for each receiver, so that a slow one delays no other.</summary>
 internal sealed class IncidentSender(
-    SqliteFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
+    ModelledFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
     WebhookOptions options) : BackgroundService
 {
     private const int MinPollMs = 50;
@@ -45,7 +45,8 @@ internal sealed class IncidentSender(
         {
             ReadReceivers();
             await StartStepsAsync(receivers ?? [], stoppingToken);
-            await changed.WaitAsync(poll, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await changed.WaitAsync(Polling.UntilNext(poll), stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         feed.Changed -= changed.Raise;
@@ -62,7 +63,7 @@ internal sealed class IncidentSender(
     {
         try
         {
-            receivers = file.Use(static outbox => outbox.Webhooks.AsNoTracking().ToList());
+            receivers = file.Run(StoredReceivers.Read);
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {

@@ -5,6 +5,7 @@ using Ha.Api.Infrastructure.Journal;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
+using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Alerts.Webhooks;
 
@@ -14,7 +15,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// and puts them in when it is elected itself.
 /// </summary>
 internal sealed class Outbox(
-    SqliteFile<WebhooksContext> file, AgentClient agent, WebhookOptions options, OutboxSignal signal,
+    ModelledFile<WebhooksContext> file, AgentClient agent, WebhookOptions options, OutboxSignal signal,
     KnownSecrets secrets, TimeProvider clock)
     : IJournalSink
 {
@@ -28,10 +29,11 @@ internal sealed class Outbox(
 
     public string Name => "the webhook outbox";
 
+    public bool HasHeldEvents => held.Count > 0;
+
     public JournalMark ReadMark()
     {
-        if ((taken ?? file.Use(outbox => outbox.Marks.AsNoTracking().SingleOrDefault())?.ToMark()) is { } mark)
-            return mark;
+        if ((taken ?? file.Run(JournalMarks.Read)) is { } mark) return mark;
         // A database without a mark is new or was lost, so the journal's past has been sent already.
         notBefore ??= clock.GetUtcNow().AddSeconds(-options.OverlapSeconds);
         return JournalMark.Beginning;
@@ -54,14 +56,19 @@ internal sealed class Outbox(
             || clock.GetElapsedTime(other.ArrivedTimestamp).TotalSeconds > options.OverlapSeconds).Count();
         if (count == 0) return;
         var released = held.Take(count).ToList();
-        file.Use(outbox =>
-        {
-            Enqueue(outbox, released, sends);
-            MoveMark(outbox, JournalMark.Of(released[^1].Entry));
-            outbox.SaveChanges(); // one transaction: messages and mark
-        });
+        if (file.Run(StoredReceivers.Read).Exists(GetsEvents)) file.Use(outbox => Store(outbox, released, sends));
+        else file.Run(database => MoveMark(database, released));
         for (var i = 0; i < count; i++) held.Dequeue();
         if (sends) signal.Raise();
+    }
+
+    private void Store(WebhooksContext outbox, List<Held> released, bool sends)
+    {
+        using var transaction = outbox.Database.BeginTransaction();
+        Enqueue(outbox, released, sends);
+        outbox.SaveChanges();
+        MoveMark((SqliteConnection)outbox.Database.GetDbConnection(), released);
+        transaction.Commit();
     }
 
     // A node that does not send still tracks what each receiver was notified of.
@@ -108,10 +115,10 @@ internal sealed class Outbox(
         return row;
     }
 
-    private static void MoveMark(WebhooksContext outbox, JournalMark to)
+    private static void MoveMark(SqliteConnection database, List<Held> released)
     {
-        if (outbox.Marks.SingleOrDefault() is { } mark) (mark.Position, mark.EventId) = to;
-        else outbox.Marks.Add(new OutboxMark { Id = OutboxMark.TheOne, Position = to.Position, EventId = to.EventId });
+        var (position, eventId) = JournalMark.Of(released[^1].Entry);
+        database.Execute("REPLACE INTO Marks (Id, Position, EventId) VALUES (1, $0, $1)", position, eventId);
     }
 }
 

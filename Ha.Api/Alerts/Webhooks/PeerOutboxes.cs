@@ -6,96 +6,67 @@ using Ha.Core.Contracts;
 namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Requests the outbox summaries of the other nodes through the agents, and answers their requests.</summary>
-internal sealed class PeerOutboxes(
-    SqliteFile<WebhooksContext> file, AgentClient agent, TimeProvider clock, ILogger<PeerOutboxes> log)
+internal sealed class PeerOutboxes(ModelledFile<WebhooksContext> file, AgentClient agent, ILogger<PeerOutboxes> log)
     : BackgroundService
 {
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock gate = new();
-    private Round? round;
+    private (ImmutableHashSet<string> Peers, Task<PeerResponses<OutboxMessage>> Responses)? round;
 
     /// <summary>The summaries that arrive in time, by node. Concurrent callers share one request.</summary>
     public async Task<Dictionary<string, ImmutableArray<OutboxSummary>>> CollectAsync(
         ImmutableHashSet<string> peers, CancellationToken cancel)
     {
-        if (peers.IsEmpty) return [];
-        Round current;
+        Task<PeerResponses<OutboxMessage>> current;
         lock (gate)
         {
-            if (round is null || round.Finished.IsCompleted || !round.Peers.SetEquals(peers))
-            {
-                var next = round = new Round(peers);
-                next.Finished = Task.Run(() => RequestAsync(next), CancellationToken.None);
-            }
-
-            current = round;
+            if (round is not { Responses.IsCompleted: false } open || !open.Peers.SetEquals(peers))
+                round = (peers, QueryAsync(peers));
+            current = round.Value.Responses;
         }
 
-        await current.Finished.WaitAsync(cancel);
-        lock (gate) return new(current.Replies);
+        return (await current.WaitAsync(cancel)).Received
+            .ToDictionary(static reply => reply.Key, static reply => reply.Value.Summaries!.Value);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        agent.ServePeersAsync(PeerTopics.WebhookStatus, ReceiveAsync, poll: null, stoppingToken);
+        agent.ServePeersAsync(PeerTopics.WebhookStatus, RespondAsync, poll: null, stoppingToken);
 
-    private async Task RequestAsync(Round request)
+    private static OutboxMessage? Parse(string text) => JsonSerializer.Deserialize(text, ApiJson.Shared.OutboxMessage);
+
+    private static PeerMessage Message(OutboxMessage content, string? to = null) =>
+        PeerTopics.WebhookStatus.Message(JsonSerializer.Serialize(content, ApiJson.Shared.OutboxMessage), to);
+
+    private async Task<PeerResponses<OutboxMessage>> QueryAsync(IEnumerable<string> peers)
     {
-        using var timeout = new CancellationTokenSource(ReplyTimeout, clock);
+        var id = Guid.NewGuid().ToString("N");
+        var responses = new PeerResponses<OutboxMessage>(peers, PeerTopics.WebhookStatus,
+            text => Parse(text) is { Summaries: not null } reply && reply.Request == id ? reply : null);
         try
         {
-            await SendAsync(null, new OutboxMessage(request.Id, null), timeout.Token);
-            await request.Complete.Task.WaitAsync(timeout.Token);
+            await agent.QueryPeersAsync(Message(new(id, null)), responses, ReplyTimeout, CancellationToken.None);
         }
-        catch (Exception error) when (error is OperationCanceledException or AgentUnavailableException)
+        catch (AgentUnavailableException)
         {
             // The nodes without a reply are shown as such.
         }
+
+        return responses;
     }
 
-    private async Task ReceiveAsync(PeerMessage message, CancellationToken cancel)
+    private async Task RespondAsync(PeerMessage message, CancellationToken cancel)
     {
-        if (message.Node is not { } peer
-            || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.OutboxMessage) is not { } received) return;
-        if (received.Summaries is not { } summaries)
+        if (message.Node is not { } peer || Parse(message.Text) is not { Summaries: null } request) return;
+        try
         {
-            try
-            {
-                await SendAsync(peer, received with { Summaries = file.Use(OutboxSummary.Read) }, cancel);
-            }
-            catch (Exception error) when (SqliteFault.IsStorageFault(error))
-            {
-                log.WebhooksHeldUp(error.GetBaseException().Message);
-            }
-
-            return;
+            var reply = request with { Summaries = file.Use(OutboxSummary.Read) };
+            await agent.SendToPeersAsync(Message(reply, peer), cancel);
         }
-
-        lock (gate)
+        catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {
-            if (round is null || round.Id != received.Request || !round.Peers.Contains(peer)) return;
-            round.Replies[peer] = summaries;
-            if (round.Replies.Count == round.Peers.Count) round.Complete.TrySetResult();
+            log.WebhooksHeldUp(error.GetBaseException().Message);
         }
-    }
-
-    private async Task SendAsync(string? node, OutboxMessage message, CancellationToken cancel)
-    {
-        var text = JsonSerializer.Serialize(message, ApiJson.Shared.OutboxMessage);
-        await agent.SendToPeersAsync(PeerTopics.WebhookStatus.Message(text, node), cancel);
-    }
-
-    private sealed class Round(ImmutableHashSet<string> peers)
-    {
-        public string Id { get; } = Guid.NewGuid().ToString("N");
-
-        public ImmutableHashSet<string> Peers => peers;
-
-        public Dictionary<string, ImmutableArray<OutboxSummary>> Replies { get; } = [];
-
-        public TaskCompletionSource Complete { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public Task Finished { get; set; } = Task.CompletedTask;
     }
 }
 

@@ -1,4 +1,5 @@
 using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
 
@@ -6,8 +7,8 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Reports to the agent that this ha-api is running, and to which receivers it fails to deliver.</summary>
 internal sealed class SenderReporter(
-    SqliteFile<WebhooksContext> file, IncidentSender incidents, DueAlerts alerts, AgentClient agent, TimeProvider clock)
-    : BackgroundService
+    ModelledFile<WebhooksContext> file, IncidentSender incidents, DueAlerts alerts, AgentClient agent,
+    TimeProvider clock) : BackgroundService
 {
     private static readonly TimeSpan StartPoll = TimeSpan.FromMilliseconds(200);
 
@@ -34,8 +35,8 @@ internal sealed class SenderReporter(
                 // The agent is down, or is an older one that rejects the method.
             }
 
-            await Task.Delay(report is null ? StartPoll : AlertSender.ReportInterval, clock, stoppingToken)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var pause = report is null ? StartPoll : Polling.UntilNext(AlertSender.ReportInterval);
+            await Task.Delay(pause, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -49,10 +50,13 @@ internal sealed class SenderReporter(
         var since = Math.Max(receiver.ChangedAtMicroseconds, tested.ToMicroseconds());
         try
         {
-            var last = file.Use(outbox => outbox.Deliveries
-                .Where(row => row.WebhookId == receiver.Id && row.LastAttemptMicroseconds > since)
-                .OrderByDescending(row => row.LastAttemptMicroseconds)
-                .Select(row => new { row.State, row.Attempts }).FirstOrDefault());
+            var last = file.Run(outbox => outbox.Rows(
+                    """
+                    SELECT State, Attempts FROM Deliveries WHERE WebhookId = $0 AND LastAttemptMicroseconds > $1
+                    ORDER BY LastAttemptMicroseconds DESC LIMIT 1
+                    """, receiver.Id, since)
+                .Select(static row => new { State = (DeliveryState)row.GetInt32(0), Attempts = row.GetInt32(1) })
+                .FirstOrDefault());
             // Only the sender can deliver the next event, which ends the failure after a dead letter.
             return last is { State: DeliveryState.Pending, Attempts: >= AttemptResult.FailingAfter }
                 || (last is { State: DeliveryState.Dead } && SenderElection.SendsEvents(agent.State));

@@ -63,7 +63,7 @@ internal sealed class SyncWait(AgentClient agent, WebhookOptions options, TimePr
         {
             listener.Take();
             Settled();
-            await listener.WaitAsync(ControlProtocol.AliveInterval, stoppingToken)
+            await listener.WaitAsync(Polling.UntilNext(ControlProtocol.AliveInterval), stoppingToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

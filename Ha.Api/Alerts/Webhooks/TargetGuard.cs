@@ -29,7 +29,7 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
     ];
 
     /// <summary>Whether the cluster has a mail server, which replaces that of the options.</summary>
-    public Func<bool> HasClusterMailServer { get; init; } = static () => false;
+    public required Func<bool> HasClusterMailServer { get; init; }
 
     /// <summary>Validates a URL without a DNS lookup. Returns the error, or null.</summary>
     public string? Check(string url)

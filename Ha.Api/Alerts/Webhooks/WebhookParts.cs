@@ -14,9 +14,7 @@ internal static class WebhookParts
     {
         parts.AddSingleton(provider => provider.GetRequiredService<ApiOptions>().Webhooks);
         parts.AddSingleton<ReceiverLookup>(AuditReceivers.Find);
-        parts.AddSingleton(provider => new SqliteFile<WebhooksContext>(
-            provider.GetRequiredService<ApiOptions>().OwnFile("webhooks.db"), options => new WebhooksContext(options),
-            provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<WebhooksContext>>()));
+        ModelledFile<WebhooksContext>.AddTo(parts, "webhooks.db", WebhooksMigrations.All);
         parts.AddSingleton(static provider => new TargetGuard(provider.GetRequiredService<WebhookOptions>(),
             () => VirtualAddresses(provider.GetRequiredService<AgentClient>().State.Snapshot))
         {

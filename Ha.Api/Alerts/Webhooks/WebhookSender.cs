@@ -1,6 +1,7 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
+using Microsoft.Data.Sqlite;
 using Polly;
 using Polly.Retry;
 
@@ -11,7 +12,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// or the webhook changes.
 /// </summary>
 internal sealed class WebhookSender(
-    SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
+    ModelledFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
     WebhookOptions options, OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
@@ -39,23 +40,27 @@ internal sealed class WebhookSender(
         {
             try
             {
-                foreach (var id in file.Use(Waiting)) StartWorker(id, stoppingToken);
+                foreach (var id in file.Run(Waiting)) StartWorker(id, stoppingToken);
             }
             catch (Exception error) when (SqliteFault.IsStorageFault(error))
             {
                 log.WebhooksHeldUp(error.GetBaseException().Message);
             }
-            await signal.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await signal.WaitAsync(Polling.UntilNext(PollInterval), stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         Task[] last;
         lock (gate) last = [.. workers.Values.Select(worker => worker.Work)];
         await Task.WhenAll(last);
     }
 
-    private static List<string> Waiting(WebhooksContext outbox) =>
-        [.. outbox.Webhooks.Where(webhook => webhook.Enabled && outbox.Deliveries.Any(row =>
-            row.WebhookId == webhook.Id && row.State == DeliveryState.Pending && row.Origin != DeliveryOrigin.Incident))
-            .Select(webhook => webhook.Id)];
+    private static List<string> Waiting(SqliteConnection outbox) =>
+    [
+        .. StoredReceivers.Read(outbox).Where(receiver => receiver.Enabled && outbox.Number(
+                "SELECT 1 FROM Deliveries WHERE WebhookId = $0 AND State = $1 AND Origin <> $2",
+                receiver.Id, (int)DeliveryState.Pending, (int)DeliveryOrigin.Incident) is not null)
+            .Select(static receiver => receiver.Id),
+    ];
 
     private void StartWorker(string webhookId, CancellationToken stop)
     {

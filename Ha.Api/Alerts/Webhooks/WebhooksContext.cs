@@ -1,4 +1,3 @@
-using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
 
@@ -15,8 +14,6 @@ internal sealed class WebhooksContext(DbContextOptions<WebhooksContext> options)
 
     public DbSet<RemovedWebhook> Removed => Set<RemovedWebhook>();
 
-    public DbSet<OutboxMark> Marks => Set<OutboxMark>();
-
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.Entity<WebhookRow>(row => row.UseTpcMappingStrategy().ToTable("Webhooks").HasKey(w => w.Id));
@@ -27,11 +24,6 @@ internal sealed class WebhooksContext(DbContextOptions<WebhooksContext> options)
             row.ToTable("Deliveries").HasKey(d => d.Id);
             row.HasIndex(d => new { d.WebhookId, d.MessageId }).IsUnique();
             row.HasIndex(d => new { d.WebhookId, d.State, d.Id });
-        });
-        modelBuilder.Entity<OutboxMark>(mark =>
-        {
-            mark.ToTable("Marks").HasKey(m => m.Id);
-            mark.Property(m => m.Id).ValueGeneratedNever();
         });
     }
 }
@@ -175,18 +167,4 @@ internal enum DeliveryOrigin
 
     /// <summary>An operator has requested redelivery, so it is sent even if it is a duplicate.</summary>
     Redelivery = 2,
-}
-
-/// <summary>How far the journal was put into the outbox. One row.</summary>
-internal sealed class OutboxMark
-{
-    public const int TheOne = 1;
-
-    public required int Id { get; init; }
-
-    public required long Position { get; set; }
-
-    public required string EventId { get; set; }
-
-    public JournalMark ToMark() => new(Position, EventId);
 }

@@ -1,4 +1,3 @@
-using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
 
@@ -95,16 +94,12 @@ internal sealed class EventRow
 /// <summary>How far the journal was read. One row.</summary>
 internal sealed class HistoryMark
 {
-    public const int TheOne = 1;
-
     public required int Id { get; init; }
 
-    public required long Position { get; set; }
+    public required long Position { get; init; }
 
-    public required string EventId { get; set; }
+    public required string EventId { get; init; }
 
     /// <summary>Identifies this database instance; row ids and cursors are invalid in any other.</summary>
     public required string Epoch { get; init; }
-
-    public JournalMark ToMark() => new(Position, EventId);
 }

@@ -2,6 +2,7 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
+using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Cluster.Operations;
 
@@ -10,7 +11,7 @@ namespace Ha.Api.Cluster.Operations;
 /// held in memory.
 /// </summary>
 internal sealed class OperationLog(
-    AgentClient agent, SqliteFile<OperationsContext> file, ApiOptions options, TimeProvider clock,
+    AgentClient agent, ModelledFile<OperationsContext> file, ApiOptions options, TimeProvider clock,
     ILogger<OperationLog> log)
     : BackgroundService
 {
@@ -26,10 +27,7 @@ internal sealed class OperationLog(
 
     public static void AddTo(IServiceCollection parts)
     {
-        parts.AddSingleton(provider => new SqliteFile<OperationsContext>(
-            provider.GetRequiredService<ApiOptions>().OwnFile("operations.db"),
-            options => new OperationsContext(options),
-            provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<OperationsContext>>()));
+        ModelledFile<OperationsContext>.AddTo(parts, "operations.db", OperationsMigrations.All);
         parts.AddRunning<OperationLog>();
         parts.AddSingleton<IdempotencyKeys>().AddSingleton<CommandSender>();
     }
@@ -102,7 +100,7 @@ internal sealed class OperationLog(
             lock (gate) MergeState();
             try
             {
-                if (!loaded) file.Use(LoadUnfinished);
+                if (!loaded) file.Run(LoadUnfinished);
                 loaded = true;
                 Save();
                 storageFails = false;
@@ -112,17 +110,21 @@ internal sealed class OperationLog(
                 if (!storageFails) log.OperationsNotKept(error.GetBaseException().Message);
                 storageFails = true;
             }
-            await news.WaitAsync(PollInterval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await news.WaitAsync(Polling.UntilNext(PollInterval), stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             news.Take();
         }
     }
 
-    private void LoadUnfinished(OperationsContext kept)
+    private void LoadUnfinished(SqliteConnection kept)
     {
-        var rows = kept.Operations.AsNoTracking().Where(row => !row.Final)
-            .OrderByDescending(row => row.RequestedAtMicroseconds).Take(MaxInMemory).ToList();
+        var found = kept.Rows(
+                """
+                SELECT Json, Generation FROM Operations WHERE Final = 0 ORDER BY RequestedAtMicroseconds DESC LIMIT $0
+                """, MaxInMemory)
+            .Select(static row => new TrackedOperation(OperationRow.Parse(row.GetString(0)), row.GetInt64(1))).ToList();
         lock (gate)
-            foreach (var row in rows) known.TryAdd(row.Id, new TrackedOperation(row.ToOperation(), row.Generation));
+            foreach (var tracked in found) known.TryAdd(tracked.Operation.Id, tracked);
     }
 
     // The gate is held, also while the state is read: an older snapshot must not overwrite a newer one.
@@ -162,17 +164,24 @@ internal sealed class OperationLog(
         List<TrackedOperation> changed;
         lock (gate) changed = [.. unsaved.Select(id => known[id])];
         if (changed.Count == 0) return;
-        file.Use(kept =>
+        file.Run(kept =>
         {
+            using var transaction = kept.BeginTransaction();
             foreach (var row in changed.Select(OperationRow.Of))
             {
-                if (kept.Operations.Find(row.Id) is { } present)
-                    (present.Final, present.Generation, present.Json) = (row.Final, row.Generation, row.Json);
-                else kept.Operations.Add(row);
+                kept.Execute(
+                    """
+                    INSERT INTO Operations (Id, RequestedAtMicroseconds, Final, Generation, Json)
+                    VALUES ($0, $1, $2, $3, $4) ON CONFLICT (Id) DO UPDATE SET Final = $2, Generation = $3, Json = $4
+                    """, row.Id, row.RequestedAtMicroseconds, row.Final, row.Generation, row.Json);
             }
-            kept.SaveChanges();
-            var oldest = clock.GetUtcNow().AddDays(-options.HistoryDays).ToMicroseconds();
-            kept.Operations.Where(row => row.RequestedAtMicroseconds < oldest).Take(RemovedAtOnce).ExecuteDelete();
+
+            kept.Execute(
+                """
+                DELETE FROM Operations
+                WHERE Id IN (SELECT Id FROM Operations WHERE RequestedAtMicroseconds < $0 LIMIT $1)
+                """, clock.GetUtcNow().AddDays(-options.HistoryDays).ToMicroseconds(), RemovedAtOnce);
+            transaction.Commit();
         });
         lock (gate)
             foreach (var saved in changed.Where(saved => known.GetValueOrDefault(saved.Operation.Id) == saved))

@@ -28,10 +28,10 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
     /// <summary>Counts the events that announce another cluster configuration; they precede the snapshot.</summary>
     public int ConfigurationEvents => configurationEvents;
 
-    /// <summary>Opens a mailbox that gets every state and event from now on; dispose it to close it.</summary>
-    public AgentListener Listen(int eventCapacity)
+    /// <summary>Opens a mailbox for the states, events and peer messages from now on; dispose it to close it.</summary>
+    public AgentListener Listen(int eventCapacity, params string[] topics)
     {
-        var listener = new AgentListener(this, eventCapacity);
+        var listener = new AgentListener(this, eventCapacity, topics);
         lock (gate) listeners = listeners.Add(listener);
         return listener;
     }
@@ -50,33 +50,6 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
 
     public Task SendToPeersAsync(PeerMessage message, CancellationToken cancel) =>
         RequestAsync(new(ControlMethod.SendToPeers) { Message = message }, cancel);
-
-    /// <summary>Handles the other nodes' messages of one topic until it is canceled.</summary>
-    /// <param name="poll">Runs before each batch of messages, and at least once a second.</param>
-    public async Task ServePeersAsync(
-        PeerTopic topic, Func<PeerMessage, CancellationToken, Task> handle, Action? poll, CancellationToken cancel)
-    {
-        using var listener = Listen(eventCapacity: 0);
-        while (!cancel.IsCancellationRequested)
-        {
-            poll?.Invoke();
-            foreach (var message in listener.Take().Messages.Where(message => message.Topic == topic.Name))
-            {
-                try
-                {
-                    await handle(message, cancel);
-                }
-                catch (Exception error)
-                    when (error is JsonException or InvalidDataException or AgentUnavailableException)
-                {
-                    // Another version's format, or the reply cannot be sent. The sender reports the missing reply.
-                }
-            }
-
-            await listener.WaitAsync(poll is null ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1), cancel)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
 
     /// <summary>Has the agent write an encrypted backup, and opens it.</summary>
     public Task<(Stream? Archive, string Failure)> OpenBackupAsync(BackupRequest backup, CancellationToken cancel) =>
@@ -229,7 +202,7 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
             state = next;
         }
         if (quietly) return;
-        foreach (var listener in Listeners()) listener.PostState();
+        foreach (var listener in Listeners()) listener.Interrupt();
     }
 
     private ImmutableArray<AgentListener> Listeners()

@@ -6,7 +6,7 @@ namespace Ha.Api.Infrastructure.Agent;
 /// One reader's mailbox for the agent's pushes. A slow reader blocks nothing: states overwrite each other, and events
 /// beyond the capacity are dropped and flagged as lost.
 /// </summary>
-internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDisposable
+internal sealed class AgentListener(AgentClient agent, int eventCapacity, string[] topics) : IDisposable
 {
     private readonly Lock gate = new();
     private const int MaxMessages = 64;
@@ -32,13 +32,15 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
         }
     }
 
-    internal void PostState()
+    /// <summary>Ends the current wait, or else the next one.</summary>
+    public void Interrupt()
     {
         lock (gate) Wake();
     }
 
     internal void PostEntry(JournalEntry entry)
     {
+        if (eventCapacity == 0) return;
         lock (gate)
         {
             if (entries.Count < eventCapacity) entries.Enqueue(entry);
@@ -50,6 +52,7 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
     // A slow reader loses the oldest messages; their senders repeat them.
     internal void PostMessage(PeerMessage message)
     {
+        if (!topics.Contains(message.Topic)) return;
         lock (gate)
         {
             messages.Enqueue(message);
@@ -86,6 +89,6 @@ internal sealed class AgentListener(AgentClient agent, int eventCapacity) : IDis
 
 /// <param name="LostEntries">Events are missing after the last ones: read them from the history.</param>
 /// <param name="Entries">Events in journal order.</param>
-/// <param name="Messages">Messages from the APIs on other nodes.</param>
+/// <param name="Messages">Messages of its topics from other nodes.</param>
 internal readonly record struct AgentUpdates(
     bool LostEntries, ImmutableArray<JournalEntry> Entries, ImmutableArray<PeerMessage> Messages);

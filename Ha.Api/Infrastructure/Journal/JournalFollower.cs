@@ -11,6 +11,9 @@ internal interface IJournalSink
     /// <summary>Its name in the log.</summary>
     string Name { get; }
 
+    /// <summary>Whether it holds events back that a later <see cref="Take"/> may release.</summary>
+    bool HasHeldEvents => false;
+
     /// <summary>The position up to which the journal has been consumed.</summary>
     JournalMark ReadMark();
 
@@ -27,8 +30,10 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
 {
     private const int PageSize = 200; // far below what fits into one line of the control protocol
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(5); // finds a deleted database
     private const int FaultsBeforeLogging = 3; // brief faults are normal while a database is created
     private int faults;
+    private (ClusterSnapshot? Snapshot, JournalMark Mark)? caughtUp;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -48,14 +53,23 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
                 await Task.Delay(Rest, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 continue;
             }
-            await listener.WaitAsync(Rest, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            listener.Take();
+            await listener.WaitAsync(Polling.UntilNext(sink.HasHeldEvents ? Rest : IdleInterval), stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (listener.Take() is { Entries.IsEmpty: false } or { LostEntries: true }) caughtUp = null;
         }
     }
 
     private async Task CatchUpAsync(CancellationToken cancel)
     {
-        var mark = sink.ReadMark();
+        // Events that were not pushed because the connection was lost are followed by a new snapshot.
+        var (snapshot, mark) = (agent.State.Snapshot, sink.ReadMark());
+        if (caughtUp is { } last && ReferenceEquals(last.Snapshot, snapshot) && last.Mark == mark)
+        {
+            sink.Take([]);
+            return;
+        }
+
+        caughtUp = null;
         while (true)
         {
             var (state, page) = await mark.ReadNextAsync(agent, PageSize, cancel);
@@ -68,8 +82,10 @@ internal sealed class JournalFollower(AgentClient agent, IJournalSink sink, Time
 
             if (!page.IsEmpty) await sink.PrepareAsync(cancel);
             sink.Take(page);
-            if (page.IsEmpty) return;
+            if (page.IsEmpty) break;
             mark = JournalMark.Of(page[^1]);
         }
+
+        caughtUp = (snapshot, mark);
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization.Metadata;
 using Ha.Api.Infrastructure.Agent;
+using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
 
@@ -18,7 +19,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     private readonly JsonTypeInfo<SyncMessage<T>> messageShape =
         (JsonTypeInfo<SyncMessage<T>>)ApiJson.Shared.GetTypeInfo(typeof(SyncMessage<T>))!;
 
-    private readonly Signal changed = new();
+    private volatile AgentListener? mailbox;
     private volatile Tuple<Replica<T>, Buckets<T>>? lastBuckets;
     private string lastView = "";
     private long lastRound;
@@ -36,7 +37,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     public void Announce()
     {
         due = true;
-        changed.Raise();
+        mailbox?.Interrupt();
     }
 
     public List<PeerMessage> BeginRound()
@@ -79,14 +80,9 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var listener = agent.Listen(eventCapacity: 0);
-        var waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
-        var waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
+        using var listener = mailbox = agent.Listen(eventCapacity: 0, topic.Name, LegacyRequest?.Topic ?? topic.Name);
         while (!stoppingToken.IsCancellationRequested)
         {
-            await Task.WhenAny(waitsForMessage, waitsForChange);
-            if (waitsForMessage.IsCompleted) waitsForMessage = listener.WaitAsync(PollInterval, stoppingToken);
-            if (waitsForChange.IsCompleted) waitsForChange = changed.WaitAsync(PollInterval, stoppingToken);
             foreach (var message in listener.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
             try
             {
@@ -98,6 +94,8 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
             }
 
             await BeginRoundWhenDueAsync(stoppingToken);
+            await listener.WaitAsync(Polling.UntilNext(PollInterval), stoppingToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -156,11 +154,5 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
             HeldUp(error.GetBaseException().Message);
             return false;
         }
-    }
-
-    public override void Dispose()
-    {
-        changed.Dispose();
-        base.Dispose();
     }
 }

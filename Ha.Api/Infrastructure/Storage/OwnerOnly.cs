@@ -1,3 +1,5 @@
+using Ha.Hosting;
+
 namespace Ha.Api.Infrastructure.Storage;
 
 /// <summary>Files and directories that only this user may read.</summary>
@@ -20,7 +22,7 @@ internal static class OwnerOnly
         if (File.Exists(path)) File.SetUnixFileMode(path, ReadWrite);
     }
 
-    /// <summary>Writes atomically, through a temporary file and a rename.</summary>
+    /// <summary>Replaces a file durably, and creates its directory if necessary.</summary>
     public static void WriteFile(string path, ReadOnlySpan<byte> content) => Write(path, content, owner: null);
 
     /// <summary>The same, but a file that root writes gets the owner of a service's directory.</summary>
@@ -36,17 +38,6 @@ internal static class OwnerOnly
             owner?.Take(parent);
         }
 
-        var temporary = path + ".new";
-        File.Delete(temporary);
-        using (var file = new FileStream(temporary, new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew, Access = FileAccess.Write, UnixCreateMode = ReadWrite,
-        }))
-        {
-            owner?.Take(file);
-            file.Write(content);
-            file.Flush(flushToDisk: true);
-        }
-        File.Move(temporary, path, overwrite: true);
+        DurableFile.Replace(path, content, file => owner?.Take(file));
     }
 }

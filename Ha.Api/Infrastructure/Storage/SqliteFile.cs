@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Ha.Api.Infrastructure.Hosting;
 using Microsoft.Data.Sqlite;
 
@@ -8,30 +7,13 @@ namespace Ha.Api.Infrastructure.Storage;
 /// A SQLite database that may be deleted or damaged while in use. Each use checks the file's identity, and recreates
 /// the database if necessary.
 /// </summary>
-internal sealed class SqliteFile<TContext>(
-    string path, Func<DbContextOptions<TContext>, TContext> create, TimeProvider clock, ILogger log)
-    : IDisposable where TContext : DbContext
+internal class SqliteFile(string path, ImmutableArray<Migration> migrations, TimeProvider clock, ILogger log)
+    : IDisposable
 {
     private const int BusyTimeoutSeconds = 2;
-    private const int MaxIdle = 8;
-
-    private const string ForgetFrameworkLock =
-        """
-        CREATE TABLE IF NOT EXISTS "__EFMigrationsLock" ("Id" INTEGER PRIMARY KEY, "Timestamp" TEXT NOT NULL);
-        DELETE FROM "__EFMigrationsLock";
-        """;
 
     private readonly Lock gate = new();
-    private readonly string connection = new SqliteConnectionStringBuilder
-    {
-        DataSource = path, DefaultTimeout = BusyTimeoutSeconds, Pooling = true,
-    }.ToString();
-
-    // Kept open, because EF Core's setup of a connection takes longer than most queries.
-    private readonly ConcurrentQueue<(FileIdentity File, TContext Context)> idle = new();
-
     private FileIdentity? prepared;
-    private DbContextOptions<TContext>? options;
 
     public string Path => path;
 
@@ -41,54 +23,54 @@ internal sealed class SqliteFile<TContext>(
     /// <summary>How often this instance has created an empty database.</summary>
     public int Creations { get; private set; }
 
+    protected string ConnectionString { get; } = new SqliteConnectionStringBuilder
+    {
+        DataSource = path, DefaultTimeout = BusyTimeoutSeconds, Pooling = true,
+    }.ToString();
+
     /// <summary>Runs one unit of work, waiting at most two seconds for another writer.</summary>
     /// <exception cref="SqliteException">The database cannot be used; damage is repaired before the next
     /// use.</exception>
-    public T Use<T>(Func<TContext, T> work)
+    public T Run<T>(Func<SqliteConnection, T> work) => Guarded(_ =>
     {
-        var file = EnsurePrepared();
-        TContext? context = null;
-        try
-        {
-            context = Take(file);
-            var result = work(context);
-            context.ChangeTracker.Clear();
-            if (idle.Count < MaxIdle) idle.Enqueue((file, context));
-            else context.Dispose();
-            return result;
-        }
-        catch (Exception error)
-        {
-            context?.Dispose();
-            if (!SqliteFault.IsDamage(error)) throw;
-            lock (gate) MoveAside(error);
-            throw;
-        }
-    }
+        using var database = Open();
+        return work(database);
+    });
 
-    public void Use(Action<TContext> work) => Use(context =>
+    public void Run(Action<SqliteConnection> work) => Run(database =>
     {
-        work(context);
+        work(database);
         return 0;
     });
 
     /// <summary>Closing the connections checkpoints the write-ahead log.</summary>
     public void Dispose() => ReleaseConnections();
 
-    private DbContextOptions<TContext> Options() =>
-        options ??= new DbContextOptionsBuilder<TContext>().UseSqlite(connection).Options;
-
-    private TContext Take(FileIdentity file)
+    protected T Guarded<T>(Func<FileIdentity, T> work)
     {
-        while (idle.TryDequeue(out var found))
+        var file = EnsurePrepared();
+        try
         {
-            if (found.File == file) return found.Context;
-            found.Context.Dispose();
+            return work(file);
         }
+        catch (Exception error) when (SqliteFault.IsDamage(error))
+        {
+            lock (gate) MoveAside(error);
+            throw;
+        }
+    }
 
-        var made = create(Options());
-        made.Database.OpenConnection();
-        return made;
+    protected virtual void ReleaseConnections()
+    {
+        using var pooled = new SqliteConnection(ConnectionString);
+        SqliteConnection.ClearPool(pooled);
+    }
+
+    private SqliteConnection Open()
+    {
+        var database = new SqliteConnection(ConnectionString);
+        database.Open();
+        return database;
     }
 
     private FileIdentity EnsurePrepared()
@@ -127,18 +109,16 @@ internal sealed class SqliteFile<TContext>(
         prepared = null;
         ReleaseConnections();
         OwnerOnly.CreateDirectory(System.IO.Path.GetDirectoryName(path)!);
-        // Two processes must not migrate at once; the framework's own lock survives a power loss and would hang the
-        // next start.
+        // Two processes must not migrate at once.
         using var migrating =
             new FileStream(path + ".lock", FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         if (isNew) RemoveLogs();
         // SQLite gives its logs the mode that the database has when they are made.
         if (isNew) OwnerOnly.CreateFile(path);
         foreach (var name in new[] { path, path + "-wal", path + "-shm" }) OwnerOnly.Protect(name);
-        using var context = create(Options());
-        if (!isNew) context.Database.ExecuteSqlRaw(ForgetFrameworkLock);
-        if (isNew || !AppliedMigrations.AreComplete(context)) context.Database.Migrate();
-        context.Database.ExecuteSqlRaw("PRAGMA journal_mode = WAL");
+        using var database = Open();
+        database.Execute("PRAGMA journal_mode = WAL");
+        Migration.Apply(database, migrations);
         prepared = FileIdentity.Of(path);
         if (!isNew) return;
         Creations++;
@@ -163,13 +143,6 @@ internal sealed class SqliteFile<TContext>(
     {
         File.Delete(path + "-wal");
         File.Delete(path + "-shm");
-    }
-
-    private void ReleaseConnections()
-    {
-        while (idle.TryDequeue(out var left)) left.Context.Dispose();
-        using var pooled = new SqliteConnection(connection);
-        SqliteConnection.ClearPool(pooled);
     }
 }
 

@@ -9,12 +9,7 @@ namespace Ha.Api.LoadBalancing.Haproxy;
 /// <summary>Where the files of HAProxy differ, line by line.</summary>
 internal static class DifferenceEndpoint
 {
-    public static void AddTo(IServiceCollection parts)
-    {
-        parts.AddRunning<LoadedTexts>();
-        parts.AddSingleton<HaproxyFiles>();
-        parts.AddRunning<FilesOfNodes>();
-    }
+    public static void AddTo(IServiceCollection parts) => parts.AddRunning<FilesOfNodes>();
 
     public static void MapDifferences(this RouteGroupBuilder haproxy) =>
         haproxy.MapGet("/differences", Differences).WithName("compareHaproxyFiles")
@@ -25,11 +20,11 @@ internal static class DifferenceEndpoint
                 "Certificates, maps and lists are not shown.");
 
     private static async Task<Results<Ok<Page<HaproxyDifference>>, ProblemResult>> Differences(
-        AgentClient agent, HaproxyFiles own, FilesOfNodes others, CancellationToken cancel)
+        AgentClient agent, FilesOfNodes nodes, CancellationToken cancel)
     {
         if (agent.State.Snapshot is not { } cluster) return StateReading.NoState;
-        var request = others.CollectAsync(cluster.View?.Members.Where(node => node != cluster.Node) ?? [], cancel);
-        ImmutableArray<FilesOfNode> all = [.. await own.ReadAsync(cancel), .. await request];
+        var request = nodes.CollectAsync(cluster.View?.Members.Where(node => node != cluster.Node) ?? [], cancel);
+        ImmutableArray<FilesOfNode> all = [.. await nodes.ReadOwnAsync(cancel), .. await request];
         return TypedResults.Ok(new Page<HaproxyDifference>([.. Resources(cluster).SelectMany(resource =>
             Of(resource, [.. all.Where(files => files.Resource == resource.Id)], cluster))], null));
     }

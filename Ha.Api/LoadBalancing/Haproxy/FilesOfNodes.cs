@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.IO.Compression;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Core.Contracts;
@@ -6,55 +5,49 @@ using Ha.Core.Contracts;
 namespace Ha.Api.LoadBalancing.Haproxy;
 
 /// <summary>Exchanges HAProxy files with the APIs on other nodes, through the agents.</summary>
-internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProvider clock) : BackgroundService
+internal sealed class FilesOfNodes(AgentClient agent) : BackgroundService
 {
     private const int MaxPacked = 180_000; // in base64 it fits into one message
     private const int MaxUnpacked = 8 * 1024 * 1024;
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentDictionary<string, PendingRequest> open = new(StringComparer.Ordinal);
+    /// <exception cref="AgentUnavailableException">The agent did not supply them.</exception>
+    public async Task<ImmutableArray<FilesOfNode>> ReadOwnAsync(CancellationToken cancel) =>
+        [.. ((await agent.RequestAsync(new(ControlMethod.HaproxyTexts), cancel)).HaproxyTexts ?? [])
+            .Select(FilesOfNode.Of)];
 
     /// <summary>Returns the responses that arrive within two seconds.</summary>
     public async Task<ImmutableArray<FilesOfNode>> CollectAsync(IEnumerable<string> nodes, CancellationToken cancel)
     {
-        var request = new PendingRequest([.. nodes]);
-        if (request.Awaited.IsEmpty) return [];
         var id = Guid.NewGuid().ToString("N");
-        open[id] = request;
+        var responses = new PeerResponses<FilesOfNode[]>(nodes, PeerTopics.HaproxyFiles,
+            text => Parse(text) is { Files: { } packed } reply && reply.Question == id ? Unpack(packed) : null);
         try
         {
-            await SendAsync(null, new FilesMessage(id, null), cancel);
-            await request.Done.Task.WaitAsync(WaitTimeout, clock, cancel);
+            await agent.QueryPeersAsync(Message(new(id, null)), responses, WaitTimeout, cancel);
         }
-        catch (Exception error) when (error is TimeoutException or AgentUnavailableException)
+        catch (AgentUnavailableException)
         {
             // Nodes that did not respond are reported as missing.
         }
-        finally
-        {
-            open.TryRemove(id, out _);
-        }
 
-        return [.. request.Reported.Values.SelectMany(static one => one)];
+        return [.. responses.Received.SelectMany(
+            static reply => reply.Value, static (reply, files) => files with { Node = reply.Key })];
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        agent.ServePeersAsync(PeerTopics.HaproxyFiles, ReceiveAsync, poll: null, stoppingToken);
+        agent.ServePeersAsync(PeerTopics.HaproxyFiles, RespondAsync, poll: null, stoppingToken);
 
-    private async Task ReceiveAsync(PeerMessage message, CancellationToken cancel)
+    private async Task RespondAsync(PeerMessage message, CancellationToken cancel)
     {
-        if (message.Node is not { } from
-            || JsonSerializer.Deserialize(message.Text, ApiJson.Shared.FilesMessage) is not { } received) return;
-        if (received.Files is null)
-            await SendAsync(from, received with { Files = Pack(await own.ReadAsync(cancel)) }, cancel);
-        else if (open.TryGetValue(received.Question, out var request)) request.Receive(from, Unpack(received.Files));
+        if (message.Node is not { } from || Parse(message.Text) is not { Files: null } request) return;
+        await agent.SendToPeersAsync(Message(request with { Files = Pack(await ReadOwnAsync(cancel)) }, from), cancel);
     }
 
-    private async Task SendAsync(string? node, FilesMessage message, CancellationToken cancel)
-    {
-        var text = JsonSerializer.Serialize(message, ApiJson.Shared.FilesMessage);
-        await agent.SendToPeersAsync(PeerTopics.HaproxyFiles.Message(text, node), cancel);
-    }
+    private static FilesMessage? Parse(string text) => JsonSerializer.Deserialize(text, ApiJson.Shared.FilesMessage);
+
+    private static PeerMessage Message(FilesMessage content, string? to = null) =>
+        PeerTopics.HaproxyFiles.Message(JsonSerializer.Serialize(content, ApiJson.Shared.FilesMessage), to);
 
     private static byte[] Pack(ImmutableArray<FilesOfNode> files)
     {
@@ -75,28 +68,13 @@ internal sealed class FilesOfNodes(AgentClient agent, HaproxyFiles own, TimeProv
         return packed.ToArray();
     }
 
-    private static ImmutableArray<FilesOfNode> Unpack(byte[] packed)
+    // Null if the message is damaged, or exceeds the size limit.
+    private static FilesOfNode[]? Unpack(byte[] packed)
     {
         var text = new byte[MaxUnpacked];
         return BrotliDecoder.TryDecompress(packed, text, out var length)
-            ? JsonSerializer.Deserialize(text.AsSpan(0, length), ApiJson.Shared.ImmutableArrayFilesOfNode)
-            : throw new InvalidDataException("The message is damaged, or exceeds the size limit.");
-    }
-
-    // Written only by the receive loop.
-    private sealed record PendingRequest(ImmutableHashSet<string> Awaited)
-    {
-        public ConcurrentDictionary<string,
-            ImmutableArray<FilesOfNode>> Reported { get; } = new(StringComparer.Ordinal);
-
-        public TaskCompletionSource Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public void Receive(string node, ImmutableArray<FilesOfNode> files)
-        {
-            if (!Awaited.Contains(node) || files.IsDefault) return;
-            Reported[node] = [.. files.Select(other => other with { Node = node })];
-            if (Reported.Count == Awaited.Count) Done.TrySetResult();
-        }
+            && JsonSerializer.Deserialize(text.AsSpan(0, length), ApiJson.Shared.ImmutableArrayFilesOfNode)
+                is { IsDefault: false } files ? [.. files] : null;
     }
 }
 

@@ -24,7 +24,7 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var listener = agent.Listen(eventCapacity: 0);
+        using var listener = agent.Listen(eventCapacity: 0, PeerTopics.Statistics.Name);
         long lastRound = 0;
         while (!stoppingToken.IsCancellationRequested)
         {
@@ -54,7 +54,7 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
     {
         foreach (var message in messages)
         {
-            if (message.Topic != PeerTopics.Statistics.Name || message.Node is not { } peer) continue;
+            if (message.Node is not { } peer) continue;
             var (response, hasProgressed) = exchange.Receive(cluster.Node, peer, message.Text);
             if (response is not null) await agent.SendToPeersAsync(response, cancel);
             if (hasProgressed) due.Add(peer);

@@ -12,8 +12,8 @@ internal sealed class FrameStore(ApiOptions options, TimeProvider clock, ILogger
 
     // Serial use needs only one connection and one page cache.
     private readonly Lock gate = new();
-    private readonly SqliteFile<StatisticsContext> file =
-        new(options.OwnFile("statistics.db"), static settings => new(settings), clock, log) { KeptDamagedFiles = 1 };
+    private readonly SqliteFile file =
+        new(options.OwnFile("statistics.db"), StatisticsMigrations.All, clock, log) { KeptDamagedFiles = 1 };
 
     public long MaxBytes { get; init; } = 450_000_000;
 
@@ -40,7 +40,7 @@ internal sealed class FrameStore(ApiOptions options, TimeProvider clock, ILogger
     {
         // A power failure may lose the last frames, but no sample waits for the disk.
         db.Execute("PRAGMA synchronous = NORMAL");
-        using var transaction = db.Connection.BeginTransaction();
+        using var transaction = db.BeginTransaction();
         db.Execute("DELETE FROM Frames WHERE Origin = $0 AND Step = $1 AND Time = $2",
             frame.Origin, frame.Step, frame.Time);
         MakeRoom(db, blocks.Count);
@@ -119,7 +119,7 @@ internal sealed class FrameStore(ApiOptions options, TimeProvider clock, ILogger
     private static Frame FrameOf(SqliteDataReader row, string origin, Tier tier) =>
         new(origin, tier.Step, row.GetInt64(0), new BigInteger(row[1] as byte[] ?? [], isUnsigned: true));
 
-    private void MakeRoom(StatisticsContext db, int blocks)
+    private void MakeRoom(SqliteConnection db, int blocks)
     {
         var pages = db.Number("PRAGMA page_count");
         var limit = new DriveInfo(options.OwnDirectory).AvailableFreeSpace < ReservedDiskBytes
@@ -128,8 +128,8 @@ internal sealed class FrameStore(ApiOptions options, TimeProvider clock, ILogger
             db.Execute("DELETE FROM Frames WHERE Id = (SELECT Id FROM Frames ORDER BY Time + Step, Step LIMIT 1)");
     }
 
-    private T Use<T>(Func<StatisticsContext, T> work)
+    private T Use<T>(Func<SqliteConnection, T> work)
     {
-        lock (gate) return file.Use(work);
+        lock (gate) return file.Run(work);
     }
 }

@@ -8,7 +8,7 @@ using Microsoft.Data.Sqlite;
 namespace Ha.Api.Monitoring.Statistics;
 
 /// <summary>Finds the markers of a period in the incident archive and the event history.</summary>
-internal sealed class MarkerSearch(IncidentArchive archive, SqliteFile<HistoryContext> history)
+internal sealed class MarkerSearch(IncidentArchive archive, ModelledFile<HistoryContext> history)
 {
     public const int MaxPerKind = 100;
 

@@ -1,49 +1,7 @@
-using Ha.Api.Infrastructure.Agent;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Api.LoadBalancing.Haproxy;
-
-/// <summary>The configuration files of the HAProxies of this node, as they are on its disk.</summary>
-internal sealed class HaproxyFiles(AgentClient agent, LoadedTexts loaded)
-{
-    /// <summary>Whether the cluster runs an HAProxy itself.</summary>
-    public static bool AreIn(ClusterSnapshot cluster) =>
-        cluster.Groups.Any(static group =>
-            group.Resources.Any(static resource => resource.Type == HaproxyEndpoints.Type));
-
-    /// <exception cref="AgentUnavailableException">The agent did not supply the list of HAProxies.</exception>
-    public async Task<ImmutableArray<FilesOfNode>> ReadAsync(CancellationToken cancel)
-    {
-        var reply = await agent.RequestAsync(new(ControlMethod.Haproxy), cancel);
-        return [.. (reply.Haproxy ?? []).Select(Read)];
-    }
-
-    private FilesOfNode Read(HaproxyStatus status)
-    {
-        var text = ConfigurationText.Read(status.Configuration.Path);
-        return new FilesOfNode(status.Node, status.Resource, status.Configuration.Path, status.Configuration.Hash, text)
-        {
-            Unread = status is { IsRunning: true, Configuration.IsLoaded: false } ? Unread(status, text) : [],
-        };
-    }
-
-    private ImmutableArray<HaproxyDifference> Unread(HaproxyStatus status, ConfigurationText text)
-    {
-        var difference = new HaproxyDifference
-        {
-            Resource = status.Resource, Node = status.Node, Path = status.Configuration.Path,
-        };
-        return loaded.Of(status) is { } before
-            ? FilesOfNode.Compare(before, text, difference)
-            : [difference with
-            {
-                Remark = text.Problem ??
-                    "The configuration that HAProxy has loaded is unknown, because the files changed before ha-api " +
-                    "read them. Reload HAProxy to load the current files.",
-            }];
-    }
-}
 
 /// <summary>The files of one HAProxy on one node, as exchanged between nodes.</summary>
 /// <param name="Path">The main file, or a directory.</param>
@@ -53,6 +11,23 @@ internal sealed record FilesOfNode(string Node, string Resource, string Path, st
 {
     /// <summary>How they differ from what is loaded.</summary>
     public ImmutableArray<HaproxyDifference> Unread { get; init; } = [];
+
+    public static FilesOfNode Of(HaproxyTexts texts)
+    {
+        var (configuration, text) = (texts.Configuration, ConfigurationText.Of(texts.OnDisk));
+        var files = new FilesOfNode(texts.Node, texts.Resource, configuration.Path, configuration.Hash, text);
+        if (configuration.IsLoaded != false) return files;
+        var difference = new HaproxyDifference { Resource = files.Resource, Node = files.Node, Path = files.Path };
+        return files with
+        {
+            Unread = texts.Loaded is { } loaded ? Compare(ConfigurationText.Of(loaded), text, difference)
+                : [difference with
+                {
+                    Remark = text.Problem ?? "The configuration that HAProxy has loaded is unknown, because the files "
+                        + "changed before ha-agent read them. Reload HAProxy to load the current files.",
+                }],
+        };
+    }
 
     public ImmutableArray<HaproxyDifference> ComparedWith(FilesOfNode other) => Hash is not null && Hash == other.Hash
         ? []
