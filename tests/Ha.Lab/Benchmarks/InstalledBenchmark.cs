@@ -1,4 +1,5 @@
 using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
 
 namespace Ha.Lab.Benchmarks;
 
@@ -23,18 +24,36 @@ internal static class InstalledBenchmark
         Contestant[] all = [ours, keepalived];
         foreach (var contestant in all) contestant.ColdStart();
         LabClock.Pause(WarmUp);
-        MeasureIdleCost(all, runs, idle, results);
+        var (first, second) = (ServerOf(ours, ours.Lab.S1), ServerOf(ours, ours.Lab.S2));
+        List<Meter> meters = [.. InstalledFootprint.Programs.Select(
+            program => new Meter(ours.Software.Name, $"idle, {program.What}", first, program.Processes))];
+        meters.Insert(1, meters[0] with
+        {
+            Software = keepalived.Software.Name, Server = ServerOf(keepalived, keepalived.Lab.S1),
+            Processes = [keepalived.Software.Process],
+        });
+        MeasureCost(meters, runs, idle, results);
+        var (active, standby) = (new InstalledFootprint(first, results), new InstalledFootprint(second, results));
+        using (active.OpenDashboard())
+        {
+            LabClock.Pause(WarmUp / 3);
+            MeasureCost([meters[^1] with { What = "all programs with an open dashboard" }], runs, idle / 2, results);
+        }
+
+        for (var run = 0; run < runs; run++) active.MeasureApiStart();
         for (var run = 0; run < runs; run++)
         {
             Console.Error.WriteLine($"run {run + 1} of {runs}, load {File.ReadAllText("/proc/loadavg").Trim()}");
-            foreach (var contestant in all) MeasureOutages(contestant, results);
+            standby.MakeDashboardIdle();
+            MeasureOutages(ours, results, standby.MeasureFirstPage);
+            MeasureOutages(keepalived, results);
         }
     }
 
-    private static void MeasureOutages(Contestant contestant, Results results)
+    private static void MeasureOutages(Contestant contestant, Results results, Action? afterFailover = null)
     {
         void Add(string what, double? value) => results.Add(what, contestant.Software.Name, value);
-        Add("node failure, ms", contestant.Death().OutageMs);
+        Add("node failure, ms", contestant.Death(afterFailover: afterFailover).OutageMs);
         Add("HAProxy killed, ms", contestant.HaproxyKilled());
         var switchover = contestant.HandOver(Clients);
         Add($"switchover: open connections cut, of {Clients}", switchover.Cut);
@@ -42,20 +61,27 @@ internal static class InstalledBenchmark
         Add("switchover: longest wait, ms", switchover.LongestMs);
     }
 
-    private static void MeasureIdleCost(Contestant[] all, int runs, TimeSpan time, Results results)
+    private static Server ServerOf(Contestant contestant, LabNode node) =>
+        ((InstalledSoftware)contestant.Software).On(node);
+
+    private static void MeasureCost(List<Meter> meters, int runs, TimeSpan time, Results results)
     {
-        var programs = all.SelectMany(contestant => ((InstalledSoftware)contestant.Software).CostMeters(contestant.Lab)
-            .Select(meter => (contestant.Software.Name, meter.What, meter.Read))).ToList();
         for (var run = 0; run < runs; run++)
         {
-            var before = programs.ConvertAll(static program => program.Read());
+            var before = meters.ConvertAll(static meter => meter.Read());
             LabClock.Pause(time / runs);
-            foreach (var (program, earlier) in programs.Zip(before))
+            foreach (var (meter, earlier) in meters.Zip(before))
             {
-                var cost = program.Read();
-                results.Add($"idle, {program.What}: resident memory, MB", program.Name, cost.ResidentMegabytes);
-                results.Add($"idle, {program.What}: CPU, % of one core", program.Name, cost.PercentSince(earlier));
+                var cost = meter.Read();
+                results.Add($"{meter.What}: resident memory, MB", meter.Software, cost.ResidentMegabytes);
+                results.Add($"{meter.What}: proportional memory, MB", meter.Software, cost.ProportionalMegabytes);
+                results.Add($"{meter.What}: CPU, % of one core", meter.Software, cost.PercentSince(earlier));
             }
         }
+    }
+
+    private sealed record Meter(string Software, string What, Server Server, string[] Processes)
+    {
+        public ProcessCost Read() => ProcessCost.Of([.. Processes.SelectMany(Server.Processes)]);
     }
 }

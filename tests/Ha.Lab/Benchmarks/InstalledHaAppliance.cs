@@ -14,8 +14,6 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
 
     public override string Process => HaNode.AgentProcess;
 
-    protected override string[] FrontEnds => ["ha-api", "ha-web"];
-
     public override void Standby(LabNode node) => On(node).Run("ha-agent", "standby");
 
     public override void Return(LabNode node) => On(node).Run("ha-agent", "online", "--wait");

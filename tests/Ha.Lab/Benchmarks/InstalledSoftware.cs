@@ -16,9 +16,6 @@ internal abstract class InstalledSoftware : IClusterSoftware
 
     public IReadOnlyDictionary<string, string> Folders => Server.Folders;
 
-    /// <summary>Programs that belong to the software, but that a failover does not need.</summary>
-    protected virtual string[] FrontEnds => [];
-
     /// <summary>The software has its own default times, so <paramref name="timers"/> is not used.</summary>
     public void Install(LabNode node, TimerProfile timers)
     {
@@ -51,16 +48,7 @@ internal abstract class InstalledSoftware : IClusterSoftware
 
     public abstract bool IsSettled(Laboratory lab);
 
-    /// <summary>Reads the memory and CPU time on s1: of the daemon alone, and of all programs.</summary>
-    internal (string What, Func<ProcessCost> Read)[] CostMeters(Laboratory lab)
-    {
-        Func<ProcessCost> Of(params string[] names) =>
-            () => ProcessCost.Of([.. names.SelectMany(On(lab.S1).Processes)]);
-        var daemon = ("cluster daemon", Of(Process));
-        return FrontEnds is [] ? [daemon] : [daemon, ("with API and dashboard", Of([Process, .. FrontEnds]))];
-    }
-
-    protected Server On(LabNode node) => servers[node];
+    internal Server On(LabNode node) => servers[node];
 
     /// <summary>Installs and enables the software. It is called for s1 first.</summary>
     protected abstract void Install(Server server);
