@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs benchmarks in the lab and prints a Markdown table. See docs/reference/performance.md.
+# Runs benchmarks in the lab and prints a Markdown table. See docs/internals/benchmarks.md.
 #   ./bench.sh [BENCHMARK] [--runs N] [--minutes N] [--out FILE] [--shield]
 # Benchmarks, with their defaults:
 #   compare     --runs 11 --minutes 10  the default: HaAppliance, keepalived and Heartbeat in one table. Runs usual,

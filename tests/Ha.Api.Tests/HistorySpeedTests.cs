@@ -10,7 +10,7 @@ namespace Ha.Api.Tests;
 
 /// <summary>
 /// How long the first page of a long history takes. <c>HA_HISTORY_EVENTS=10000000</c> in front of the command makes it
-/// as long as docs/reference/performance.md says.
+/// as long as docs/internals/benchmarks.md says.
 /// </summary>
 [Trait(Category.Name, Category.Benchmark)]
 public sealed class HistorySpeedTests(ITestOutputHelper output)

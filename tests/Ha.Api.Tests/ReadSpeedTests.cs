@@ -8,7 +8,7 @@ namespace Ha.Api.Tests;
 
 /// <summary>
 /// How quickly reads are answered at 500 a second. With <c>HA_API=https://… HA_API_TOKEN=ha_…</c> in front of the
-/// command a node of a running cluster is asked for half a minute, as docs/reference/performance.md says.
+/// command a node of a running cluster is asked for half a minute, as docs/internals/benchmarks.md says.
 /// </summary>
 [Trait(Category.Name, Category.Benchmark)]
 public sealed class ReadSpeedTests(ITestOutputHelper output)

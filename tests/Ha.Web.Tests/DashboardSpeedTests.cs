@@ -6,7 +6,7 @@ namespace Ha.Web.Tests;
 
 /// <summary>
 /// What open dashboards cost, and how soon a change is on the screen. <c>HA_DASHBOARDS=50</c> in front of the command
-/// opens as many as docs/reference/performance.md says.
+/// opens as many as docs/internals/benchmarks.md says.
 /// </summary>
 [Trait(Category.Name, Category.Benchmark)]
 public sealed class DashboardSpeedTests(Browser browser, DashboardSite site, ITestOutputHelper output)
