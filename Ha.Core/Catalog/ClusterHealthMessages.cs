@@ -91,6 +91,9 @@ public static class ClusterHealthMessages
     public static Message HealthTooManyFailures(string node) =>
         Message.Of($"more servers are down than {node} can report");
 
+    public static Message HealthAgentSilent(string node) =>
+        Message.Of($"the agent on {node} sends no heartbeats, but its host and services respond");
+
     public static Message HealthClocksDiffer(string peer, string node, TimeSpan offset) =>
         Message.Of($"the clock of {peer} is {ElapsedText.Of(offset.Duration())} "
             + $"{(offset > TimeSpan.Zero ? "ahead of" : "behind"):text} that of {node}");

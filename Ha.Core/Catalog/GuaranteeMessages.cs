@@ -79,6 +79,25 @@ public static class GuaranteeMessages
         Message.Of($"A partition without quorum stops its resources, because it has no watchdogs to reset it. The "
             + $"majority recovers them only after fencing.");
 
+    public static Message GuaranteeWithStalls(Message guarantee, Message effect) => Message.Of($"{guarantee} {effect}");
+
+    public static Message GuaranteeStallTolerance(TimeSpan tolerance) =>
+        Message.Of($"A node whose agent stalls keeps its resources for up to {tolerance:exact} while its host and "
+            + $"services respond.");
+
+    public static Message GuaranteeStallToleranceNeedsPair() =>
+        Message.Of($"`stallTolerance` has no effect, because the cluster does not have two nodes.");
+
+    public static Message GuaranteeStallToleranceWithProtection() =>
+        Message.Of($"`stallTolerance` has no effect, because fencing, a watchdog or an arbiter is configured.");
+
+    public static Message GuaranteeStallToleranceWithVrrp() =>
+        Message.Of($"`stallTolerance` has no effect while the VRRP bridge is on.");
+
+    public static Message GuaranteeLimitStallTolerance(TimeSpan overlap) =>
+        Message.Of($"one owner of a virtual IP if an agent freezes and a service fails too (two nodes can hold it for "
+            + $"up to {overlap:exact})");
+
     public static Message GuaranteeLimitShortDeadtime(TimeSpan overlap) =>
         Message.Of($"one owner of a virtual IP if an agent freezes (two nodes can hold it for up to {overlap:exact}, "
             + $"because deadtime is shorter than its lease plus 1 s)");

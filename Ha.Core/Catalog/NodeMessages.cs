@@ -31,6 +31,20 @@ public static class NodeMessages
     public static Message NodeDeadtimeExpired(IReadOnlyList<string> interfaces, TimeSpan silence, TimeSpan deadtime) =>
         Message.Of($"no heartbeat on {interfaces:or} for {silence} (deadtime {deadtime})");
 
+    public static Message NodeStallTolerated(string node, TimeSpan silence, TimeSpan tolerance) =>
+        Message.Of($"The agent on {node} has sent no heartbeat for {silence}, but the host and its services respond. "
+            + $"The node keeps its resources for up to {tolerance:exact} (stallTolerance). Check ha-agent on that "
+            + $"node, and the heartbeat links.");
+
+    public static Message NodeStallEndedByHost(Message evidence) =>
+        Message.Of($"{evidence}, and its host no longer responds on the virtual IP");
+
+    public static Message NodeStallEndedByService(Message evidence) =>
+        Message.Of($"{evidence}, and one of its services fails");
+
+    public static Message NodeStallToleranceExpired(Message evidence, TimeSpan tolerance) =>
+        Message.Of($"{evidence}, which exceeds stallTolerance ({tolerance:exact})");
+
     public static Message NodeInitdeadExpired(TimeSpan initdead) =>
         Message.Of($"no heartbeat within {initdead:s} of startup (initdead)");
 

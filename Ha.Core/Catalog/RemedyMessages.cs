@@ -91,6 +91,9 @@ public static class RemedyMessages
     public static Message RemedySynchronizeClocks() =>
         Message.Of($"run an NTP client on all nodes, because outages and certificates depend on the time");
 
+    public static Message RemedyInspectSilentAgent(string node) =>
+        Message.Of($"check the log of ha-agent on {node}, and the heartbeat links");
+
     public static Message RemedyStartAgents() =>
         Message.Of($"run 'systemctl start ha-agent' on the stopped nodes before maintenance mode ends");
 

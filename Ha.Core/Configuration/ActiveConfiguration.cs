@@ -38,6 +38,8 @@ public sealed record ActiveConfiguration
     /// <summary>Fencing, watchdog and arbiter.</summary>
     public SafetySettings Safety { get; init; } = new();
 
+    public StallTolerance StallTolerance { get; init; }
+
     /// <summary>Health checks, in configured order.</summary>
     public ImmutableArray<CheckDefinition> Checks { get; init; } = [];
 

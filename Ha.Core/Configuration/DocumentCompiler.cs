@@ -1,4 +1,5 @@
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration;
 
@@ -17,6 +18,7 @@ public static class DocumentCompiler
         var options = document.Options ?? new ConfiguredOptions();
         var onNodes = document.Locations.Where(static location => location.Node is not null)
             .ToLookup(static location => location.Resource, StringComparer.Ordinal);
+        var safety = FencingCompiler.Compile(document.Fencing, nodes.Length);
         return new ActiveConfiguration
         {
             Version = document.Version,
@@ -35,7 +37,9 @@ public static class DocumentCompiler
             },
             Groups = [.. units.Select(unit => WithPreemption(Group(index, unit, definitions, nodes.Length),
                 [.. unit.Primitives.Append(unit.Model.Id).SelectMany(id => onNodes[id])]))],
-            Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
+            Safety = safety,
+            StallTolerance =
+                StallTolerance.Of(options.StallTolerance, nodes.Length, safety, document.Vrrp is { Enabled: true }),
             Checks = CheckCompiler.Compile(document),
             Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
             VirtualServers = document.VirtualServers,

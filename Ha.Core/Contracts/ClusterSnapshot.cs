@@ -163,6 +163,13 @@ public sealed record NodeSnapshot
     public DateTimeOffset? LastHeardAt { get; init; }
 
     /// <summary>
+    /// While its agent is silent beyond the deadtime, when its host and services were last known to respond
+    /// (<c>stallTolerance</c>). Omitted at other times.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? HostRespondedAt { get; init; }
+
+    /// <summary>
     /// The seconds by which the node's clock was ahead of the local one at its last heartbeat; negative if it was
     /// behind. Null if they differed by less than 3 s, or from an older agent.
     /// </summary>

@@ -187,11 +187,14 @@ public sealed class ClusterEngine
             case MediumChanged medium:
                 membership.ChangeMedium(medium);
                 break;
+            case HostResponded response:
+                membership.Note(response);
+                break;
             case StallExpected pause:
                 membership.Stalls.Expect(pause);
                 break;
             case LoopStalled stall:
-                membership.Stalls.Begin(stall.Gap);
+                membership.Note(stall);
                 fencing.Handle(stall);
                 executor.Handle(stall);
                 break;

@@ -5,6 +5,7 @@ using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -48,6 +49,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
                 return;
             }
 
+            AdjustLease(vip);
             errno = resource.Renew(vip);
             if (errno == Errno.None) vip.Renewed(now);
             else vip.NextRenewal = now + (vip.Lease / 8);
@@ -142,6 +144,15 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
                 vip.NextRenewal = until;
             }
         }
+    }
+
+    // The stall tolerance changes without a restart of the address.
+    private void AdjustLease(ManagedAddress vip)
+    {
+        var seconds = (uint)LeaseRule.Lease((int)vip.Settings.LeaseSeconds, callbacks.StallTolerance());
+        if (seconds == 0 || seconds == vip.Claim!.LeaseSeconds) return;
+        vip.Claim = vip.Claim with { LeaseSeconds = seconds };
+        vip.Renewal = routes.BuildRenewal(vip.Claim);
     }
 
     // An address whose network is missing has not failed: it returns with the network.

@@ -20,6 +20,14 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
         cluster()?.Groups.SelectMany(static group => group.Resources).FirstOrDefault(other => other.Id == resource)
             ?.Nodes.FirstOrDefault(state => state.Node == node)?.Drain is not null;
 
+    /// <summary>
+    /// Whether this node's probe of a service on another node fails. A failover would not repair failed backend
+    /// servers, and a port that was never reached may be behind a firewall.
+    /// </summary>
+    public bool HasFailedService() => cluster() is { } now && now.ServiceProbes.Any(probe =>
+        probe is { Problem: not null, IsStandby: false, IsNeverReached: false, IsGatewayError: false, On: { } holder }
+        && probe.From == now.Node && holder != now.Node);
+
     public bool IsGone(string node) => Find(node) is { State: NodeState.Dead or NodeState.Left };
 
     /// <summary>Whether a node receives no packets at all.</summary>

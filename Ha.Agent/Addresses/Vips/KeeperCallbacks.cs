@@ -1,6 +1,7 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -15,6 +16,9 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
 
     /// <summary>How long an address waits with its announcement after its link has returned.</summary>
     public required Func<string, TimeSpan> ReturnDelay { get; init; }
+
+    /// <summary>The active configuration's tolerance, which may lengthen the leases.</summary>
+    public required Func<StallTolerance> StallTolerance { get; init; }
 
     /// <summary>Whether the service behind an address goes on here, and takes clients until the last moment.</summary>
     public required Func<string, bool> IsServedOn { get; init; }

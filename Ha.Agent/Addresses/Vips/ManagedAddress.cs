@@ -138,6 +138,9 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: questions since the last answer.</summary>
     public int Requests { get; set; }
 
+    /// <summary>Keeper: whether the engine waits for the owner's response to a request.</summary>
+    public bool IsOwnerAwaited { get; set; }
+
     /// <summary>Keeper: the link that was asked last; 0: none is shared with others.</summary>
     public int QueriedLink { get; set; }
 
@@ -168,8 +171,8 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// attempts that came before are still to be cleared.</summary>
     public bool IsNewlyAdded { get; set; }
 
-    /// <summary>Seconds of the lease as a time; zero: for ever.</summary>
-    public TimeSpan Lease => TimeSpan.FromSeconds(Settings.LeaseSeconds);
+    /// <summary>The lease that the kernel has, which may be longer than the configured one; zero: for ever.</summary>
+    public TimeSpan Lease => TimeSpan.FromSeconds(Claim?.LeaseSeconds ?? Settings.LeaseSeconds);
 
     public void Renewed(MonotonicTime now)
     {

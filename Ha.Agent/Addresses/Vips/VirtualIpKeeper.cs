@@ -113,6 +113,13 @@ internal sealed class VirtualIpKeeper : IDisposable
         LoopCalls.Signal(wake);
     }
 
+    /// <summary>Loop: asks whether the peer's host still has a virtual IP. The engine gets the response.</summary>
+    public void ProbeOwner(string id)
+    {
+        moves.Enqueue(() => owners.ProbeOwner(id));
+        LoopCalls.Signal(wake);
+    }
+
     /// <summary>Loop: probes for another owner, and then starts the address.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
     public void ProbeThenStart(ManagedAddress vip, Action<OperationResult> done)

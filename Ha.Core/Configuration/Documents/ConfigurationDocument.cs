@@ -79,6 +79,8 @@ public sealed record ConfiguredOptions
     public TimeSpan? RecheckInterval { get; init; }
 
     public int? BatchLimit { get; init; }
+
+    public TimeSpan? StallTolerance { get; init; }
 }
 
 public sealed record ConfiguredNode

@@ -41,6 +41,7 @@ internal static class ReleaseSupport
             .Where(static check => check.Kind == CheckKind.Udp || check.Timeout > check.Interval
                 || (check.Kind == CheckKind.Process && check.Parameters.ContainsKey(CheckParameters.Command)))
             .Select(static check => $"health check {check.Id}"))
+        .Concat(configuration.StallTolerance.Configured > TimeSpan.Zero ? ["stallTolerance"] : [])
         .FirstOrDefault();
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch

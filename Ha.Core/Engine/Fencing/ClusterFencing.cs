@@ -74,7 +74,8 @@ internal sealed class ClusterFencing
     public string Promise =>
         SafetyGuarantee.Of(nodes.Names, running.Safety, running.Active.Model.Options.NoQuorumPolicy,
             options.Deadtime, Connectivity.HasPingNodes, fencer.Isolates)
-            .WithLeaseOverlap(LeaseRule.Overlap(running.Active.Groups, options.Deadtime)).ToString();
+            .WithStalls(running.Active.StallTolerance,
+                LeaseRule.Overlap(running.Active.Groups, options.Deadtime, running.Active.StallTolerance)).ToString();
 
     public MonotonicTime NextDeadline =>
         MonotonicTime.Min(authority.NextDeadline, gate.NextDeadline, arbiter.NextDeadline, fencer.NextDeadline);

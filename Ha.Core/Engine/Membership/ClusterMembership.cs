@@ -23,6 +23,7 @@ internal sealed class ClusterMembership
     private readonly ViewAgreement views;
     private readonly HeartbeatSender heartbeats;
     private readonly OneWayPeers oneWay;
+    private readonly StalledPeer stalled;
     private readonly FailureDetector detector;
     private readonly StatusReader statuses;
     private readonly NodeSnapshots nodeSnapshots;
@@ -42,10 +43,11 @@ internal sealed class ClusterMembership
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
         heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
         oneWay = new OneWayPeers(options, step, nodes, events, running, local, work);
-        detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, work);
+        stalled = new StalledPeer(options, step, running, events);
+        detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, stalled);
         statuses = new StatusReader(options, step, nodes, transport, views);
         Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
-        nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, heartbeats, isFenced);
+        nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, heartbeats, stalled, isFenced);
     }
 
     public NodeTable Nodes { get; }
@@ -74,6 +76,14 @@ internal sealed class ClusterMembership
     }
 
     public void Note(VrrpElected elected) => Nodes.HasVrrpMaster |= elected.Owner != VrrpOwner.None;
+
+    public void Note(HostResponded response) => stalled.Note(response);
+
+    public void Note(LoopStalled stall)
+    {
+        stalled.DiscountStall(stall.Gap);
+        Stalls.Begin(stall.Gap);
+    }
 
     public void BeginLeaving() => Nodes.IsLeaving = true;
 

@@ -2,10 +2,13 @@ using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>Declares a peer dead when no heartbeat has arrived within the deadtime that it announced.</summary>
+/// <summary>
+/// Declares a peer dead when no heartbeat has arrived within the deadtime that it announced, unless its stall is
+/// tolerated.
+/// </summary>
 internal sealed class FailureDetector(EngineOptions options, EngineStep step, NodeTable nodes,
     ClusterTransport transport, RunningConfiguration running, HeartbeatSender heartbeats, OneWayPeers oneWay,
-    Workload work)
+    StalledPeer stalled)
 {
     private readonly EventLog events = transport.Events;
 
@@ -17,6 +20,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         peer.Generation = generation;
         peer.Heartbeats.LastSequence = 0;
         peer.Heartbeats.Last = step.At;
+        stalled.NoteHeartbeat();
         if (message.TryGetUuid(FieldNames.SourceUuid, out var uuid)) peer.Uuid = uuid;
         if (restarted)
         {
@@ -32,6 +36,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     public void NoteHeartbeat(Peer peer, bool healed)
     {
         var gap = step.At - peer.Heartbeats.Last;
+        stalled.NoteHeartbeat();
         if (healed)
         {
             peer.EndGeneration();
@@ -68,12 +73,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
             NodeState.Leaving => NodeMessages.NodeLeavingReason().Text,
             _ => "",
         };
-        if (peer.State == NodeState.HalfConnected)
-        {
-            events.Emit(EventKind.LinkOneWay, EventSeverity.Error, peer.Name,
-                NodeMessages.NodeOneWay(peer.Name, nodes.LocalName, work.MaxDeadtime, oneWay.Why(peer)));
-        }
-
+        if (peer.State == NodeState.HalfConnected) oneWay.Report(peer);
         step.RequestSnapshot();
         step.RequestPlan();
     }
@@ -86,14 +86,15 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
             if (step.At >= nodes.GraceEnd)
                 DeclareUnreachable(peer, NodeMessages.NodeInitdeadExpired(options.Initdead));
         }
-        else if (peer.IsAlive && step.At > TimeoutOf(peer))
+        else if (peer.IsAlive && step.At > stalled.Postpone(TimeoutOf(peer)))
         {
             var silence = step.At - peer.Heartbeats.Last;
-            DeclareUnreachable(
-                peer, NodeMessages.NodeDeadtimeExpired(transport.Links.InterfacesOf(peer), silence, peer.Deadtime));
+            DeclareUnreachable(peer, stalled.Explain(
+                NodeMessages.NodeDeadtimeExpired(transport.Links.InterfacesOf(peer), silence, peer.Deadtime)));
         }
         else if (peer.IsAlive)
         {
+            stalled.AdvanceTime(peer, TimeoutOf(peer));
             UpdateState(peer);
         }
 
@@ -108,9 +109,11 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     public MonotonicTime NextDeadlineOf(Peer peer)
     {
         if (!peer.IsAlive) return MonotonicTime.Never;
-        var death = TimeoutOf(peer) + TimeSpan.FromMicroseconds(1);
+        var timeout = TimeoutOf(peer);
+        var next = MonotonicTime.Min(
+            stalled.Postpone(timeout) + TimeSpan.FromMicroseconds(1), stalled.NextProbe(timeout));
         var risk = peer.Heartbeats.Last + options.ToleranceOf(peer.Deadtime) + TimeSpan.FromMicroseconds(1);
-        return risk > step.At ? MonotonicTime.Min(risk, death) : death;
+        return risk > step.At ? MonotonicTime.Min(risk, next) : next;
     }
 
     /// <returns>False if the message is ignored.</returns>

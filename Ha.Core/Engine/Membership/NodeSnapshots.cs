@@ -5,7 +5,8 @@ namespace Ha.Core.Engine.Membership;
 
 /// <summary>Describes the nodes and their links for operators.</summary>
 internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, ClusterTransport transport,
-    ResourceExecutor executor, JoinRules joining, HeartbeatSender heartbeats, Func<Peer, bool> isFenced)
+    ResourceExecutor executor, JoinRules joining, HeartbeatSender heartbeats, StalledPeer stalled,
+    Func<Peer, bool> isFenced)
 {
     public ImmutableArray<NodeSnapshot> Read() =>
         [.. nodes.Names.Select((_, index) => nodes.Find(index) is { } peer ? ReadPeer(peer) : ReadLocalNode())];
@@ -61,6 +62,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         Uuid = peer.Uuid == Guid.Empty ? null : peer.Uuid,
         DeadtimeMs = (long)peer.Deadtime.TotalMilliseconds,
         LastHeardAt = Wall(peer.Heartbeats.LastUnixMs),
+        HostRespondedAt = stalled.ServedAt,
         ClockOffsetSeconds = peer.Heartbeats.ClockOffset,
         Hardware = peer.Hardware,
         MayStillServe = MayStillServe(peer),

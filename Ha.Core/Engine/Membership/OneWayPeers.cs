@@ -26,6 +26,9 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
             NodeMessages.NodeReceivesNothing(peer.Name, nodes.LocalName));
     }
 
+    public void Report(Peer peer) => events.Emit(EventKind.LinkOneWay, EventSeverity.Error, peer.Name,
+        NodeMessages.NodeOneWay(peer.Name, nodes.LocalName, work.MaxDeadtime, Why(peer)));
+
     /// <summary>Why a peer does not receive this node's heartbeats.</summary>
     public Message Why(Peer peer) => peer.NodeList.Lacks(nodes.LocalIndex)
         ? NodeMessages.NodeNotListedByPeer(nodes.LocalName) : NodeMessages.NodeNetworkOneWay();

@@ -62,6 +62,23 @@ public sealed record SafetyGuarantee(PromiseMode Mode, Message Guaranteed, Immut
     public SafetyGuarantee WithLeaseOverlap(TimeSpan overlap) => !TakesOverAtDeadtime || overlap <= TimeSpan.Zero ? this
         : WithLimit(overlap == TimeSpan.MaxValue ? GuaranteeLimitNoLease() : GuaranteeLimitShortDeadtime(overlap));
 
+    /// <summary>The guarantee with what follows from the leases and the stall tolerance.</summary>
+    /// <param name="overlap">The result of <see cref="LeaseRule"/>.</param>
+    public SafetyGuarantee WithStalls(StallTolerance tolerance, TimeSpan overlap)
+    {
+        if (tolerance.Configured == TimeSpan.Zero) return WithLeaseOverlap(overlap);
+        var effect = tolerance.Obstacle switch
+        {
+            StallObstacle.None => GuaranteeStallTolerance(tolerance.Configured),
+            StallObstacle.NotAPair => GuaranteeStallToleranceNeedsPair(),
+            StallObstacle.Protection => GuaranteeStallToleranceWithProtection(),
+            StallObstacle.VrrpBridge => GuaranteeStallToleranceWithVrrp(),
+        };
+        var extended = this with { Guaranteed = GuaranteeWithStalls(Guaranteed, effect) };
+        return tolerance.Applies && overlap > TimeSpan.Zero && overlap < TimeSpan.MaxValue
+            ? extended.WithLimit(GuaranteeLimitStallTolerance(overlap)) : extended.WithLeaseOverlap(overlap);
+    }
+
     public override string ToString() => Description.Text;
 
     private SafetyGuarantee WithLimit(Message limit) => this with { Limits = Limits.Add(limit) };

@@ -42,6 +42,8 @@ public static class VerdictRules
         problems.AddRange(BackendProblems.DownServers(cluster).Where(IsGenuine));
         problems.AddRange(cluster.Nodes.Where(static node =>
             node is { State: NodeState.Online, ClockOffsetSeconds: not null }).Select(node => Clock(cluster, node)));
+        problems.AddRange(cluster.Nodes.Where(static node =>
+            node is { State: NodeState.Online, HostRespondedAt: not null }).Select(Stall));
         Devices(problems, cluster);
         problems.AddRange(AlertProblems.Of(cluster));
         if (cluster.Groups.IsEmpty && problems.Count == 0)
@@ -77,6 +79,9 @@ public static class VerdictRules
     private static VerdictProblem Bridge(NodeSnapshot peer) => Problems.Warning(
         peer.Name, VrrpMessages.HealthVrrpBridge(peer.Name), VrrpMessages.RemedyFinishMigration(peer.Name))
         with { IsPlanned = true, Topic = "vrrp" };
+
+    private static VerdictProblem Stall(NodeSnapshot peer) =>
+        Problems.Warning(peer.Name, HealthAgentSilent(peer.Name), RemedyInspectSilentAgent(peer.Name));
 
     // Both nodes have the same problem id, because neither knows which clock is wrong.
     private static VerdictProblem Clock(ClusterSnapshot cluster, NodeSnapshot peer) => Problems.Warning("cluster",

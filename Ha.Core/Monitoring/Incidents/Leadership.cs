@@ -41,7 +41,9 @@ internal sealed class Leadership(string localNode)
 
     public void Observe(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {
-        List<(string Name, long Generation)> current = [.. cluster.Nodes.Where(node => view.Members.Contains(node.Name))
+        // A stalled agent observes nothing, so another node must vouch that its clients were served.
+        List<(string Name, long Generation)> current = [.. cluster.Nodes
+            .Where(node => view.Members.Contains(node.Name) && node.HostRespondedAt is null)
             .OrderBy(node => node.Name != view.Coordinator).Select(static node => (node.Name, node.Generation))];
         if (current.Except(members).Any(member => member.Name != localNode))
         {

@@ -98,7 +98,9 @@ internal sealed class OutageCauses(TimeSpan deadping)
     private static OutageCause? Unreachable(ClusterSnapshot cluster, string? holder, DateTimeOffset now) =>
         cluster.Nodes.FirstOrDefault(node => node.Name == holder)
             is { State: NodeState.Dead or NodeState.HalfConnected } node
-            ? new(OutageNodeUnreachable(node.Name).Text, node.LastHeardAt ?? now, OutageEvidence.Failure) : null;
+            ? new(OutageNodeUnreachable(node.Name).Text, node.HostRespondedAt ?? node.LastHeardAt ?? now,
+                OutageEvidence.Failure)
+            : null;
 
     private OutageCause? Isolation(ClusterSnapshot cluster, DateTimeOffset now)
     {

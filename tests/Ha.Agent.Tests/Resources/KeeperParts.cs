@@ -12,7 +12,7 @@ internal static class KeeperParts
         Peers = new(static () => null), IsShared = static _ => false, ReturnDelay = static _ => TimeSpan.Zero,
         IsServedOn = static _ => false, FindObstacle = static _ => null, AbandonClients = static (_, _) => { },
         Comes = static (_, _) => { }, Paths = new(Path.Combine(Path.GetTempPath(), "ha-client-paths")),
-        Changed = static () => { },
+        Changed = static () => { }, StallTolerance = static () => default,
     };
 
     public static VirtualIps Addresses(VirtualIpResource resource, VirtualIpKeeper keeper) =>

@@ -16,7 +16,8 @@ internal static class Documents
           "options": {
             "noQuorumPolicy": "freeze", "symmetricCluster": false, "maintenanceMode": false, "stopAllResources": false,
             "startFailureIsFatal": false, "stopOrphanResources": false, "stopOrphanActions": false,
-            "startupProbes": true, "failback": false, "recheckInterval": "5min", "batchLimit": 10
+            "startupProbes": true, "failback": false, "recheckInterval": "5min", "batchLimit": 10,
+            "stallTolerance": "10s"
           },
           "nodes": [
             { "name": "s1", "attributes": { "site": "north", "memory": "64" }, "standby": false, "votes": 2 },

@@ -71,6 +71,22 @@ public sealed class ReleaseSupportTests
         Assert.Equal(isRejected, rejection is not null);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void StallTolerance_IsRejectedWhileAnOlderReleaseRuns(bool isOlder)
+    {
+        var options = new ScenarioCluster().Options("s1", 1);
+        var peer = new NodeTable(options).Peers.Single();
+        (peer.State, peer.Product, peer.Heartbeats.LacksNodeInterfaces) =
+            (NodeState.Online, NodeProduct.HaAppliance, isOlder);
+
+        var rejection = ReleaseSupport.Reject([peer], options.Configuration,
+            () => options.Configuration with { StallTolerance = new(TimeSpan.FromSeconds(10), default) });
+
+        Assert.Equal(isOlder, rejection is not null);
+    }
+
     [Fact]
     public void FirstRoleHook_IsRejectedWhileAnOlderReleaseRuns()
     {

@@ -21,6 +21,16 @@ internal sealed partial class ScenarioNode
             case RunCheck probe:
                 Inspect(probe);
                 break;
+            case ProbeHost probe:
+                HostProbes++;
+                if (cluster.Names.Select(other => cluster[other]).FirstOrDefault(
+                    other => other != this && other.AnswersProbes && other.Runs(probe.Resource)) is { } owner)
+                {
+                    cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1),
+                        () => Step(new HostResponded(hasFailedService: !owner.Runs(ScenarioCluster.Proxy))));
+                }
+
+                break;
             case AppendEvent append when append.Event.Node == Name:
                 Events.Add(append.Event);
                 cluster.Transcript.AppendLine($"{cluster.Now} {Machine} {append.Event.Kind}: {append.Event.Sentence}");

@@ -72,6 +72,12 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Addresses that must not be here unless they were started.</summary>
     public ImmutableArray<string> Guarded { get; private set; } = [];
 
+    /// <summary>Whether its kernel answers requests for its virtual IPs.</summary>
+    public bool AnswersProbes { get; set; } = true;
+
+    /// <summary>How many such requests its engine has sent.</summary>
+    public int HostProbes { get; private set; }
+
     public List<FenceNode> Fencings { get; } = [];
 
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(10);

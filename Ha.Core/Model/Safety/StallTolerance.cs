@@ -1,0 +1,34 @@
+namespace Ha.Core.Model.Safety;
+
+/// <summary>Why a configured <see cref="StallTolerance"/> has no effect.</summary>
+public enum StallObstacle
+{
+    None = 0,
+
+    NotAPair = 1,
+
+    /// <summary>Fencing, a watchdog or an arbiter decides when a silent node has lost its resources.</summary>
+    Protection = 2,
+
+    /// <summary>keepalived takes over as soon as the advertisements stop.</summary>
+    VrrpBridge = 3,
+}
+
+/// <summary>
+/// How long a node with a silent agent keeps its resources while its host and services respond
+/// (docs/concepts/virtual-ips.md#agent-stalls).
+/// </summary>
+/// <param name="Configured">Zero if it is off.</param>
+public readonly record struct StallTolerance(TimeSpan Configured, StallObstacle Obstacle)
+{
+    public bool Applies => Configured > TimeSpan.Zero && Obstacle == StallObstacle.None;
+
+    /// <summary>The shortest lease of a virtual IP; 0 unless the tolerance applies.</summary>
+    public int LeaseSeconds => Applies ? (int)Math.Ceiling(Configured.TotalSeconds) : 0;
+
+    public static StallTolerance Of(TimeSpan? configured, int nodes, SafetySettings safety, bool hasVrrpBridge) =>
+        configured is not { } time ? default : new(time,
+            nodes != 2 ? StallObstacle.NotAPair
+            : !safety.Devices.IsEmpty || safety.Watchdog is not null || safety.HasArbiter ? StallObstacle.Protection
+            : hasVrrpBridge ? StallObstacle.VrrpBridge : StallObstacle.None);
+}
