@@ -41,6 +41,7 @@ public sealed class SeedTests
     [InlineData(ClusterMix.Checks, false)]
     [InlineData(ClusterMix.Troubles, false)]
     [InlineData(ClusterMix.Warm, false)]
+    [InlineData(ClusterMix.Stalls, false)]
     [InlineData(ClusterMix.Drawn, true)]
     public void OneSeedOfEachProfile_KeepsEveryPromiseAndRepeatsItself(ClusterMix mix, bool large)
     {
@@ -113,6 +114,20 @@ public sealed class SeedTests
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
+    }
+
+    [Fact]
+    [Trait(Category.Name, Category.Extended)]
+    public void PairsThatTolerateStalls_KeepEveryPromise()
+    {
+        var options = new SeedOptions { Mix = ClusterMix.Stalls, Length = Micros.Hour / 10 };
+        var batch = new SeedBatch();
+
+        batch.Run(First, OtherSeeds, options);
+
+        Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
+            .Select(failed => Report.Failure(failed, options))));
+        Assert.NotEqual(0, batch.Coverage[CoverageMark.StallTolerated]);
     }
 
     [Theory]

@@ -31,6 +31,9 @@ public enum ClusterMix
 
     /// <summary>Addresses before an HAProxy that runs on every node; half of the runs are unattended.</summary>
     Warm = 6,
+
+    /// <summary>An unprotected pair with a stall tolerance, and the groups of any other profile.</summary>
+    Stalls = 7,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

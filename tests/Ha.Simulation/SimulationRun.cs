@@ -53,6 +53,7 @@ public static class SimulationRun
     public static (SimulationProfile Profile, FaultPlan Plan) Draw(ulong seed, SeedOptions options)
     {
         options = options.Of(seed);
+        if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
         // Streams of their own: more draws in one do not change the other.
         var root = new SplitMix64(seed ^ 0x5EED);
         var profile = SimulationProfile.Draw(root.Split(), options) with { Large = options.Large };
@@ -60,9 +61,21 @@ public static class SimulationRun
         if (options.Mix == ClusterMix.Checks) profile = CheckDraw.Add(new SplitMix64(seed ^ 0xC4EC), profile);
         if (options.Mix == ClusterMix.Troubles) profile = Trouble(new SplitMix64(seed ^ 0x7B0B), profile);
         if (options.Mix == ClusterMix.Warm) profile = TieDraw.Warm(new SplitMix64(seed ^ 0x3A53), profile);
+        if (options.Mix == ClusterMix.Stalls) profile = Tolerate(new SplitMix64(seed ^ 0x57A1), profile);
         var plan = FaultPlan.Draw(root.Split(), profile, options.Length);
         plan = AdministrationDraw.Change(root.Split(), profile, plan);
         return (profile, AdministrationDraw.Confirm(root.Split(), profile, plan));
+    }
+
+    private static SimulationProfile Tolerate(SplitMix64 random, SimulationProfile profile)
+    {
+        var mixed = random.Next(0, 3) switch
+        {
+            0 => TieDraw.Warm(random, profile),
+            1 => Trouble(random, profile),
+            _ => profile,
+        };
+        return mixed with { StallTolerance = TimeSpan.FromSeconds(random.Next(1, 61)) };
     }
 
     private static SimulationProfile Trouble(SplitMix64 random, SimulationProfile profile)

@@ -194,6 +194,9 @@ public enum CoverageMark
 
     /// <summary>A standby succeeded, and its node was checked for remaining clients.</summary>
     StandbyVerified = 61,
+
+    /// <summary>A host answered a probe after its agent had been silent for a deadtime.</summary>
+    StallTolerated = 62,
 }
 
 /// <summary>How often each situation was reached, and how often each kind of event was written.</summary>
@@ -213,6 +216,7 @@ public sealed class Coverage
                 SimulationProfile.DrawnModes.Contains(SafetyMode.Quorum),
             CoverageMark.ArbiterGranted or CoverageMark.ArbiterRefused or CoverageMark.ArbiterSilent =>
                 SimulationProfile.DrawnModes.Contains(SafetyMode.Arbiter),
+            CoverageMark.StallTolerated => false,
             _ => !OfTroubles.Contains(mark),
         });
 

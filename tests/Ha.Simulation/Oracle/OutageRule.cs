@@ -35,7 +35,7 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
     // Whether something keeps the cluster from running a group where it belongs.
     public bool IsExcused(long now, int group)
     {
-        var detection = Micros.From(Profile.Initdead) + (4 * Micros.From(Profile.Keepalive));
+        var detection = Micros.From(Profile.Initdead + Profile.StallDelay) + (4 * Micros.From(Profile.Keepalive));
         return Profile.Lies || Cluster.HasFailed(group) || Cluster.StandbyAsked || ties.LacksRoom(group)
             || handsOff.IsLeftAlone(group) || configuration.IsDivided
             || now - Cluster.LastLifeChange < detection || Enumerable.Range(0, Nodes.Length).Any(Cluster.IsBusy);

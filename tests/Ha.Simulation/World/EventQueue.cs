@@ -56,6 +56,9 @@ public enum WorldEventKind : byte
 
     /// <summary>The last client that an address had left behind is gone.</summary>
     ClientsGone = 17,
+
+    /// <summary>The response of a host to a probe reaches the agent that sent it.</summary>
+    HostResponds = 18,
 }
 
 /// <summary>One entry of the world's queue.</summary>

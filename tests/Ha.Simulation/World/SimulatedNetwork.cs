@@ -121,6 +121,14 @@ public sealed class SimulatedNetwork
     /// <summary>Whether a link carries nothing now.</summary>
     public bool IsCut(int from, int to, int medium) => links[Index(from, to, medium)].Cut;
 
+    /// <summary>The time of a request and its response on the first medium; null if one of them is lost.</summary>
+    public long? RoundTrip(int from, int to)
+    {
+        static long? Cross(NetworkLink link) =>
+            link.Cut || (link.Loss > 0 && link.Random.Chance(link.Loss, 1000)) ? null : Latency(link);
+        return Cross(links[Index(from, to, 0)]) + Cross(links[Index(to, from, 0)]);
+    }
+
     private static ulong SequenceOf(ReadOnlySpan<byte> datagram)
     {
         var at = datagram.IndexOf("(0)seq="u8);

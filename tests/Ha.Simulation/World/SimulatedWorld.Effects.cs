@@ -25,6 +25,9 @@ public sealed partial class SimulatedWorld
                 case RunCheck probe:
                     Look(at, node, probe);
                     break;
+                case ProbeHost probe:
+                    ProbeHost(at, node, probe);
+                    break;
                 case AppendEvent append:
                     Trace.Event(at, node.Index, append.Event);
                     EvaluateStandby(at, node, append.Event);

@@ -160,6 +160,9 @@ public sealed partial class SimulatedWorld
             case WorldEventKind.ClientsGone:
                 EndDrain((SimulatedDrain)next.Item!);
                 break;
+            case WorldEventKind.HostResponds:
+                if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, (HostResponded)next.Item!);
+                break;
             case WorldEventKind.FaultBegins:
                 Begin(plan.Faults[next.Index]);
                 break;

@@ -32,6 +32,12 @@ public sealed partial record SimulationProfile
     /// <summary>How long a starting node waits for peers.</summary>
     public TimeSpan Initdead { get; init; } = TimeSpan.FromSeconds(8);
 
+    /// <summary>How long a silent peer counts as alive while its host responds; null if that is off.</summary>
+    public TimeSpan? StallTolerance { get; init; }
+
+    /// <summary>By how much the tolerance can delay a failover.</summary>
+    public TimeSpan StallDelay => StallTolerance + LeaseRule.KernelDelay ?? TimeSpan.Zero;
+
     /// <summary>Whether groups return to the node they prefer.</summary>
     public AutoFailback AutoFailback { get; init; } = AutoFailback.On;
 
