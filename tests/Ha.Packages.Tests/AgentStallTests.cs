@@ -14,7 +14,7 @@ public sealed class AgentStallTests : PackageScenario
         BootBoth();
         FollowReadme();
         WaitUntilServedBy(S1);
-        WaitUntilReadyForFailover(S1);
+        WaitUntilReadyForFailover(S2);
         var document = JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!;
         (document["options"] ??= new JsonObject())["stallTolerance"] = "10s";
         S1.Host.Write("/run/tolerant.json", document.ToJsonString());
