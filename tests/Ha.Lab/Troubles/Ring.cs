@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
@@ -27,6 +28,8 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     private const double ConnectionAgeSeconds = 0.3;
 
     private const double WorthLookingMs = 100;
+
+    private static readonly TimeSpan CheckRecovery = TimeSpan.FromSeconds(60);
 
     /// <summary>Talking connections, and as many waiting ones, that are opened together.</summary>
     private const int Connections = 3;
@@ -168,6 +171,10 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
 
     private static void SwitchOver(HaNode to)
     {
+        // The previous fault may have failed a check, and the cluster rightly keeps the groups off that node.
+        LabClock.WaitUntil(() => to.Snapshot?.Checks.SelectMany(static check => check.Nodes).All(on =>
+                on.Node != to.Node.Name || on.State is CheckState.Healthy or CheckState.Unknown) == true,
+            CheckRecovery, () => $"a health check on {to.Node.Name} has not recovered");
         var result = to.Cli("takeover", "--wait");
         if (result.ExitCode != 0)
             throw new InvalidOperationException($"the switchover failed: {result.Output}{result.Error}".Trim());
