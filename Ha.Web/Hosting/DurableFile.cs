@@ -8,9 +8,15 @@ public static partial class DurableFile
     private const int CloseOnExec = 0x80000;
 
     /// <param name="prepare">Gets the new file before it has its content and its name.</param>
-    public static void Replace(string path, ReadOnlySpan<byte> content, Action<FileStream>? prepare = null)
+    public static void Replace(string path, ReadOnlySpan<byte> content, Action<FileStream>? prepare = null) =>
+        Replace(path, path + ".new", content, prepare);
+
+    /// <summary>For a file that several processes replace without a common lock.</summary>
+    public static void ReplaceShared(string path, ReadOnlySpan<byte> content) =>
+        Replace(path, $"{path}.{Guid.NewGuid():N}.new", content, prepare: null);
+
+    private static void Replace(string path, string temporary, ReadOnlySpan<byte> content, Action<FileStream>? prepare)
     {
-        var temporary = path + ".new";
         File.Delete(temporary);
         using (var file = new FileStream(temporary, new FileStreamOptions
         {

@@ -38,7 +38,7 @@ internal static class EndedSessions
                 Ended.Remove(over.Key);
 
             if (file is null) return;
-            DurableFile.Replace(file, Encoding.UTF8.GetBytes(string.Concat(Ended.Select(
+            DurableFile.ReplaceShared(file, Encoding.UTF8.GetBytes(string.Concat(Ended.Select(
                 static pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key} {pair.Value}\n")))));
         }
     }
