@@ -64,6 +64,9 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
             entry.HasEmptyBackend = cluster.EmptyBackends.Any(backend =>
                 backend.Node == holder && backend.Resource == target.Port.Origin.Resource && !backend.IsPartial);
             entry.Peers = others.MinBy(static probe => (probe.Problem is not null, probe.Since));
+            // The failover that follows a peer's failed probe must not make the port count as never reached.
+            if (holder == node && others.FirstOrDefault(probe => probe.On == node) is { } remote)
+                entry.Probe.IsReachedByPeer = remote.Problem is not null;
             entry.IsWanted = target.Route switch
             {
                 // The holder's own result distinguishes a fault of the service from a fault of a peer's network.
