@@ -151,9 +151,11 @@ public sealed class LabNode : LabHost
     /// Process ids, on this machine, of all processes of the node but its first, dead ones that nobody has collected
     /// too.
     /// </summary>
-    public IReadOnlyList<int> AllProcesses => [.. Directory.EnumerateDirectories("/proc")
-        .Select(folder => int.TryParse(Path.GetFileName(folder), out var pid) ? pid : 0)
-        .Where(pid => pid > 0 && pid != initPid && IsOnThisNode(pid)).Order()];
+    public IReadOnlyList<int> AllProcesses => [.. ProcessIds.Where(pid => pid != initPid && IsOnThisNode(pid)).Order()];
+
+    private static IEnumerable<int> ProcessIds => Directory.EnumerateDirectories("/proc")
+        .Select(static folder => int.TryParse(Path.GetFileName(folder), out var pid) ? pid : 0)
+        .Where(static pid => pid > 0);
 
     /// <summary>Sends a signal to each of the node's processes with that name.</summary>
     /// <returns>How many there were.</returns>
@@ -172,6 +174,26 @@ public sealed class LabNode : LabHost
 
     /// <summary>kill -STOP: the process hangs.</summary>
     public int Freeze(string name) => SignalAll(name, Libc.SigStop);
+
+    /// <summary>
+    /// Pauses the machine as a hypervisor does: no process runs, and its kernel answers nothing. Its clocks go on.
+    /// </summary>
+    /// <returns>Resumes it.</returns>
+    public Action Pause()
+    {
+        // A systemd host has a process namespace of its own.
+        var network = NamespaceOf(initPid, "net");
+        var group = new ControlGroup("freezer",
+            ProcessIds.Where(pid => IsOnThisNode(pid) || NamespaceOf(pid, "net") == network));
+        var reconnect = Lab.Switch.Disturb($"iifname \"{Port}\" drop", $"oifname \"{Port}\" drop");
+        group.Set("freezer.state", "FROZEN");
+        return () =>
+        {
+            reconnect();
+            group.Set("freezer.state", "THAWED");
+            group.Dispose();
+        };
+    }
 
     /// <summary>kill -CONT.</summary>
     public int Thaw(string name)
@@ -197,15 +219,17 @@ public sealed class LabNode : LabHost
         }
     }
 
-    private bool IsOnThisNode(int pid)
+    private bool IsOnThisNode(int pid) => NamespaceOf(pid, "pid") == pidNamespace;
+
+    private static string? NamespaceOf(int pid, string kind)
     {
         try
         {
-            return File.ResolveLinkTarget($"/proc/{pid}/ns/pid", false)?.Name == pidNamespace;
+            return File.ResolveLinkTarget($"/proc/{pid}/ns/{kind}", false)?.Name;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return false; // it ended while we looked
+            return null; // it ended while we looked
         }
     }
 

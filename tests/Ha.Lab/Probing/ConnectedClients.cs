@@ -48,6 +48,13 @@ public sealed class ConnectedClients : IDisposable
     /// <summary>How many answers each has had at least.</summary>
     public int Answers => clients.Min(static client => client.Answers);
 
+    /// <summary>The longest time from a request to its response, or to the end of its connection.</summary>
+    public double LongestWaitMs => clients.Max(static client => client.LongestWaitMs);
+
+    /// <summary>Whether each has had a response to a request after an instant, or was cut.</summary>
+    public bool HaveEndedWaiting(long since) =>
+        Array.TrueForAll(clients, client => client.Problem is not null || client.LastAnsweredRequest > since);
+
     /// <summary>The nodes that answered last.</summary>
     public IEnumerable<string> Nodes => clients.Select(static client => client.Node).Distinct();
 
@@ -67,6 +74,7 @@ public sealed class ConnectedClients : IDisposable
         Thread.Sleep(pause * Array.IndexOf(clients, client) / clients.Length);
         while (!closed)
         {
+            var sent = LabClock.Now;
             try
             {
                 client.Socket.Send("GET / HTTP/1.1\r\nHost: service\r\n\r\n"u8);
@@ -82,11 +90,16 @@ public sealed class ConnectedClients : IDisposable
                 var at = response.IndexOf("served-by: ", StringComparison.OrdinalIgnoreCase);
                 client.Node = at < 0 ? "" : response[(at + 11)..response.IndexOf('\r', at)];
                 client.Answers++;
+                client.LastAnsweredRequest = sent;
             }
             catch (Exception cut) when (cut is SocketException or IOException)
             {
                 client.Problem = cut.Message;
                 return;
+            }
+            finally
+            {
+                client.LongestWaitMs = Math.Max(client.LongestWaitMs, LabClock.Milliseconds(sent, LabClock.Now));
             }
 
             Thread.Sleep(pause);
@@ -98,6 +111,10 @@ public sealed class ConnectedClients : IDisposable
         public Socket Socket { get; } = socket;
 
         public Thread? Worker { get; set; }
+
+        public double LongestWaitMs { get; set; }
+
+        public long LastAnsweredRequest { get; set; }
 
         public volatile string? Problem;
         public volatile string Node = "";
