@@ -35,7 +35,7 @@ internal sealed class AddressFeature : Feature
                 FindObstacle = new DrainObstacles(agent.Node, agent.View.Configuration, agent.Publication).Find,
                 AbandonClients = clients.Abandon, Comes = clients.Expect, ReturnDelay = ReturnDelay,
                 IsShared = resource => bridge?.Shares(resource) == true,
-                StallTolerance = () => agent.Configuration.StallTolerance,
+                Configuration = agent.View.Configuration,
             }, PrepareKeeper);
         clients.Start(() => Keeper.Managed);
         bridge = new(agent.View, Keeper, agent.Execute, switchOffBridge);
@@ -56,7 +56,7 @@ internal sealed class AddressFeature : Feature
     public override void Register(FeatureRoutes routes)
     {
         routes.OnEffect<GuardAddresses>(guard => Keeper.Guard(guard.Resources));
-        routes.OnEffect<ProbeHost>(probe => Keeper.ProbeOwner(probe.Resource));
+        routes.OnEffect<ProbeHost>(Keeper.ProbeOwner);
         routes.OnMessage(PeerTopics.Clients, clients.Receive);
         routes.OnBlockingRequest(ControlMethod.PrepareRestart, call =>
         {

@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;
@@ -7,6 +8,7 @@ using Ha.Agent.Node.State;
 using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety.Arbiter;
 using Ha.Agent.Safety.Fencing;
+using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
@@ -39,6 +41,12 @@ internal static class ConfigurationCommands
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         return ReadVersion(agent, version: null).Document!.Value.ToArray();
     }
+
+    /// <summary>Fails during a conflict: submitting this node's version would discard the other side's changes.
+    /// </summary>
+    public static byte[] PresentForChange(AgentPaths paths) =>
+        ControlClient.Request(paths, new(ControlMethod.Snapshot)).Snapshot is { HasConfigurationConflict: true }
+            ? throw new CommandException(MergeMessages.MergeInProgress().Text, ExitCode.Refused) : Present(paths);
 
     public static int Conflicts(AgentPaths paths, bool json)
     {
@@ -188,6 +196,18 @@ internal static class ConfigurationCommands
         Console.Error.WriteLine($"ha-agent: {file} has no version. Start from the output of " +
             "'ha-agent config show', or pass the base version with --expect");
         return ExitCode.Usage;
+    }
+
+    /// <param name="delay">Null switches it off.</param>
+    public static int SetEarlyTakeover(AgentPaths paths, TimeSpan? delay, string reason, TimeSpan? wait)
+    {
+        var present = ConfigurationText.Read(PresentForChange(paths));
+        var wanted = delay is { } silence
+            ? EarlyTakeoverDefaults.Enable(present, silence) : EarlyTakeoverDefaults.Disable(present);
+        if (wanted.Options != present.Options)
+            return Submit(paths, ConfigurationText.Write(wanted), $"{present.Version}", reason, force: false, wait);
+        Console.Out.WriteLine("Nothing was changed: the configuration already has this setting");
+        return ExitCode.Done;
     }
 
     private static void WarnOfLacks(AgentPaths paths, string file, byte[] text)

@@ -1,9 +1,6 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Node.Control;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 
@@ -19,10 +16,7 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
     /// <param name="wait">How long to wait until the cluster runs it; null: not at all.</param>
     public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
     {
-        // Submitting this node's version would discard the other side's changes.
-        if (ControlClient.Request(paths, new(ControlMethod.Snapshot)).Snapshot is { HasConfigurationConflict: true })
-            throw new CommandException(MergeMessages.MergeInProgress().Text, ExitCode.Refused);
-        var before = ConfigurationCommands.Present(paths);
+        var before = ConfigurationCommands.PresentForChange(paths);
         return new EditorSession(responses, output, errors).Run(FileName, [.. before, (byte)'\n'],
             draft => Preview(paths, before, draft),
             draft => ConfigurationCommands.Submit(

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ha.Agent.Administration.Provisioning;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
@@ -19,8 +20,23 @@ internal static class ConfigurationVerbs
                 Until = DateTimeOffset.UtcNow + line.GetValue(For),
             }, For, state);
 
+        yield return EarlyTakeover();
         yield return Family("config", "Show, validate or change the cluster configuration",
             [.. ConfigurationQueries(), .. ChangingConfiguration()]);
+    }
+
+    private static Command EarlyTakeover()
+    {
+        var state = Required("on|off", "New state of early takeover and of the stall tolerance");
+        state.AcceptOnlyFromAmong("on", "off");
+        var delay = Integer("--delay", "MILLISECONDS", "Take over after this silence",
+            (int)EarlyTakeoverDefaults.Delay.TotalMilliseconds,
+            min: (int)EarlyTakeoverDefaults.FastDelay.TotalMilliseconds);
+        return Verb("early-takeover", "Move virtual IPs before the deadtime, and tolerate a stalled agent",
+            (paths, line) => ConfigurationCommands.SetEarlyTakeover(paths,
+                line.GetRequiredValue(state) == "on" ? TimeSpan.FromMilliseconds(line.GetValue(delay)) : null,
+                line.GetValue(Reason) ?? "", Limit(line)),
+            delay, Reason, Wait, WaitTimeout, state);
     }
 
     private static IEnumerable<Command> ConfigurationQueries()

@@ -13,7 +13,7 @@ internal static class SetupVerbs
         var address = Many("--address", "ADDRESS/PREFIX", "Add a virtual IP for clients; repeatable");
         var service = Many("--service", "NAME", "Add a service; repeatable, in start order");
         var peer = Many("--peer", "NAME[=ADDRESS]", "Add a peer node; repeatable");
-        var fast = Flag("--fast", "Detect a node failure in 20 ms instead of 2 s; verify with 'ha-agent jitter'");
+        var fast = Flag("--fast", "Fail over within 20 ms instead of 0.3 s; verify with 'ha-agent jitter'");
         var join = Valued("--join", "HOST", "Join the cluster of this node");
         var code = Valued("--code", "CODE", "Use this join code with --join. Default: prompt");
         var invite = Flag("--invite", "Invite another node to this cluster");

@@ -31,6 +31,7 @@ internal static class StatusText
         text.AppendSection("Problems", verdict.Problems.Select(problem => Describe(problem, now)));
         Work(text, cluster, now);
         text.AppendLine().AppendLine($"Guarantee: {cluster.Promise}");
+        if (cluster.EarlyTakeover is { } early) text.AppendLine($"Early takeover: {early.Summary}");
         if (cluster.Arbiter is { Problem: null, AnsweredAt: not null } arbiter)
             text.AppendLine($"Arbiter: {arbiter.Holder ?? "no node"} holds the grant");
         foreach (var warning in cluster.Warnings) text.AppendLine($"Configuration: {warning}");

@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
@@ -31,6 +32,7 @@ internal sealed class HeartbeatFeature : Feature
         {
             Configuration = agent.Configuration, History = agent.Store.Current, Intents = intents, Warnings = warnings,
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
+            CanDrain = PacketFilter.Lack is null,
             Hardware = HostHardware.Read(agent.Routes),
         };
         names = new(settings.Media);

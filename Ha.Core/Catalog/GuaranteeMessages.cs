@@ -89,10 +89,13 @@ public static class GuaranteeMessages
         Message.Of($"`stallTolerance` has no effect, because the cluster does not have two nodes.");
 
     public static Message GuaranteeStallToleranceWithProtection() =>
-        Message.Of($"`stallTolerance` has no effect, because fencing, a watchdog or an arbiter is configured.");
+        Message.Of($"`stallTolerance` has no effect, because fencing, a watchdog, an arbiter or votes are set.");
 
     public static Message GuaranteeStallToleranceWithVrrp() =>
         Message.Of($"`stallTolerance` has no effect while the VRRP bridge is on.");
+
+    public static Message GuaranteeLimitEarlyTakeover() =>
+        Message.Of($"one owner of a virtual IP between an early takeover and the return of the silent node");
 
     public static Message GuaranteeLimitStallTolerance(TimeSpan overlap) =>
         Message.Of($"one owner of a virtual IP if an agent freezes and a service fails too (two nodes can hold it for "

@@ -137,4 +137,7 @@ public enum NodeReasonKind
 
     /// <summary>A location prefers the node, but another node more.</summary>
     LowerPriority,
+
+    /// <summary>The node was silent, and the subject, another node, has taken over early.</summary>
+    TakenOverEarly,
 }

@@ -25,6 +25,7 @@ public static class NodeReasonMessages
             NodeReasonKind.PossiblyRunning => Message.Of($"may still be running it"),
             NodeReasonKind.RunningUnmanaged => Message.Of($"is running it unmanaged"),
             NodeReasonKind.Preferred => Message.Of($"is the preferred node"),
+            NodeReasonKind.TakenOverEarly => Message.Of($"did not respond, so {subject} took over early"),
             NodeReasonKind.Pinned => Message.Of($"was selected by an operator"),
             NodeReasonKind.ServedClients => Message.Of($"served the clients during the partition"),
             NodeReasonKind.StayedConnected => Message.Of($"stayed connected during the partition"),

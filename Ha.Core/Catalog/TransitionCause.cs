@@ -61,4 +61,7 @@ public enum CauseKind
 
     /// <summary>The last transition left work undone, or no longer matches the cluster state.</summary>
     Replanned,
+
+    /// <summary>A silent node has returned after its peer took over early.</summary>
+    EarlyTakeover,
 }

@@ -40,6 +40,8 @@ public sealed record ActiveConfiguration
 
     public StallTolerance StallTolerance { get; init; }
 
+    public EarlyTakeoverScope EarlyTakeover { get; init; } = EarlyTakeoverScope.Off;
+
     /// <summary>Health checks, in configured order.</summary>
     public ImmutableArray<CheckDefinition> Checks { get; init; } = [];
 

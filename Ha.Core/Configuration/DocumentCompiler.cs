@@ -18,8 +18,7 @@ public static class DocumentCompiler
         var options = document.Options ?? new ConfiguredOptions();
         var onNodes = document.Locations.Where(static location => location.Node is not null)
             .ToLookup(static location => location.Resource, StringComparer.Ordinal);
-        var safety = FencingCompiler.Compile(document.Fencing, nodes.Length);
-        return new ActiveConfiguration
+        var active = new ActiveConfiguration
         {
             Version = document.Version,
             Hash = ConfigurationText.Hash(document),
@@ -37,9 +36,7 @@ public static class DocumentCompiler
             },
             Groups = [.. units.Select(unit => WithPreemption(Group(index, unit, definitions, nodes.Length),
                 [.. unit.Primitives.Append(unit.Model.Id).SelectMany(id => onNodes[id])]))],
-            Safety = safety,
-            StallTolerance =
-                StallTolerance.Of(options.StallTolerance, nodes.Length, safety, document.Vrrp is { Enabled: true }),
+            Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
             Checks = CheckCompiler.Compile(document),
             Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
             VirtualServers = document.VirtualServers,
@@ -52,6 +49,12 @@ public static class DocumentCompiler
             NodesInStandby = [.. document.Nodes.Where(node => node.Standby == true).Select(node => node.Name)],
             BatchLimit = options.BatchLimit ?? 30,
             RecheckInterval = options.RecheckInterval ?? TimeSpan.FromMinutes(15),
+        };
+        return active with
+        {
+            StallTolerance = StallTolerance.Of(options.StallTolerance, nodes.Length,
+                isProtected: active.Safety.IsProtected || !active.Votes.IsEmpty, hasVrrpBridge: !active.Vrrp.IsEmpty),
+            EarlyTakeover = EarlyTakeoverScope.Of(options.EarlyTakeover, active),
         };
     }
 

@@ -27,6 +27,9 @@ public sealed record ClusterSnapshot
     /// <summary>The split-brain guarantee of this configuration, as a message for operators.</summary>
     public required string Promise { get; init; }
 
+    /// <summary>Where early takeover applies, and why not elsewhere; null from an older agent.</summary>
+    public EarlyTakeoverSnapshot? EarlyTakeover { get; init; }
+
     /// <summary>All configured nodes, in the order of ha.cf.</summary>
     public required ImmutableArray<NodeSnapshot> Nodes { get; init; }
 
@@ -117,6 +120,11 @@ public sealed record ClusterSnapshot
     public const int MaxOperations = 16;
 }
 
+/// <summary>Whether a standby takes over virtual IPs before the deadtime.</summary>
+/// <param name="Groups">The groups to which early takeover currently applies.</param>
+/// <param name="Summary">The same as a message for operators, with the reason for each exclusion.</param>
+public sealed record EarlyTakeoverSnapshot(ImmutableArray<string> Groups, string Summary);
+
 /// <summary>The state of a node, as the local node sees it.</summary>
 public sealed record NodeSnapshot
 {
@@ -168,6 +176,12 @@ public sealed record NodeSnapshot
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? HostRespondedAt { get; init; }
+
+    /// <summary>
+    /// After an early takeover from this node, when its host or agent last responded. Omitted once it responds again.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? SilentSince { get; init; }
 
     /// <summary>
     /// The seconds by which the node's clock was ahead of the local one at its last heartbeat; negative if it was

@@ -31,6 +31,9 @@ public sealed record NodeSituation
     /// <summary>Whether the node is shutting down gracefully.</summary>
     public bool Leaving { get; init; }
 
+    /// <summary>Whether the node is a member, but has not responded since an early takeover.</summary>
+    public bool IsSilent { get; init; }
+
     /// <summary>Whether the node is the coordinator.</summary>
     public bool IsCoordinator { get; init; }
 

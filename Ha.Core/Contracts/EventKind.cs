@@ -74,6 +74,14 @@ public enum EventKind
     /// <summary>This node reaches a peer or a ping node again.</summary>
     IsolationEnded = 50,
 
+    /// <summary>A node does not respond, and its peer takes the virtual IPs for new connections.</summary>
+    EarlyTakeover = 55,
+    /// <summary>The node responds again within its deadtime, so an early takeover ends as a switchover.</summary>
+    EarlyTakeoverEnded = 56,
+
+    /// <summary>Early takeover is suspended after repeated false alarms.</summary>
+    EarlyTakeoverSuspended = 57,
+
     /// <summary>Received packets failed authentication.</summary>
     AuthenticationFailed = 60,
 

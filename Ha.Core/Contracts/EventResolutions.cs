@@ -99,11 +99,12 @@ public static class EventResolutions
         ([
             LoopStalled, LinkLate, NodeLate, NodeStatus, DuplicateNode, AuthenticationFailed, ReplayRejected,
             PacketsLost, MalformedPacket, AuthorityLost, CommandFailed, CommandRefused, HookFailed, VrrpChanged,
-            HooksLeftOut,
+            HooksLeftOut, EarlyTakeover, EarlyTakeoverSuspended,
             ProgramEnded, AddressStray, AddressRestored, NetworkChanged, ClientsTold, ClientsDrained,
             ArbiterDistrusted, ServerIntentFailed, AgentStopped, DrillEnded,
         ], Momentary),
         ([
+            EarlyTakeoverEnded,
             AgentStarted, AgentStopping, ConfigurationMended, LinkUp, MediumRecovered, PingNodeAnswers, NodeHeard,
             NodeLeft, NodeRestarted, PartitionHealed, IsolationEnded, PeerAnswers, ViewInstalled, TransitionStarted,
             TransitionCompleted, TransitionAborted, GroupActive, OperationDone, ResourceProbed, CommandReceived,

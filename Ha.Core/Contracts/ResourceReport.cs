@@ -59,6 +59,13 @@ public sealed record ResourceReport
 
     /// <summary>Connections that are draining on the node after the virtual IP moved; null if none.</summary>
     public ClientDrain? Drain { get; init; }
+
+    /// <summary>
+    /// Whether the node has taken this virtual IP early, and no start of the coordinator has confirmed that. Until then
+    /// <see cref="State"/> is what the coordinator has ordered.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsTakenEarly { get; init; }
 }
 
 /// <summary>

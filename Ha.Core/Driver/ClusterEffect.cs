@@ -60,6 +60,12 @@ public sealed class RunOperation(
     /// For a moving VIP: the new owner in a stop, and the draining node in a start. Null without connection draining.
     /// </summary>
     public string? Counterpart { get; init; }
+
+    /// <summary>
+    /// For a start: the counterpart is silent, and may still serve. The start fails unless its connections are
+    /// forwarded.
+    /// </summary>
+    public bool IsEarly { get; init; }
 }
 
 /// <summary>Run one probe and reply with <see cref="CheckCompleted"/>. At most one per check is in progress.</summary>

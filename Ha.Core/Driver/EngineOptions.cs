@@ -48,6 +48,9 @@ public sealed record EngineOptions
     /// </summary>
     public bool HasWatchdog { get; init; } = true;
 
+    /// <summary>Whether the driver can drain connections, which early takeover requires.</summary>
+    public bool CanDrain { get; init; } = true;
+
     /// <summary>Time between two heartbeats (<c>keepalive</c>).</summary>
     public required TimeSpan Keepalive { get; init; }
 

@@ -148,7 +148,7 @@ public sealed class ClusterEngine
 
     private void AdvanceTime()
     {
-        membership.AdvanceTime();
+        if (membership.AdvanceTime() is { } silent) controller.TakeOverEarly(silent);
         transport.AdvanceTime();
         executor.AdvanceTime();
         membership.RepeatMessages();
@@ -189,6 +189,9 @@ public sealed class ClusterEngine
                 break;
             case HostResponded response:
                 membership.Note(response);
+                break;
+            case NeighbourResponded:
+                membership.SilentOwner.NoteNeighbour();
                 break;
             case StallExpected pause:
                 membership.Stalls.Expect(pause);

@@ -83,6 +83,9 @@ internal static class ClusterFields
     /// <summary>Present if the sender accepts <see cref="ClusterMessageTypes.ReportChanges"/>.</summary>
     public static ReadOnlySpan<byte> ReadsChanges => "rc"u8;
 
+    /// <summary>The silence, in ms and hex, after which the peer may take the sender's virtual IPs early.</summary>
+    public static ReadOnlySpan<byte> EarlyTakeover => "et"u8;
+
     /// <summary>Comma-separated <c>name:generation:sequence</c> (hex) of the last status from each peer.</summary>
     public static ReadOnlySpan<byte> Echo => "ec"u8;
 

@@ -64,6 +64,10 @@ internal sealed record NodeReport
     /// <summary>Why the arbiter does not respond; null if it does or there is none.</summary>
     public string? ArbiterProblem { get; init; }
 
+    /// <summary>What on this node prevents an early takeover.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public EarlyObstacle EarlyObstacle { get; init; }
+
     /// <summary>The active cluster configuration; null from an older node.</summary>
     public ConfigurationOffer? Configuration { get; init; }
 

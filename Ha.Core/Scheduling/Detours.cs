@@ -2,9 +2,9 @@ using Ha.Core.Configuration;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>Keeps virtual IPs off nodes whose HAProxy is not serving during a restart.</summary>
+/// <summary>Keeps virtual IPs off some nodes for a moment, unless no other node is left.</summary>
 /// <param name="Bans">The constraints that exclude those nodes.</param>
-/// <param name="Skipped">Order constraints that would make the virtual IPs wait for that restart.</param>
+/// <param name="Skipped">Order constraints that would make the virtual IPs wait for a restart.</param>
 internal sealed record Detour(
     string Group, ImmutableArray<LocationConstraint> Bans, ImmutableArray<OrderConstraint> Skipped);
 

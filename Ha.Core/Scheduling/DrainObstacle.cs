@@ -34,6 +34,14 @@ public sealed record DrainObstacle(string Id, bool IsCheck)
         return missing is null ? null : new DrainObstacle(missing.Id, IsCheck: false);
     }
 
+    /// <summary>The same from the reports of the nodes.</summary>
+    internal static DrainObstacle? Find(
+        ActiveConfiguration configuration, ResourceGroup group, ClusterState state, NodeSituation node) => Find(
+        configuration, group, resource => configuration.ReportOf(resource, node.Resources)?.State,
+        check => node.Checks.FirstOrDefault(report => report.Id == check)?.State,
+        resource => state.Nodes.Any(other => other.Name != node.Name && other.Presence == NodePresence.Member
+            && configuration.ReportOf(resource, other.Resources)?.State == ResourceState.Started));
+
     /// <summary>A group, followed by all groups that must run on the same node for it to run.</summary>
     internal static List<ResourceGroup> Needed(ActiveConfiguration configuration, ResourceGroup group) =>
         Colocated(configuration, group, static colocation => colocation.Dependent,

@@ -24,7 +24,8 @@ internal static class MoveClassifier
         CauseKind.NodeDead or CauseKind.NodeOneWay or CauseKind.ResourcesReleased or CauseKind.ConnectivityLost
             or CauseKind.ResourceFailed or CauseKind.ConditionMissing or CauseKind.CheckFailed
             or CauseKind.RetryDue => MoveKind.Failover,
-        CauseKind.Command or CauseKind.NodeStopping or CauseKind.ConfigurationChanged => MoveKind.Switchover,
+        CauseKind.Command or CauseKind.NodeStopping or CauseKind.ConfigurationChanged
+            or CauseKind.EarlyTakeover => MoveKind.Switchover,
         CauseKind.NodeJoined or CauseKind.ConnectivityRestored or CauseKind.ResourceRecovered or CauseKind.ConditionMet
             or CauseKind.CheckRecovered or CauseKind.NodeOnline => MoveKind.Failback,
         // The end of a standby returns a node; the end of maintenance mode has no subject.

@@ -40,7 +40,7 @@ internal sealed class NodeBans
         conditions = ConditionBans.Find(configuration, state);
         failures = FailureBans.Find(configuration, state);
         connectivity = ConnectivityBans.Find(configuration, state);
-        detours = Detours.Find(configuration, state);
+        detours = [.. Detours.Find(configuration, state), .. EarlyOwners.Find(configuration, state)];
         failed = [.. failures.Select(static ban => (ban.Group, ban.Node))];
         waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
         clones = [.. configuration.Groups.Where(static group => group.IsClone).Select(static group => group.Id)];

@@ -13,7 +13,7 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
         "Arrival EventLog LinkMonitor MessageSender NodeIdentity ReceptionMonitor Retransmission")]
     [InlineData("Executor", "ResourceExecutor",
         "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
-    [InlineData("Membership", "ClusterMembership", "LocalStalls ViewChange")]
+    [InlineData("Membership", "ClusterMembership", "LocalStalls SilentOwner ViewChange")]
     [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability")]
     [InlineData("Controller", "ClusterController",
         "AwaitedDocument CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]

@@ -38,7 +38,7 @@ public sealed class StallToleranceTests(ITestOutputHelper output) : ClusterScena
     public void AgentStallsForGood_ThePeerTakesOverAfterTheLease_WithoutASecondOwner()
     {
         Serve();
-        Tolerate("10s", lease: 10);
+        Tolerate("9s", lease: 9);
         var from = LabClock.Now;
 
         S1.Node.Freeze(HaNode.AgentProcess);
@@ -93,5 +93,10 @@ public sealed class StallToleranceTests(ITestOutputHelper output) : ClusterScena
         WaitUntil(() => S1.Node.LifetimeOf(Laboratory.VirtualAddress) == lease, $"the lease is not {lease} s");
     }
 
-    private string Evidence() => S2.Events.Single(static one => one.Kind == EventKind.NodeDead).Data["evidence"];
+    // An early takeover serves the clients before that event.
+    private string Evidence()
+    {
+        WaitUntil(() => S2.Saw(EventKind.NodeDead), "s2 does not declare s1 unreachable");
+        return S2.Events.Single(static one => one.Kind == EventKind.NodeDead).Data["evidence"];
+    }
 }

@@ -5,20 +5,16 @@ using Ha.Lab.Probing;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>The pair of the README, with the stall tolerance of docs/concepts/virtual-ips.md.</summary>
+/// <summary>The pair of the README, with the stall tolerance and the early takeover that setup writes.</summary>
 public sealed class AgentStallTests : PackageScenario
 {
     [Fact]
-    public void AgentStallsForFourSeconds_NoConnectionIsCut_AndAPowerLossStillFailsOver()
+    public void AgentStallsForFourSeconds_NoConnectionIsCut_AndAPowerLossIsTakenOverEarly()
     {
         BootBoth();
         FollowReadme();
         WaitUntilServedBy(S1);
         WaitUntilReadyForFailover(S2);
-        var document = JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!;
-        (document["options"] ??= new JsonObject())["stallTolerance"] = "10s";
-        S1.Host.Write("/run/tolerant.json", document.ToJsonString());
-        S1.Run("ha-agent", "config", "set", "/run/tolerant.json", "--wait");
         Eventually(() => S1.Host.LifetimeOf(Laboratory.VirtualAddress) == 10, () => S1.Run("ip", "address"));
 
         using (var clients = new ConnectedClients(Lab, 20))
@@ -34,5 +30,6 @@ public sealed class AgentStallTests : PackageScenario
         Assert.DoesNotContain(incidents, static incident => incident!["outages"]!.AsArray().Count > 0);
         S1.Host.Die();
         WaitUntilServedBy(S2);
+        Assert.Contains("\"kind\":\"earlyTakeover\"", S2.Run("ha-agent", "events", "--json"), StringComparison.Ordinal);
     }
 }

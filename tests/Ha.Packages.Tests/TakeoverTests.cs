@@ -7,7 +7,7 @@ namespace Ha.Packages.Tests;
 /// <summary>What clients see of a switchover and a failover on the cluster that setup builds.</summary>
 public sealed class TakeoverTests : PackageScenario
 {
-    private const long LeaseSeconds = 1;
+    private const long LeaseSeconds = 10;
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]

@@ -354,8 +354,10 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     }
 
     // A node that shut down gracefully has already reported the connections that it could not close.
-    private static bool IsGone(ClusterSnapshot cluster, ViewSnapshot view, string peer) => !view.Members.Contains(peer)
-        && !cluster.Nodes.Any(node => node.Name == peer && node.State is NodeState.Left or NodeState.Leaving);
+    // While packets are forwarded to it, the replies to tickles would be too, and no reset would follow.
+    private bool IsGone(ClusterSnapshot cluster, ViewSnapshot view, string peer) => !view.Members.Contains(peer)
+        && !cluster.Nodes.Any(node => node.Name == peer && node.State is NodeState.Left or NodeState.Leaving)
+        && !addresses().Any(vip => vip.PassedOn is { IsEarly: true } passed && passed.Node == peer);
 
     private void Tickle(MonotonicTime now)
     {

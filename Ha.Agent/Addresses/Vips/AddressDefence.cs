@@ -65,8 +65,16 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
             || link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress)
             || callbacks.IsShared(vip.Resource)) return;
         // The former holder, which serves its clients on, may still ask for one of them as this address.
-        if (vip.PassedOn is { } passed && callbacks.Peers.HardwareOf(passed.Node).Contains(claim.HardwareText)) return;
+        if (vip.PassedOn is { } passed && callbacks.Peers.HardwareOf(passed.Node).Contains(claim.HardwareText))
+        {
+            // After an early takeover it does not know yet that it must keep silent, and clients would follow it.
+            if (passed.IsEarly) vip.DefendAt = MonotonicTime.Min(vip.DefendAt, LoopClocks.Monotonic);
+            return;
+        }
+
         var node = callbacks.Peers.NodeOf(claim.HardwareText);
+        // A member that has taken over early reports that, and this node then hands over.
+        if (node is not null && callbacks.MayBeTakenEarly(vip) && callbacks.Peers.IsOnline(node)) return;
         if (rateLimit.Allows(EventKind.AddressConflict, vip.Resource, out var repeats))
         {
             callbacks.Report(EventKind.AddressConflict, EventSeverity.Error, vip.Resource, node is null

@@ -55,7 +55,8 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
             else vip.NextRenewal = now + (vip.Lease / 8);
             if (errno == Errno.None && late)
             {
-                resource.AnnounceAgain(vip);
+                if (callbacks.MayBeTakenEarly(vip)) vip.AnnounceAt = now + AddressLinks.EarlyReportTime;
+                else resource.AnnounceAgain(vip);
                 vip.IsNewlyAdded = true;
                 callbacks.Changed();
             }
@@ -149,7 +150,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
     // The stall tolerance changes without a restart of the address.
     private void AdjustLease(ManagedAddress vip)
     {
-        var seconds = (uint)LeaseRule.Lease((int)vip.Settings.LeaseSeconds, callbacks.StallTolerance());
+        var seconds = (uint)LeaseRule.Lease((int)vip.Settings.LeaseSeconds, callbacks.Configuration().StallTolerance);
         if (seconds == 0 || seconds == vip.Claim!.LeaseSeconds) return;
         vip.Claim = vip.Claim with { LeaseSeconds = seconds };
         vip.Renewal = routes.BuildRenewal(vip.Claim);

@@ -14,6 +14,9 @@ namespace Ha.Agent.Addresses.Vips;
 internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     VirtualIpResource resource, EventRateLimit rateLimit)
 {
+    /// <summary>A peer that has taken over early reports it by then. An announcement would reset its clients.</summary>
+    public static readonly TimeSpan EarlyReportTime = TimeSpan.FromMilliseconds(500);
+
     /// <summary>A fallback for changes of which the kernel sends no notification.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
 
@@ -151,6 +154,8 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
         {
             vip.AnnounceAt = MonotonicTime.Max(
                 now + callbacks.ReturnDelay(vip.Resource), vip.AnnouncedAt + TimeSpan.FromMilliseconds(500));
+            if (callbacks.MayBeTakenEarly(vip))
+                vip.AnnounceAt = MonotonicTime.Max(vip.AnnounceAt, now + EarlyReportTime);
         }
 
         return WaitCondition.None;

@@ -15,10 +15,11 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
     /// <summary>The MAC addresses of a node; empty if they are unknown.</summary>
     public ImmutableArray<string> HardwareOf(string node) => Find(node)?.Hardware ?? [];
 
-    /// <summary>Whether a node still drains the connections of a virtual IP.</summary>
+    /// <summary>Whether a node drains the connections of a virtual IP, or has not released it.</summary>
     public bool HasClients(string node, string resource) =>
         cluster()?.Groups.SelectMany(static group => group.Resources).FirstOrDefault(other => other.Id == resource)
-            ?.Nodes.FirstOrDefault(state => state.Node == node)?.Drain is not null;
+            ?.Nodes.FirstOrDefault(state => state.Node == node)
+            is { Drain: not null } or { State: not ResourceState.Stopped };
 
     /// <summary>
     /// Whether this node's probe of a service on another node fails. A failover would not repair failed backend
@@ -27,6 +28,8 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
     public bool HasFailedService() => cluster() is { } now && now.ServiceProbes.Any(probe =>
         probe is { Problem: not null, IsStandby: false, IsNeverReached: false, IsGatewayError: false, On: { } holder }
         && probe.From == now.Node && holder != now.Node);
+
+    public bool IsOnline(string node) => Find(node) is { State: NodeState.Online };
 
     public bool IsGone(string node) => Find(node) is { State: NodeState.Dead or NodeState.Left };
 

@@ -23,7 +23,7 @@ internal sealed class ClientConnections(KeeperCallbacks callbacks,
             // A local client of a published port is translated before routing, and does not need the address.
             Read(vip, states, Numbers(routes.ListAddresses().Select(static own => own.Address)));
             if (connected.Count == 0 || vip.Link is not { } link) return connected.Count;
-            var newOwner = Numbers(routes.ListAddressesOf(callbacks.Peers.HardwareOf(to), link.Index));
+            var newOwner = Numbers(routes.ListNeighbours(link.Index, callbacks.Peers.HardwareOf(to).Contains));
             if (connected.RemoveWhere(connection => newOwner.Contains(connection.Client)) > 0)
             {
                 table!.Abort(

@@ -17,22 +17,51 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>The clients of a failed node are reset only after the forwarding has ended.</summary>
+    private static readonly TimeSpan EarlyPollInterval = TimeSpan.FromMilliseconds(20);
+
     /// <summary>The other node has reported its clients by then.</summary>
     private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(2);
 
+    public static void Begin(ManagedAddress vip, PassedOn rules, bool isEarly)
+    {
+        var now = LoopClocks.Monotonic;
+        vip.PassedOn = rules with
+        {
+            Since = now, Until = now + vip.Settings.Drain + ConnectionDrains.TakeoverTimeout, NextPoll = now,
+            IsEarly = isEarly,
+        };
+    }
+
     public void PassOn(ManagedAddress vip, string from)
     {
-        if (resource.FindPlacement(vip).Link is not { IsShared: true } link) return;
+        // After an early takeover the rules exist, and they know this node's connections.
+        if (vip is { Phase: AddressPhase.Held, PassedOn: { IsEarly: true } early } && early.Node == from)
+            Begin(vip, early, isEarly: false);
+        else if (resource.FindPlacement(vip).Link is { IsShared: true }
+            && TryBegin(vip, from, isEarly: false) is { } problem) AbandonClients(vip, from, problem);
+    }
+
+    /// <returns>Why packets cannot be forwarded; null on success.</returns>
+    public Message? TryBegin(ManagedAddress vip, string from, bool isEarly)
+    {
+        var problem = Install(vip, from, out var rules);
+        if (rules is not null) Begin(vip, rules, isEarly);
+        return problem;
+    }
+
+    /// <returns>Why the rules cannot be installed; null on success.</returns>
+    public Message? Install(ManagedAddress vip, string from, out PassedOn? rules)
+    {
+        rules = null;
+        if (resource.FindPlacement(vip).Link is not { IsShared: true } link
+            || HardwareBehind(vip, from) is not { } hardware) return DrainMessages.DrainPeerInterfaceUnknown(from);
+        if (!DrainRules.CanName(link)) return DrainMessages.DrainInterfaceNameUnsupported(link.Name);
         callbacks.Comes(vip.Settings.Address, link.Index);
         var connected = vip.Left is null ? [] : connections.Read(vip);
-        var (hardware, now) = (HardwareBehind(vip, from), LoopClocks.Monotonic);
-        var problem = hardware is null ? DrainMessages.DrainPeerInterfaceUnknown(from)
-            : !DrainRules.CanName(link) ? DrainMessages.DrainInterfaceNameUnsupported(link.Name)
-            : DrainEvents.AsCause(
-                Track(vip, link, new DrainRules(vip.Settings.Address).Forward(link, hardware, connected)));
-        if (problem is not null) AbandonClients(vip, from, problem);
-        else vip.PassedOn =
-            new PassedOn(from, link, hardware!, now, now + vip.Settings.Drain + ConnectionDrains.TakeoverTimeout);
+        var error = Track(vip, link, new DrainRules(vip.Settings.Address).Forward(link, hardware, connected));
+        if (error is null) rules = new PassedOn(from, link, hardware);
+        return DrainEvents.AsCause(error);
     }
 
     // Of several interfaces of a node, the one that answers for the address.
@@ -45,7 +74,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
 
     public void AdvanceForwarding(ManagedAddress vip, PassedOn passed, MonotonicTime now)
     {
-        passed.NextPoll = now + PollInterval;
+        passed.NextPoll = now + (passed.IsEarly ? EarlyPollInterval : PollInterval);
         var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
             || (now - passed.Since >= ReportTimeout && !callbacks.Peers.HasClients(passed.Node, vip.Resource))
             || callbacks.Peers.IsGone(passed.Node);
@@ -57,6 +86,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
     {
         callbacks.Paths.Remove(new DrainRules(vip.Settings.Address).Forwarding);
         vip.PassedOn = null;
+        callbacks.Changed();
     }
 
     // In two steps: a connection that opened between the listing and the tracking would be forwarded, and break.

@@ -44,9 +44,15 @@ internal sealed class DrainingClients(string to, MonotonicTime since, MonotonicT
 }
 
 /// <summary>The forwarding of older connections to the node that still serves them.</summary>
-internal sealed record PassedOn(
-    string Node, NetworkInterface Link, string Hardware, MonotonicTime Since, MonotonicTime Until)
+internal sealed record PassedOn(string Node, NetworkInterface Link, string Hardware)
 {
+    public MonotonicTime Since { get; init; }
+
+    public MonotonicTime Until { get; init; }
+
+    /// <summary>Whether that node is silent, and has not handed the address over.</summary>
+    public bool IsEarly { get; init; }
+
     /// <summary>When to check whether that node still has clients.</summary>
-    public MonotonicTime NextPoll { get; set; } = Since;
+    public MonotonicTime NextPoll { get; set; }
 }

@@ -1,7 +1,7 @@
 using Ha.Core.Catalog;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
-using Ha.Core.Model.Safety;
 using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -17,8 +17,8 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
     /// <summary>How long an address waits with its announcement after its link has returned.</summary>
     public required Func<string, TimeSpan> ReturnDelay { get; init; }
 
-    /// <summary>The active configuration's tolerance, which may lengthen the leases.</summary>
-    public required Func<StallTolerance> StallTolerance { get; init; }
+    /// <summary>For the options that lengthen the leases and permit an early takeover.</summary>
+    public required Func<ActiveConfiguration> Configuration { get; init; }
 
     /// <summary>Whether the service behind an address goes on here, and takes clients until the last moment.</summary>
     public required Func<string, bool> IsServedOn { get; init; }
@@ -37,6 +37,9 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
 
     /// <summary>Called on any thread when an address was added or removed.</summary>
     public required Action Changed { get; init; }
+
+    /// <summary>Whether the peer may have taken a virtual IP early, without this node knowing.</summary>
+    public bool MayBeTakenEarly(ManagedAddress vip) => Configuration().EarlyTakeover.Addresses.Contains(vip.Resource);
 
     public void Report(EventKind kind, EventSeverity severity, string subject, Message message) =>
         Post(new ShellReported { Kind = kind, Severity = severity, Subject = subject, Message = message });

@@ -138,9 +138,6 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: questions since the last answer.</summary>
     public int Requests { get; set; }
 
-    /// <summary>Keeper: whether the engine waits for the owner's response to a request.</summary>
-    public bool IsOwnerAwaited { get; set; }
-
     /// <summary>Keeper: the link that was asked last; 0: none is shared with others.</summary>
     public int QueriedLink { get; set; }
 

@@ -44,15 +44,6 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
         }
     }
 
-    public void ProbeOwner(string id)
-    {
-        if (Array.Find(addresses.All, vip => vip.Resource == id)
-                is not { Phase: AddressPhase.Absent or AddressPhase.Draining } vip
-            || resource.FindPlacement(vip) is not { Link: { IsShared: true } link }) return;
-        (vip.QueriedLink, vip.IsOwnerAwaited) = (link.Index, true);
-        SendRequest(vip, link);
-    }
-
     public void NoteHolder(NeighbourClaim claim)
     {
         foreach (var vip in addresses.All)
@@ -62,7 +53,6 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
                 || (vip.Settings.Scope is not null && vip.PlaceIndex != claim.InterfaceIndex)
                 || (vip.QueriedLink != 0 && vip.QueriedLink != claim.InterfaceIndex)) continue;
             Record(vip, claim.HardwareText, isOwn: false);
-            ReportResponse(vip, claim);
             if (vip.Left is { IsTaken: true } earlier && callbacks.Peers.NodeOf(claim.HardwareText) is { } holder)
                 earlier.To = holder;
             if (vip.Left is { IsTaken: false } left)
@@ -113,26 +103,9 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
             return;
         }
 
-        SendRequest(vip, link);
+        _ = frames.Send(link.Index, routes.BuildNeighbourRequest(vip.Settings.Address, link));
         vip.Requests++;
         vip.NextRequestAt = now + ResponseTimeout;
-    }
-
-    private void SendRequest(ManagedAddress vip, NetworkInterface link)
-    {
-        var address = vip.Settings.Address;
-        _ = frames.Send(link.Index, routes.FindNextHop(address, link.Index) is { } hop
-            ? NeighbourFrames.AddressQuery(link.HardwareAddress.Span, hop.Source, address)
-            : NeighbourFrames.Probe(link.HardwareAddress.Span, address));
-    }
-
-    // A router with proxy ARP answers for a failed node too.
-    private void ReportResponse(ManagedAddress vip, NeighbourClaim claim)
-    {
-        if (!vip.IsOwnerAwaited || (callbacks.Peers.NodeOf(claim.HardwareText) is null
-            && vip.Settings.Mac?.Bytes.SequenceEqual(claim.HardwareAddress) != true)) return;
-        vip.IsOwnerAwaited = false;
-        callbacks.Post(new HostResponded(callbacks.Peers.HasFailedService()));
     }
 
     private void Record(ManagedAddress vip, string? hardware, bool isOwn)

@@ -4,6 +4,7 @@ using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -34,10 +35,12 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly AddressLeases leases;
     private readonly AddressLinks links;
     private readonly OwnerDiscovery owners;
+    private readonly PeerProbes peerProbes;
     private readonly RouterUpdates routers;
     private readonly AddressDefence defence;
     private readonly ClientConnections connections;
     private readonly ConnectionForwarding forwarding;
+    private readonly PreparedForwarding prepared;
     private readonly DrainFilter filter;
     private readonly ConnectionDrains drains;
     private readonly ConcurrentQueue<Action> moves = new();
@@ -63,11 +66,13 @@ internal sealed class VirtualIpKeeper : IDisposable
         leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
         links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
         owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
+        peerProbes = new PeerProbes(addresses, callbacks, routes, frames, resource);
         routers = new RouterUpdates(callbacks, routes, frames);
         defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
         connections = new ClientConnections(callbacks, routes);
         var events = new DrainEvents(callbacks, rateLimit);
         forwarding = new ConnectionForwarding(callbacks, routes, resource, connections, events);
+        prepared = new PreparedForwarding(callbacks, forwarding);
         filter = new DrainFilter(addresses, callbacks, routes, forwarding, events);
         drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
         Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
@@ -114,9 +119,9 @@ internal sealed class VirtualIpKeeper : IDisposable
     }
 
     /// <summary>Loop: asks whether the peer's host still has a virtual IP. The engine gets the response.</summary>
-    public void ProbeOwner(string id)
+    public void ProbeOwner(ProbeHost probe)
     {
-        moves.Enqueue(() => owners.ProbeOwner(id));
+        peerProbes.Request(probe);
         LoopCalls.Signal(wake);
     }
 
@@ -178,6 +183,12 @@ internal sealed class VirtualIpKeeper : IDisposable
         done(resource.Run(vip, OperationKind.Start));
     });
 
+    /// <summary>Loop: the same for a silent owner, whose connections must not be reset.</summary>
+    /// <param name="done">Called on the keeper's thread.</param>
+    public void TakeEarly(ManagedAddress vip, string from, Action<OperationResult> done) => Move(() => done(
+        !prepared.TryBegin(vip, from) && forwarding.TryBegin(vip, from, isEarly: true) is { } problem
+            ? OperationResult.Failed(problem.Text) : resource.Run(vip, OperationKind.Start)));
+
     /// <summary>Runs an operation that may take too long for the loop.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
     public void Run(ManagedAddress vip, OperationKind kind, Action<OperationResult> done) =>
@@ -237,7 +248,7 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         neighbours.Open();
         claims.Clear();
-        neighbours.Read(addresses.IsManaged, claims, defence.NoteReply);
+        neighbours.Read(IsWatched, claims, defence.NoteReply);
         foreach (var claim in claims)
         {
             if (probes.TakeClaim(claim)) continue;
@@ -246,8 +257,12 @@ internal sealed class VirtualIpKeeper : IDisposable
             // A response to this node's probe misleads no client, so it needs no defence.
             if (claim.Kind != ClaimKind.Response) defence.NoteConflict(claim);
             owners.NoteHolder(claim);
+            peerProbes.Note(claim);
         }
     }
+
+    private bool IsWatched(ReadOnlyMemory<byte> address) =>
+        addresses.IsManaged(address) || peerProbes.AwaitsNeighbour(address);
 
     private void Run()
     {
@@ -273,6 +288,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             }
         }
 
+        foreach (var vip in addresses.All) prepared.Remove(vip);
         drains.ForgetClients();
         returning.End();
         while (moves.TryDequeue(out var move)) move();
@@ -284,6 +300,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         ReadKernelEvents();
         ReadNeighbourClaims();
         MoveAddresses();
+        peerProbes.Send();
         var now = LoopClocks.Monotonic;
         if (Volatile.Read(ref extension) is { } request)
         {
@@ -306,6 +323,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             if (now >= vip.AnnounceAt) links.AnnounceAfterReturn(vip, now);
             if (now >= vip.RouterUpdateAt) routers.UpdateRouters(vip, now);
             owners.FindHolder(vip, now);
+            prepared.Advance(vip, now);
         }
 
         returning.Advance(addresses.All, now);

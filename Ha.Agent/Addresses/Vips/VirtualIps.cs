@@ -52,6 +52,8 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
             HandOver(vip.Resource, () => keeper.Run(vip, OperationKind.Stop, Done));
         else if (operation is { Counterpart: { } other, Kind: OperationKind.Stop } && settings.Drain > TimeSpan.Zero)
             keeper.LeaveClients(vip, other, Done);
+        else if (operation is { Counterpart: { } silent, IsEarly: true })
+            keeper.TakeEarly(vip, silent, Done);
         else if (operation is { Counterpart: { } former, Kind: OperationKind.Start } && settings.Mac is null)
             keeper.PassOnThenStart(vip, former, Done);
         else if (operation is { Kind: OperationKind.Start, Urgent: false } && settings.ConflictProbes > 0

@@ -19,8 +19,11 @@ internal sealed record NewCluster
     /// <summary>Further interfaces for heartbeats, on which the peers' addresses are unknown.</summary>
     public ImmutableArray<string> Broadcasts { get; init; } = [];
 
-    /// <summary>Whether a dead node is detected after 20 ms.</summary>
+    /// <summary>Whether a dead node is detected within 20 ms.</summary>
     public bool Fast { get; init; }
+
+    /// <summary>Whether early takeover does that, so that the deadtime can outlast a short pause.</summary>
+    public bool TakesOverFast { get; init; }
 
     /// <summary>The timers that a migrated pair needs; null for a new cluster.</summary>
     public MigrationTimers? Timers { get; init; }
@@ -67,13 +70,20 @@ internal static class ClusterTexts
         deadtime 20ms
         """;
 
+    private const string FastEarlyTimes = """
+        # The virtual IPs move after 10 ms (earlyTakeover); a shorter pause than deadtime cuts no connection.
+        keepalive 50ms
+        warntime 150ms
+        deadtime 250ms
+        """;
+
     public static string HaCf(NewCluster cluster) => $"""
         {Mark}. Reference: /usr/share/doc/ha-appliance/reference/node-configuration.md
         node {cluster.Node} {string.Join(' ', cluster.Peers)}
         {string.Join('\n', cluster.Paths.Select(static path => $"{new PeerLine(path.Interface, path.Address)}")
             .Concat(cluster.Broadcasts.Select(static name => $"bcast {name}")))}
 
-        {(cluster.Fast ? FastTimes : cluster.Timers is { } timers && timers.Deadtime != Deadtime ? Of(timers) : Times)}
+        {TimesOf(cluster)}
         # At startup, wait this long for the other nodes before taking over their services.
         initdead {cluster.Timers?.Initdead.TotalSeconds ?? 12}
 
@@ -82,6 +92,14 @@ internal static class ClusterTexts
         logfacility daemon
 
         """;
+
+    private static string TimesOf(NewCluster cluster) => cluster switch
+    {
+        { TakesOverFast: true } => FastEarlyTimes,
+        { Fast: true } => FastTimes,
+        { Timers: { } timers } when timers.Deadtime != Deadtime => Of(timers),
+        _ => Times,
+    };
 
     private static string Of(MigrationTimers timers) => $"""
         # Three times keepalived's advert_int.

@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Provisioning;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Model;
 using Ha.Core.Policy.Model;
@@ -48,23 +49,13 @@ internal sealed record ClusterLayout
     public static IPAddress AddressOf(ConfiguredResource vip) => IPAddress.Parse(vip.Parameters["address"]);
 
     /// <summary>The first version of a new cluster's configuration.</summary>
-    public ConfigurationDocument NewDocument(string preferredNode, int nodes) => ApplyTo(new ConfigurationDocument
+    public ConfigurationDocument NewDocument(string preferredNode, int nodes, bool isFast = false)
     {
-        Version = new ConfigurationVersion(1, 0),
-        Options = new ConfiguredOptions
-        {
-            NoQuorumPolicy = nodes > 2 ? NoQuorumPolicy.Stop : NoQuorumPolicy.Ignore, Failback = false,
-        },
-        ResourceDefaults = new() { MigrationThreshold = MigrationThreshold, FailureTimeout = FailureTimeout },
-        Locations =
-        [
-            new ConfiguredLocation
-            {
-                Id = $"{MovingId}-prefers-{preferredNode}", Resource = MovingId, Node = preferredNode,
-                Score = Score.Preferred,
-            },
-        ],
-    });
+        var document = ApplyTo(EmptyDocument(preferredNode, nodes));
+        var movesAlone = OnAllNodes || Services.IsEmpty;
+        return nodes != 2 ? document : EarlyTakeoverDefaults.Enable(
+            document, isFast && movesAlone ? EarlyTakeoverDefaults.FastDelay : EarlyTakeoverDefaults.Delay);
+    }
 
     /// <summary>Replaces the resources, groups, clones, colocations and orders of a document, and adds the checks.
     /// </summary>
@@ -108,6 +99,24 @@ internal sealed record ClusterLayout
             return id;
         }
     }
+
+    private ConfigurationDocument EmptyDocument(string preferredNode, int nodes) => new()
+    {
+        Version = new ConfigurationVersion(1, 0),
+        Options = new ConfiguredOptions
+        {
+            NoQuorumPolicy = nodes > 2 ? NoQuorumPolicy.Stop : NoQuorumPolicy.Ignore, Failback = false,
+        },
+        ResourceDefaults = new() { MigrationThreshold = MigrationThreshold, FailureTimeout = FailureTimeout },
+        Locations =
+        [
+            new ConfiguredLocation
+            {
+                Id = $"{MovingId}-prefers-{preferredNode}", Resource = MovingId, Node = preferredNode,
+                Score = Score.Preferred,
+            },
+        ],
+    };
 
     private ConfiguredResource Vip(ConfiguredResource vip, int index) => vip with
     {

@@ -20,7 +20,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var peers = request.Peers.Select(Peer).ToList();
         var addresses = request.Addresses.Select(VirtualAddress).ToList();
         var layout = new RequestedLayout(paths, Console.Out).Of(request);
-        var document = layout.NewDocument(files.Node, peers.Count + 1);
+        var document = layout.NewDocument(files.Node, peers.Count + 1, request.Fast);
         var reading = Write(document, peers, request.Fast);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
         NodeStart.HandOver(reading, paths, runsOn: true);
@@ -74,6 +74,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             Peers = [.. peers.Select(static peer => peer.Name)],
             Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
             Fast = fast, Timers = plan?.Timers, Broadcasts = plan?.FindBroadcasts(peers[0].Addresses) ?? [],
+            TakesOverFast = document.Options?.EarlyTakeover == EarlyTakeoverDefaults.FastDelay,
             Failback = document.Options?.Failback != false,
         };
         var reading = files.Write(ClusterTexts.HaCf(cluster), ClusterTexts.AuthKeys(), ClusterTexts.HaResources,

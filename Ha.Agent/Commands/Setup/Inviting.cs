@@ -6,6 +6,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
@@ -71,13 +72,16 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
     /// <exception cref="SetupException">The joining node could not run the configuration.</exception>
     public ClusterAccess Complete(ClusterAccess access, BootstrapConfiguration bootstrap, JoinApplication request)
     {
-        var current = ConfigurationFiles.Read(paths.StateDirectory, bootstrap, TimeProvider.System).History.Current
+        var history = ConfigurationFiles.Read(paths.StateDirectory, bootstrap, TimeProvider.System).History;
+        var current = history.Current
             ?? throw new SetupException($"the configuration of {files.Node} has errors; see `ha-agent check-config`");
         var imported = bootstrap.Import();
         var isImported = current.Hash == ConfigurationText.Hash(imported);
         var resources = current.Document.Resources;
         if (request.AcceptsConfiguration)
         {
+            if (!request.AcceptsEarlyTakeover && EarlyTakeoverDefaults.AreUsed(current.Document))
+                current = WithoutEarlyTakeover(history, request.Node);
             return access with
             {
                 Configuration = isImported ? null : StoredConfiguration.Write(current),
@@ -92,10 +96,22 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         var canFetch = current.Version > imported.Version && !resources.Any(static resource =>
             resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit))
             && current.Document.Services.IsEmpty && current.Document.Vrrp is null
+            && !EarlyTakeoverDefaults.AreUsed(current.Document)
             && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);
         return isImported || canFetch ? access : throw new SetupException(
             $"{request.Node} has an older ha-appliance, which cannot run this cluster's configuration; "
             + $"install the package that {files.Node} has, and run the same line again");
+    }
+
+    // This node adopts the newer version when the two meet.
+    private static ConfigurationRecord WithoutEarlyTakeover(ConfigurationHistory history, string older)
+    {
+        Console.Out.WriteLine($"{older} has an older ha-appliance, so early takeover is switched off. Upgrade {older}, "
+            + "then run `ha-agent early-takeover on`.");
+        var current = history.Current!;
+        return history.Adopt(history.Next(EarlyTakeoverDefaults.Disable(current.Document)), "setup",
+            DateTimeOffset.UtcNow, $"{older} runs a release without early takeover",
+            [current.Identity, .. history.Offer()!.Ancestors]).Current!;
     }
 
     private ImmutableArray<string> ManagedPaths()

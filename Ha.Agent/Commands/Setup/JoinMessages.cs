@@ -7,6 +7,9 @@ internal sealed record JoinApplication(string Node, byte[] Proof)
     /// <summary>Whether it reads <see cref="ClusterAccess.Configuration"/> and the service's files. Released versions
     /// omit this member.</summary>
     public bool AcceptsConfiguration { get; init; }
+
+    /// <summary>Whether it reads the options of early takeover. Version 0.2.0 omits this member.</summary>
+    public bool AcceptsEarlyTakeover { get; init; }
 }
 
 /// <summary>The response: a rejection, or the cluster's files.</summary>

@@ -39,7 +39,8 @@ internal static class SetupCommand
         if (request.Addresses.IsEmpty) throw new SetupException("--print needs --address, such as 192.168.1.100/24");
         var node = new NodeFiles(paths).Node;
         var text = ConfigurationText.Write(
-            new RequestedLayout(paths, Console.Error).Of(request).NewDocument(node, request.Peers.Length + 1));
+            new RequestedLayout(paths, Console.Error).Of(request)
+                .NewDocument(node, request.Peers.Length + 1, request.Fast));
         var reading = ConfigurationReader.Read(text, new ClusterFacts([node], ClusterTexts.Deadtime, TimeSpan.Zero));
         if (reading.Document is null)
             throw NodeFiles.Refusal(reading.Findings.Select(static item => ConfigurationFiles.Located("setup", item)));

@@ -11,6 +11,8 @@ internal sealed class ArpAnnouncer : IDisposable
 {
     private const int Forever = Timeout.Infinite;
 
+    private static readonly TimeSpan MaxRefreshDelay = TimeSpan.FromMilliseconds(100);
+
     private readonly Lock gate = new();
     private readonly Dictionary<IPAddress, Announcement> running = [];
     private readonly AutoResetEvent changed = new(initialState: false);
@@ -107,8 +109,10 @@ internal sealed class ArpAnnouncer : IDisposable
         {
             if (announcement.Due <= now)
             {
+                // Another node may have taken over during a pause, and a refresh would draw its clients away.
+                var isOverdue = announcement.Left == 0 && now - announcement.Due > Ticks(MaxRefreshDelay);
                 // Only the result of the first frames is reported.
-                if (mayRepeat()) _ = Send(announcement);
+                if (mayRepeat() && !isOverdue) _ = Send(announcement);
                 if (announcement.Left > 0) announcement.Left--;
                 Plan(address, announcement, now);
             }

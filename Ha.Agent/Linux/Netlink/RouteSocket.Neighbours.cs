@@ -11,6 +11,13 @@ internal sealed partial class RouteSocket
     private const ushort Incomplete = 0x01;
     private const byte InUse = 0x01;
 
+    // NUD_NOARP: multicast and broadcast addresses.
+    private const ushort NoResolution = 0x40;
+
+    // Documentation addresses (RFC 5737, RFC 3849): the route to them is the default route. Nothing is sent to them.
+    public static readonly IPAddress FarFour = IPAddress.Parse("203.0.113.113");
+    private static readonly IPAddress FarSix = IPAddress.Parse("2001:db8:ffff:ffff::113");
+
     /// <summary>Triggers neighbour resolution without waiting for it. A resolved entry is unchanged.</summary>
     public void ResolveNeighbour(IPAddress neighbour, int interfaceIndex)
     {
@@ -28,14 +35,28 @@ internal sealed partial class RouteSocket
 
     /// <summary>Neighbours with packets queued for address resolution.</summary>
     public List<IPAddress> ListUnresolvedNeighbours(int interfaceIndex) =>
-        ListNeighbours(interfaceIndex, static body => (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & Incomplete) != 0);
+        ReadNeighbours(interfaceIndex, static body => (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & Incomplete) != 0);
 
     /// <summary>The addresses that the kernel has learnt for some hardware addresses behind an interface.</summary>
-    public List<IPAddress> ListAddressesOf(IReadOnlyCollection<string> hardware, int interfaceIndex) =>
-        ListNeighbours(interfaceIndex, body => NetlinkMessage.Find(body.AsSpan(12), NeighbourHardware)
-            is { Length: 6 } found && hardware.Contains(NeighbourFrames.Text(found)));
+    public List<IPAddress> ListNeighbours(int interfaceIndex, Func<string, bool> hasHardware) =>
+        ReadNeighbours(interfaceIndex, body => (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & NoResolution) == 0
+            && NetlinkMessage.Find(body.AsSpan(12), NeighbourHardware) is { Length: 6 } found
+            && hasHardware(NeighbourFrames.Text(found)));
 
-    private List<IPAddress> ListNeighbours(int interfaceIndex, Func<byte[], bool> isWanted)
+    /// <summary>Null if the interface has none.</summary>
+    public IPAddress? FindDefaultGateway(AddressFamily family, int interfaceIndex)
+    {
+        var far = family == AddressFamily.InterNetwork ? FarFour : FarSix;
+        return FindNextHop(far, interfaceIndex) is { } hop && !hop.Neighbour.Equals(far) ? hop.Neighbour : null;
+    }
+
+    /// <summary>The frame that asks which host has an address, from this host's own address if it has one.</summary>
+    public byte[] BuildNeighbourRequest(IPAddress address, NetworkInterface link) =>
+        FindNextHop(address, link.Index) is { } hop
+            ? NeighbourFrames.AddressQuery(link.HardwareAddress.Span, hop.Source, address)
+            : NeighbourFrames.Probe(link.HardwareAddress.Span, address);
+
+    private List<IPAddress> ReadNeighbours(int interfaceIndex, Func<byte[], bool> isWanted)
     {
         var found = new List<IPAddress>();
         foreach (var body in List(GetNeighbour, 12, "list neighbors"))

@@ -28,7 +28,7 @@ internal sealed class NodeAddresses(ImmutableArray<MediumDefinition> media)
         [
             .. own.Select(static entry => entry.Address), .. media.Select(PeerOf).OfType<IPAddress>(),
             .. own.Select(static entry => entry.InterfaceIndex).Distinct()
-                .SelectMany(link => routes.ListAddressesOf(nodeHardware, link)),
+                .SelectMany(link => routes.ListNeighbours(link, nodeHardware.Contains)),
         ];
     }
 

@@ -81,6 +81,8 @@ public sealed record ConfiguredOptions
     public int? BatchLimit { get; init; }
 
     public TimeSpan? StallTolerance { get; init; }
+
+    public TimeSpan? EarlyTakeover { get; init; }
 }
 
 public sealed record ConfiguredNode

@@ -36,6 +36,9 @@ internal static class DocumentShapes
         new("stallTolerance", Between(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1)),
             "Time for which a node with a silent agent keeps its resources while its host and services respond. It "
             + "applies to two nodes without fencing, a watchdog or an arbiter", "off"),
+        new("earlyTakeover", Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10)),
+            "Silence of a node's host and agent after which its peer takes the virtual IPs for new connections. It "
+            + "applies to two nodes without fencing, a watchdog or an arbiter", "off"),
     ]);
 
     private static readonly ObjectShape Node = new("node",

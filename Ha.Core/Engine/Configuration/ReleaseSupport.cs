@@ -42,6 +42,7 @@ internal static class ReleaseSupport
                 || (check.Kind == CheckKind.Process && check.Parameters.ContainsKey(CheckParameters.Command)))
             .Select(static check => $"health check {check.Id}"))
         .Concat(configuration.StallTolerance.Configured > TimeSpan.Zero ? ["stallTolerance"] : [])
+        .Concat(configuration.EarlyTakeover.Delay > TimeSpan.Zero ? ["earlyTakeover"] : [])
         .FirstOrDefault();
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch

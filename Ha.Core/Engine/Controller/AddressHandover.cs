@@ -53,11 +53,8 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
     {
         var node = state.Nodes.First(situation => situation.Name == stop.Node);
         var group = running.Active.GroupOf(stop.Resource)!;
-        return !ConnectivityBans.HasLostPingNodes(state, node) && DrainObstacle.Find(running.Active, group,
-            resource => running.Active.ReportOf(resource, node.Resources)?.State,
-            check => node.Checks.FirstOrDefault(report => report.Id == check)?.State,
-            resource => state.Nodes.Any(other => other.Name != node.Name && other.Presence == NodePresence.Member
-                && running.Active.ReportOf(resource, other.Resources)?.State == ResourceState.Started)) is null;
+        return !ConnectivityBans.HasLostPingNodes(state, node)
+            && DrainObstacle.Find(running.Active, group, state, node) is null;
     }
 
     private bool IsAddress(string resource) => running.Active.Find(resource) is { IsVip: true };

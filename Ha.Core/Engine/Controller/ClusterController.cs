@@ -18,7 +18,7 @@ namespace Ha.Core.Engine.Controller;
 internal sealed class ClusterController
 {
     private const int MaxRounds = 8;
- 
+
     private readonly EngineOptions options;
     private readonly EngineStep step;
     private readonly RunningConfiguration running;
@@ -43,6 +43,7 @@ internal sealed class ClusterController
     private readonly FenceActions fenceActions;
     private readonly TransitionCauses causes;
     private readonly GroupSnapshots groups;
+    private readonly EarlyTakeover early;
 
     public ClusterController(EngineOptions options, EngineStep step, RunningConfiguration running,
         ClusterTransport transport, ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing)
@@ -80,6 +81,7 @@ internal sealed class ClusterController
         fenceActions = new FenceActions(step, nodes, running, fencing, transition, Commands, receiver);
         causes = new TransitionCauses(step, nodes, running);
         groups = new GroupSnapshots(nodes, running, membership, intents, files, Cluster, scheduler);
+        early = new EarlyTakeover(options, step, running, events, local, membership, fencing, Cluster);
     }
 
     public KnownCluster Cluster { get; }
@@ -96,7 +98,7 @@ internal sealed class ClusterController
     public bool HasSentActions => transition.HasSentOrder;
 
     public MonotonicTime NextDeadline => MonotonicTime.Min(transition.NextOrder, step.Plans.NextDeadline,
-        intents.NextDeadline, Sharing.Agreement?.NextDeadline ?? MonotonicTime.Never);
+        intents.NextDeadline, early.NextDeadline, Sharing.Agreement?.NextDeadline ?? MonotonicTime.Never);
 
     public void AdvanceTime()
     {
@@ -104,6 +106,11 @@ internal sealed class ClusterController
         if (step.At < step.Plans.NextDeadline) return;
         step.Plans.Reschedule(MonotonicTime.Never);
         step.RequestPlan();
+    }
+
+    public void TakeOverEarly(Peer silent)
+    {
+        if (!IsInTransition) early.Begin(silent);
     }
 
     public void ExpireIntents() => intents.EndTimed();
@@ -135,6 +142,7 @@ internal sealed class ClusterController
     /// <returns>True if a member was fenced, so that the view must change.</returns>
     public bool Advance()
     {
+        early.Settle();
         if (step.Plans.IsDue) files.DetectDrift();
         Coordinate();
         return fenceActions.Advance();
@@ -166,7 +174,11 @@ internal sealed class ClusterController
     public void NoteActive(ImmutableArray<ResourceReport> resources) => orders.NoteActive(resources);
 
     /// <summary>Compares a peer's new report with the one that it is about to replace.</summary>
-    public void Compare(Peer peer, NodeReport report) => causes.Note(peer, report);
+    public void Compare(Peer peer, NodeReport report)
+    {
+        causes.Note(peer, report);
+        early.Compare(peer, report);
+    }
 
     public void NoteReport(NodeReport? before, NodeReport report)
     {
@@ -200,7 +212,7 @@ internal sealed class ClusterController
         transition.Abort(why);
     }
 
-    public NodeReport AddTo(NodeReport report) => report with
+    public NodeReport AddTo(NodeReport report) => early.AddTo(report) with
     {
         NewestTransition = receiver.Newest.View == nodes.ViewId ? receiver.Newest.Transition : 0,
         Placements = nodes.IsCoordinator ? scheduler.Placements : null,
@@ -211,6 +223,7 @@ internal sealed class ClusterController
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => Cluster.Vrrp.AddTo(snapshot) with
     {
         Groups = groups.Read(now),
+        EarlyTakeover = early.Read(),
         Operations = [.. Commands.All.Take(ClusterSnapshot.MaxOperations)],
         Transition = nodes.IsCoordinator ? transition.Current?.Snapshot() : nodes.CoordinatorReport?.Transition,
         Maintenance = intents.Current.Maintenance,

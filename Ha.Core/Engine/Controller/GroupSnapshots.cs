@@ -86,13 +86,24 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
     {
         var index = nodes.IndexOf(node);
         var report = cluster.ReportOf(index, resource.Id);
-        return new ResourceOnNode(node, report?.State ?? ResourceState.Unknown, report?.Detail ?? "")
+        return new ResourceOnNode(node, StateOf(resource, report), report?.Detail ?? "")
         {
             WaitsFor = report is { WaitsFor.Length: > 0 } ? report.WaitsFor : null,
             Configuration = files.Of(index, resource.Id),
             Drain = report?.Drain,
         };
     }
+
+    // After an early takeover the clients are on the new node, whatever the former owner has reported last.
+    private ResourceState StateOf(ResourceDefinition resource, ResourceReport? report) => report switch
+    {
+        null => ResourceState.Unknown,
+        { IsTakenEarly: true } => ResourceState.Started,
+        { State: not ResourceState.Stopped } when running.Active.EarlyTakeover.Addresses.Contains(resource.Id)
+            && nodes.Names.Any(node => cluster.ReportOf(node, resource.Id)?.IsTakenEarly == true) =>
+            ResourceState.Unknown,
+        _ => report.State,
+    };
 
     private static bool IsRunning(ResourceState state) =>
         state is ResourceState.Started or ResourceState.Starting or ResourceState.Stopping or ResourceState.Failed;

@@ -206,6 +206,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             },
             WhyAbsent = WhyNot(index),
             Leaving = IsLeaving(index),
+            IsSilent = membership.SilentOwner.Since is not null,
             IsCoordinator = nodes.View?.Coordinator == index,
             Resources = ResourcesOf(peer),
             Checks = peer.Report?.Checks ?? [],

@@ -10,6 +10,16 @@ internal enum ResourceActivity
     AwaitingRetry = 2,
 }
 
+/// <summary>The progress of a virtual IP that this node takes without an action of the coordinator.</summary>
+internal enum EarlyClaim
+{
+    None = 0,
+    Claiming = 1,
+
+    /// <summary>The address is here, and no start of the coordinator has confirmed that.</summary>
+    Held = 2,
+}
+
 /// <summary>One resource as it is on this node.</summary>
 internal sealed class LocalResource(string group, ResourceDefinition definition)
 {
@@ -77,6 +87,8 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     /// <summary>The connections that remain after the address has moved.</summary>
     public ClientDrain? Drain { get; set; }
 
+    public EarlyClaim Early { get; set; }
+
     public bool MayRun => State != ResourceState.Stopped || Busy is { Kind: OperationKind.Start };
 
     public bool IsActive => MayRun || Busy is { Kind: not OperationKind.Monitor };
@@ -93,6 +105,7 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     {
         Invariant.Holds(Activity != ResourceActivity.Executing);
         Busy = operation;
+        if (operation.Kind is OperationKind.Stop or OperationKind.Probe) Early = EarlyClaim.None;
         // A probe or monitor leaves the state as it is until its result is known.
         if (operation.Kind == OperationKind.Start) State = ResourceState.Starting;
         if (operation.Kind != OperationKind.Stop) return;
@@ -140,7 +153,16 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
         }
     }
 
-    public ResourceReport Report(MonotonicTime now) => new()
+    /// <summary>An early claim counts as stopped, so that the coordinator plans the start that confirms it.</summary>
+    public ResourceReport Report(MonotonicTime now)
+    {
+        var report = ReportState(now);
+        if (Early == EarlyClaim.None) return report;
+        if (Busy?.Token is null) report = report with { State = ResourceState.Stopped, Busy = null, ActiveForMs = 0 };
+        return report with { IsTakenEarly = Early == EarlyClaim.Held };
+    }
+
+    private ResourceReport ReportState(MonotonicTime now) => new()
     {
         Id = Definition.Id,
         State = State,
@@ -185,7 +207,10 @@ internal sealed class Watch(MonitorDefinition definition)
 /// <param name="IntervalMs">Interval of a recurring monitor, ms; 0 otherwise.</param>
 /// <param name="Token">Token of the order; null when the node acts on its own.</param>
 /// <param name="Attempt">From 1; a failed stop is tried again.</param>
-internal sealed record LocalOperation(long Number, OperationKind Kind, long IntervalMs, string? Token, int Attempt);
+internal sealed record LocalOperation(long Number, OperationKind Kind, long IntervalMs, string? Token, int Attempt)
+{
+    public bool IsEarlyClaim => this is { Kind: OperationKind.Start, Token: null };
+}
 
 internal sealed record PendingOrder(OperationKind Kind, long IntervalMs, string Token, bool Urgent)
 {

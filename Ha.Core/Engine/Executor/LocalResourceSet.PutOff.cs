@@ -35,7 +35,10 @@ internal sealed partial class LocalResourceSet
                 PutOffMonitor(resource, operation, now);
                 break;
             case OperationKind.Start:
-                SetState(resource, ResourceState.Stopped, now);
+                // An address that was taken early is here, although its start could not run.
+                var isHere = resource.Early == EarlyClaim.Held;
+                SetState(resource, isHere ? ResourceState.Started : ResourceState.Stopped, now);
+                if (isHere) RevealClaim(resource, now);
                 resource.Detail = "";
                 resource.Condition.DeferStart(done.WaitsFor, now);
                 End(resource, operation, OperationOutcome.Cancelled);

@@ -55,6 +55,7 @@ internal sealed partial class LocalResourceSet
         {
             FormerId = operation.Kind == OperationKind.Probe ? FormerIdOf(resource) : "",
             Counterpart = counterpart,
+            IsEarly = operation.IsEarlyClaim,
         });
     }
 }

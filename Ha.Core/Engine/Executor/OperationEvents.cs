@@ -29,6 +29,13 @@ internal sealed class OperationEvents(EngineOptions options, EngineStep step, Ev
     public void ReportResult(EndedOperation ended, OperationCompleted done)
     {
         var (id, node, operation) = (ended.Resource.Definition.Id, options.LocalNode, ended.Operation.Kind);
+        if (ended.Operation.IsEarlyClaim)
+        {
+            if (ended.Outcome == OperationOutcome.Succeeded) return;
+            events.Warn(EventKind.EarlyTakeover, id, EarlyTakeoverMessages.EarlyTakeoverFailed(node, id, done.Output));
+            return;
+        }
+
         var failures = local.All.Where(resource => resource.Group == ended.Resource.Group)
             .Max(resource => resource.History.InARow);
         // A group that keeps failing is reported less and less often.

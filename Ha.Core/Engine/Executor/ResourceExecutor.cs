@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Executor;
 
 /// <summary>
 /// The executor component: runs this node's resource operations and health checks. It starts a resource only for an
-/// action of the coordinator, but stops resources by itself when the node loses its authority.
+/// action of the coordinator or in an early takeover, but stops resources by itself when the node loses its authority.
 /// </summary>
 /// <remarks>
 /// Owns the local resources, health checks, virtual IP claims and service files, and calls only the event log. No
@@ -171,7 +171,7 @@ internal sealed class ResourceExecutor
         if (resource.Busy is not { Kind: OperationKind.Start } start) return;
         if (!Resources.AllProbed)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting before all probes have finished");
-        if (start.Token is null)
+        if (start.Token is null && !resource.Definition.IsVip)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting without a coordinator action");
         if (resource.StopFailure is not null)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting after a failed stop");

@@ -75,7 +75,8 @@ internal sealed class ClusterFencing
         SafetyGuarantee.Of(nodes.Names, running.Safety, running.Active.Model.Options.NoQuorumPolicy,
             options.Deadtime, Connectivity.HasPingNodes, fencer.Isolates)
             .WithStalls(running.Active.StallTolerance,
-                LeaseRule.Overlap(running.Active.Groups, options.Deadtime, running.Active.StallTolerance)).ToString();
+                LeaseRule.Overlap(running.Active.Groups, options.Deadtime, running.Active.StallTolerance))
+            .WithEarlyTakeover(!running.Active.EarlyTakeover.Addresses.IsEmpty).ToString();
 
     public MonotonicTime NextDeadline =>
         MonotonicTime.Min(authority.NextDeadline, gate.NextDeadline, arbiter.NextDeadline, fencer.NextDeadline);

@@ -11,7 +11,8 @@ internal static class WarmStandby
         if (peerReport is null || !local.AnyActive) return false;
         foreach (var resource in local.All)
         {
-            if (resource.IsActive && running.BelongsToOne(resource.Definition.Id)) return false;
+            if (resource is { IsActive: true, Early: EarlyClaim.None } && running.BelongsToOne(resource.Definition.Id))
+                return false;
         }
 
         foreach (var resource in peerReport.Resources)

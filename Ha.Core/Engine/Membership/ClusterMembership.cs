@@ -43,7 +43,9 @@ internal sealed class ClusterMembership
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
         heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
         oneWay = new OneWayPeers(options, step, nodes, events, running, local, work);
-        stalled = new StalledPeer(options, step, running, events);
+        var prober = new HostProber(step, running);
+        stalled = new StalledPeer(options, step, running, events, prober);
+        SilentOwner = new SilentOwner(step, nodes, prober);
         detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, stalled);
         statuses = new StatusReader(options, step, nodes, transport, views);
         Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
@@ -56,6 +58,8 @@ internal sealed class ClusterMembership
 
     public LocalStalls Stalls { get; }
 
+    public SilentOwner SilentOwner { get; }
+
     /// <summary>Whether no medium of this node works.</summary>
     public bool IsDisconnected => reception.IsDisconnected;
 
@@ -63,7 +67,7 @@ internal sealed class ClusterMembership
     {
         get
         {
-            var next = MonotonicTime.Min(heartbeats.NextDeadline, views.NextDeadline);
+            var next = MonotonicTime.Min(heartbeats.NextDeadline, views.NextDeadline, SilentOwner.NextDeadline);
             foreach (var peer in Nodes.Peers) next = MonotonicTime.Min(next, detector.NextDeadlineOf(peer));
             return step.At < Nodes.GraceEnd ? MonotonicTime.Min(next, Nodes.GraceEnd) : next;
         }
@@ -77,22 +81,32 @@ internal sealed class ClusterMembership
 
     public void Note(VrrpElected elected) => Nodes.HasVrrpMaster |= elected.Owner != VrrpOwner.None;
 
-    public void Note(HostResponded response) => stalled.Note(response);
+    public void Note(HostResponded response)
+    {
+        stalled.Note(response);
+        SilentOwner.NoteHost();
+    }
 
     public void Note(LoopStalled stall)
     {
         stalled.DiscountStall(stall.Gap);
+        SilentOwner.Restart();
         Stalls.Begin(stall.Gap);
     }
 
     public void BeginLeaving() => Nodes.IsLeaving = true;
 
     /// <summary>Sends a heartbeat if one is due, and declares silent peers unreachable.</summary>
-    public void AdvanceTime()
+    /// <returns>A peer whose virtual IPs may be taken over early.</returns>
+    public Peer? AdvanceTime()
     {
         heartbeats.SendWhenDue();
+        var silent = SilentOwner.AdvanceTime();
         foreach (var peer in Nodes.Peers) detector.CheckTimeouts(peer);
+        return silent is { IsAlive: true } ? silent : null;
     }
+
+    public void OfferEarlyTakeover(TimeSpan delay) => heartbeats.OfferEarlyTakeover(delay);
 
     public void RepeatMessages() => views.RepeatMessages();
 
@@ -125,6 +139,14 @@ internal sealed class ClusterMembership
         if (peer.State == NodeState.Left) return false;
         detector.NoteHeartbeat(peer, arrival.EndsPartition);
         Stalls.NoteHeartbeat(peer);
+        if (SilentOwner.Since is not null)
+        {
+            // The returning owner's echo predates its pause, and it hands over only when its own heartbeat is echoed.
+            peer.Echo.DiscountStall(step.At - peer.Heartbeats.Last, step.At);
+            heartbeats.Greet();
+        }
+
+        SilentOwner.NoteHeartbeat();
         reception.RecordHeartbeat();
         peer.Heartbeats.Last = step.At;
         peer.Heartbeats.LastUnixMs = step.Now.UnixMilliseconds;
@@ -208,7 +230,8 @@ internal sealed class ClusterMembership
                     [.. Nodes.Peers.Where(static peer => peer.IsAlive && peer.Heartbeats.LacksManagedFiles)
                     .Select(static peer => peer.Name)],
             },
-        Nodes = nodeSnapshots.Read(),
+        Nodes = [.. nodeSnapshots.Read().Select(node =>
+            node.IsLocal || SilentOwner.Since is null ? node : node with { SilentSince = SilentOwner.Since })],
     };
 
     private ViewChange? Install(MembershipView? agreed)

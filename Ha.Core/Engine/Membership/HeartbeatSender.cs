@@ -2,7 +2,9 @@ using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>Sends heartbeats: more often after a lost one, and while a partition may heal.</summary>
+/// <summary>
+/// Sends heartbeats: more often after a lost one, while a partition may heal, and for early takeover.
+/// </summary>
 internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     ReceptionMonitor reception, ViewAgreement views, Workload work)
 {
@@ -12,6 +14,7 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     private MonotonicTime sentAt;
     private ViewId announcedView;
     private HeartbeatStatus announcedStatus;
+    private TimeSpan earlyDelay;
     private bool greetingDue;
 
     public MonotonicTime NextDeadline { get; private set; }
@@ -39,6 +42,13 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     /// <summary>Requests a heartbeat at the end of this step.</summary>
     public void Greet() => greetingDue = true;
 
+    /// <summary>Permits the peer to take over after this silence; zero withdraws that.</summary>
+    public void OfferEarlyTakeover(TimeSpan delay)
+    {
+        greetingDue |= delay != earlyDelay;
+        earlyDelay = delay;
+    }
+
     /// <summary>The others must know of a new view, status or longer deadtime at once.</summary>
     public void SendWhenChanged()
     {
@@ -65,6 +75,8 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
     {
         sentAt = step.At;
         NextDeadline = step.At + Pause();
+        // The peer begins to probe after half the delay.
+        if (earlyDelay > TimeSpan.Zero) NextDeadline = MonotonicTime.Min(NextDeadline, step.At + (earlyDelay * 2 / 5));
         announcedView = nodes.ViewId;
         announcedStatus = Status;
         greetingDue = false;
@@ -79,6 +91,8 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         encoder.AddHex(ClusterFields.Epoch, views.HighestEpoch);
         encoder.AddHex(ClusterFields.ReportVersion, (ulong)ReportVersion);
         if (work.IsLarge) encoder.AddDecimal(ClusterFields.ReadsChanges, 1);
+        if (earlyDelay > TimeSpan.Zero)
+            encoder.AddHex(ClusterFields.EarlyTakeover, (ulong)earlyDelay.TotalMilliseconds);
         AddEcho(encoder);
         if (ReceivesNothing()) encoder.AddDecimal(ReceptionMonitor.DeafField, 1);
         sender.SendStatus();

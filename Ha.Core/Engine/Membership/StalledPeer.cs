@@ -10,7 +10,8 @@ namespace Ha.Core.Engine.Membership;
 /// Probing begins only after half a deadtime of silence. So a host that fails together with its agent has never
 /// responded, and its failover is not delayed.
 /// </remarks>
-internal sealed class StalledPeer(EngineOptions options, EngineStep step, RunningConfiguration running, EventLog events)
+internal sealed class StalledPeer(EngineOptions options, EngineStep step, RunningConfiguration running, EventLog events,
+    HostProber prober)
 {
     private const int ProbesPerDeadtime = 16;
     private const int ProbesPerResponse = 4;
@@ -46,7 +47,7 @@ internal sealed class StalledPeer(EngineOptions options, EngineStep step, Runnin
         if (step.At >= NextProbe(timeout))
         {
             nextProbeAt = step.At + Interval;
-            if (FindAddress(peer) is { } address) step.Effects.Add(new ProbeHost(address));
+            if (step.At >= prober.SentAt + Interval) prober.Send(peer, asksNeighbour: false);
         }
 
         if (isTolerated || step.At <= timeout) return;
@@ -86,16 +87,4 @@ internal sealed class StalledPeer(EngineOptions options, EngineStep step, Runnin
     // The lease normally ends the responses. This bounds them if the agent runs and only its heartbeats are lost.
     private MonotonicTime LimitAfter(MonotonicTime timeout) =>
         timeout + TimeSpan.FromSeconds(Tolerance.LeaseSeconds) + LeaseRule.KernelDelay;
-
-    // An agent that has just restarted has not reported yet, and its host still has the addresses.
-    private string? FindAddress(Peer peer)
-    {
-        foreach (var resource in (peer.Report ?? peer.Past.Report)?.Resources ?? [])
-        {
-            if (resource.State == ResourceState.Started && running.Active.Find(resource.Id) is { IsVip: true }
-                && running.BelongsToOne(resource.Id)) return resource.Id;
-        }
-
-        return null;
-    }
 }

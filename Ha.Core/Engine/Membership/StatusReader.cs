@@ -44,6 +44,8 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
 
         peer.Product = NodeProduct.HaAppliance;
         peer.Heartbeats.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
+        peer.Heartbeats.EarlyDelay = message.TryGetHex(ClusterFields.EarlyTakeover, out var delay)
+            && delay < (ulong)peer.Deadtime.TotalMilliseconds ? TimeSpan.FromMilliseconds((long)delay) : TimeSpan.Zero;
         peer.ReceivesNothing = message.TryGet(ReceptionMonitor.DeafField, out _)
             && step.At > transport.Reception.SpeaksSince + options.Deadtime;
         if (message.TryGet(ClusterFields.View, out var text) && ViewId.TryParse(text, out var id))

@@ -15,6 +15,9 @@ internal sealed class HeartbeatArrivals
     /// <summary>Whether the peer runs Heartbeat, or a release before 0.3.0.</summary>
     public bool LacksNodeInterfaces { get; set; }
 
+    /// <summary>The silence after which the last one permits an early takeover; zero if it does not.</summary>
+    public TimeSpan EarlyDelay { get; set; }
+
     /// <summary>When the last one came in, moved forward by this node's own pauses.</summary>
     public MonotonicTime Last { get; set; }
 

@@ -79,6 +79,9 @@ public sealed record SafetyGuarantee(PromiseMode Mode, Message Guaranteed, Immut
             ? extended.WithLimit(GuaranteeLimitStallTolerance(overlap)) : extended.WithLeaseOverlap(overlap);
     }
 
+    /// <param name="applies">Whether early takeover applies to any virtual IP.</param>
+    public SafetyGuarantee WithEarlyTakeover(bool applies) => applies ? WithLimit(GuaranteeLimitEarlyTakeover()) : this;
+
     public override string ToString() => Description.Text;
 
     private SafetyGuarantee WithLimit(Message limit) => this with { Limits = Limits.Add(limit) };

@@ -14,6 +14,8 @@ public sealed record SafetySettings
 
     public bool HasArbiter { get; init; }
 
+    public bool IsProtected => !Devices.IsEmpty || Watchdog is not null || HasArbiter;
+
     /// <summary>Addresses of the arbiter (etcd); empty without one.</summary>
     public ImmutableArray<string> ArbiterEndpoints { get; init; } = [];
 

@@ -7,7 +7,7 @@ public enum StallObstacle
 
     NotAPair = 1,
 
-    /// <summary>Fencing, a watchdog or an arbiter decides when a silent node has lost its resources.</summary>
+    /// <summary>Fencing, a watchdog, an arbiter or votes decide when a silent node has lost its resources.</summary>
     Protection = 2,
 
     /// <summary>keepalived takes over as soon as the advertisements stop.</summary>
@@ -26,9 +26,9 @@ public readonly record struct StallTolerance(TimeSpan Configured, StallObstacle 
     /// <summary>The shortest lease of a virtual IP; 0 unless the tolerance applies.</summary>
     public int LeaseSeconds => Applies ? (int)Math.Ceiling(Configured.TotalSeconds) : 0;
 
-    public static StallTolerance Of(TimeSpan? configured, int nodes, SafetySettings safety, bool hasVrrpBridge) =>
+    public static StallTolerance Of(TimeSpan? configured, int nodes, bool isProtected, bool hasVrrpBridge) =>
         configured is not { } time ? default : new(time,
             nodes != 2 ? StallObstacle.NotAPair
-            : !safety.Devices.IsEmpty || safety.Watchdog is not null || safety.HasArbiter ? StallObstacle.Protection
+            : isProtected ? StallObstacle.Protection
             : hasVrrpBridge ? StallObstacle.VrrpBridge : StallObstacle.None);
 }

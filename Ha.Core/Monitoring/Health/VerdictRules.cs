@@ -43,7 +43,9 @@ public static class VerdictRules
         problems.AddRange(cluster.Nodes.Where(static node =>
             node is { State: NodeState.Online, ClockOffsetSeconds: not null }).Select(node => Clock(cluster, node)));
         problems.AddRange(cluster.Nodes.Where(static node =>
-            node is { State: NodeState.Online, HostRespondedAt: not null }).Select(Stall));
+            node is { State: NodeState.Online, HostRespondedAt: not null, SilentSince: null }).Select(Stall));
+        problems.AddRange(cluster.Nodes.Where(static node =>
+            node is { State: NodeState.Online, SilentSince: not null }).Select(Silence));
         Devices(problems, cluster);
         problems.AddRange(AlertProblems.Of(cluster));
         if (cluster.Groups.IsEmpty && problems.Count == 0)
@@ -82,6 +84,9 @@ public static class VerdictRules
 
     private static VerdictProblem Stall(NodeSnapshot peer) =>
         Problems.Warning(peer.Name, HealthAgentSilent(peer.Name), RemedyInspectSilentAgent(peer.Name));
+
+    private static VerdictProblem Silence(NodeSnapshot peer) =>
+        Problems.Warning(peer.Name, EarlyTakeoverMessages.HealthTakenOverEarly(peer.Name)).On(peer.Name);
 
     // Both nodes have the same problem id, because neither knows which clock is wrong.
     private static VerdictProblem Clock(ClusterSnapshot cluster, NodeSnapshot peer) => Problems.Warning("cluster",

@@ -102,7 +102,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     }
 
     public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
-        or EventKind.LoopStalled or EventKind.TransitionStarted;
+        or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded;
 
     /// <summary>Takes an event of any node.</summary>
     /// <param name="now">When it arrived.</param>
@@ -117,12 +117,9 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         {
             recorder.Drill(new(drill.StartedAt, drill.EndedAt + IncidentGrouping.Quiet ?? drill.StartedAt + MaxDrill));
         }
-        else if (happened.Kind == EventKind.LoopStalled && happened.Node == localNode && latest is not null
-            && long.TryParse(happened.Fact("stallMs"), CultureInfo.InvariantCulture, out var milliseconds)
-            && TimeSpan.FromMilliseconds(milliseconds) is var stall && stall >= MinStall
-            && latest.Nodes.Any(node => node.IsLocal && node.DeadtimeMs <= milliseconds))
+        else if (latest is not null && FindAbsence(happened, latest) is { } absence)
         {
-            recorder.Stall(latest, new(now - stall, now));
+            recorder.Stall(latest, new(now - absence, now));
             leadership.Stall();
         }
     }
@@ -160,6 +157,20 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         isClosing = store.Incidents.Any(static incident => incident is { EndedAt: not null, IsClosed: false });
         return CriticalChanges();
     }
+
+    // The time until now for which this node cannot vouch that its clients were served.
+    private TimeSpan? FindAbsence(ClusterEvent happened, ClusterSnapshot cluster) => happened.Kind switch
+    {
+        EventKind.EarlyTakeoverEnded when happened.Subject == localNode => DurationOf(happened, "silenceMs"),
+        EventKind.LoopStalled when happened.Node == localNode && DurationOf(happened, "stallMs") is { } stall
+            && stall >= MinStall
+            && cluster.Nodes.Any(node => node.IsLocal && node.DeadtimeMs <= stall.TotalMilliseconds) => stall,
+        _ => null,
+    };
+
+    private static TimeSpan? DurationOf(ClusterEvent happened, string fact) =>
+        long.TryParse(happened.Fact(fact), CultureInfo.InvariantCulture, out var milliseconds)
+            ? TimeSpan.FromMilliseconds(milliseconds) : null;
 
     private void Record(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {

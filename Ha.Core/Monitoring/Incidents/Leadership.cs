@@ -43,7 +43,7 @@ internal sealed class Leadership(string localNode)
     {
         // A stalled agent observes nothing, so another node must vouch that its clients were served.
         List<(string Name, long Generation)> current = [.. cluster.Nodes
-            .Where(node => view.Members.Contains(node.Name) && node.HostRespondedAt is null)
+            .Where(node => view.Members.Contains(node.Name) && node is { HostRespondedAt: null, SilentSince: null })
             .OrderBy(node => node.Name != view.Coordinator).Select(static node => (node.Name, node.Generation))];
         if (current.Except(members).Any(member => member.Name != localNode))
         {

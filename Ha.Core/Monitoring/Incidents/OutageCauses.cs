@@ -96,11 +96,14 @@ internal sealed class OutageCauses(TimeSpan deadping)
             ? move with { Text = CandidateCheckFailing(holder!, failed.Id).Text, Detail = move.Text } : move;
 
     private static OutageCause? Unreachable(ClusterSnapshot cluster, string? holder, DateTimeOffset now) =>
-        cluster.Nodes.FirstOrDefault(node => node.Name == holder)
-            is { State: NodeState.Dead or NodeState.HalfConnected } node
-            ? new(OutageNodeUnreachable(node.Name).Text, node.HostRespondedAt ?? node.LastHeardAt ?? now,
-                OutageEvidence.Failure)
-            : null;
+        cluster.Nodes.FirstOrDefault(node => node.Name == holder) switch
+        {
+            { State: NodeState.Dead or NodeState.HalfConnected } node => new(OutageNodeUnreachable(node.Name).Text,
+                node.HostRespondedAt ?? node.LastHeardAt ?? now, OutageEvidence.Failure),
+            { SilentSince: { } since } node =>
+                new(EarlyTakeoverMessages.OutageNodeSilent(node.Name).Text, since, OutageEvidence.Failure),
+            _ => null,
+        };
 
     private OutageCause? Isolation(ClusterSnapshot cluster, DateTimeOffset now)
     {

@@ -84,7 +84,7 @@ public sealed class DuplicateDetectorTests
     [Fact]
     public void OwnInterfacesAndADrainingPeer_AreNoConflict()
     {
-        Vip.PassedOn = new PassedOn("s2", Link, Peer, now, MonotonicTime.Never);
+        Vip.PassedOn = new PassedOn("s2", Link, Peer);
         LosePeer();
 
         Run(seconds: 30, Own, OwnSecond, Peer);

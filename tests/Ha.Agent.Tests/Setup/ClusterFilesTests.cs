@@ -82,7 +82,7 @@ public sealed class ClusterFilesTests : IDisposable
             WarmHaproxy = hasUnit ? ClusterLayout.Haproxy("haproxy.service") : null,
             Services = hasServiceCheck ? [new() { Id = "web", Type = "systemd:web" }] : [],
         }).NewDocument("s1", 2) with { Version = new ConfigurationVersion(epoch, 0) };
-        if (!hasServiceCheck) document = document with { Checks = [] };
+        if (!hasServiceCheck) document = EarlyTakeoverDefaults.Disable(document) with { Checks = [] };
         var bootstrap = Write(Files, Cluster, document).Configuration!;
         var access = new ClusterAccess
         {
@@ -93,6 +93,44 @@ public sealed class ClusterFilesTests : IDisposable
 
         if (joins) Assert.Equal(isCurrent, Join().Configuration is not null);
         else Assert.Throws<SetupException>(Join);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void NodeWithoutEarlyTakeover_JoinsWithANewerVersionThatLacksTheOptions(bool hasEarlyTakeover)
+    {
+        var document = Layout("192.0.2.100").NewDocument("s1", 2) with { Checks = [] };
+        var access = new ClusterAccess
+        {
+            HaCf = "", AuthKeys = "", HaResources = "", SeenFrom = ImmutableSortedDictionary<string, string>.Empty,
+        };
+
+        var granted = new Inviting(Paths, Files).Complete(access, Write(Files, Cluster, document).Configuration!,
+            new JoinApplication("s2", []) { AcceptsConfiguration = true, AcceptsEarlyTakeover = hasEarlyTakeover });
+
+        var (stored, received) = StoredConfiguration.Read(granted.Configuration!)!.Value;
+        Assert.Equal(hasEarlyTakeover, EarlyTakeoverDefaults.AreUsed(received));
+        Assert.Equal(hasEarlyTakeover, !stored.Ancestors.Any(ancestor => ancestor.Version == document.Version));
+    }
+
+    [Theory]
+    [InlineData(2, false, false, 300)]
+    [InlineData(2, true, false, 10)]
+    [InlineData(2, true, true, 300)]
+    [InlineData(3, true, false, null)]
+    public void NewPair_TakesOverEarly_AndFastOnlyIfItsAddressesMoveAlone(
+        int nodes, bool isFast, bool serviceMoves, int? delayMs)
+    {
+        var layout = Layout("192.0.2.100") with
+        {
+            Services = [new() { Id = "web", Type = "systemd:web" }], OnAllNodes = !serviceMoves,
+        };
+
+        var options = layout.NewDocument("s1", nodes, isFast).Options!;
+
+        Assert.Equal(delayMs, (int?)options.EarlyTakeover?.TotalMilliseconds);
+        Assert.Equal(nodes == 2, options.StallTolerance is not null);
     }
 
     [Fact]

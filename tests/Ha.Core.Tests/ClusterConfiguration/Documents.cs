@@ -17,7 +17,7 @@ internal static class Documents
             "noQuorumPolicy": "freeze", "symmetricCluster": false, "maintenanceMode": false, "stopAllResources": false,
             "startFailureIsFatal": false, "stopOrphanResources": false, "stopOrphanActions": false,
             "startupProbes": true, "failback": false, "recheckInterval": "5min", "batchLimit": 10,
-            "stallTolerance": "10s"
+            "stallTolerance": "10s", "earlyTakeover": "300ms"
           },
           "nodes": [
             { "name": "s1", "attributes": { "site": "north", "memory": "64" }, "standby": false, "votes": 2 },

@@ -74,7 +74,7 @@ public sealed class ReleaseSupportTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void StallTolerance_IsRejectedWhileAnOlderReleaseRuns(bool isOlder)
+    public void StallToleranceAndEarlyTakeover_AreRejectedWhileAnOlderReleaseRuns(bool isOlder)
     {
         var options = new ScenarioCluster().Options("s1", 1);
         var peer = new NodeTable(options).Peers.Single();
@@ -83,8 +83,10 @@ public sealed class ReleaseSupportTests
 
         var rejection = ReleaseSupport.Reject([peer], options.Configuration,
             () => options.Configuration with { StallTolerance = new(TimeSpan.FromSeconds(10), default) });
+        var early = ReleaseSupport.Reject([peer], options.Configuration,
+            () => DocumentCompiler.Compile(EarlyPair.Document, options.Nodes));
 
-        Assert.Equal(isOlder, rejection is not null);
+        Assert.Equal((isOlder, isOlder), (rejection is not null, early is not null));
     }
 
     [Fact]

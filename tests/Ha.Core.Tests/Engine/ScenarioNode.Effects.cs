@@ -23,6 +23,9 @@ internal sealed partial class ScenarioNode
                 break;
             case ProbeHost probe:
                 HostProbes++;
+                if (Runs(probe.Resource)) break;
+                if (probe.AsksNeighbour && HasNeighbour)
+                    cluster.At(cluster.Now + TimeSpan.FromMicroseconds(300), () => Step(NeighbourResponded.Instance));
                 if (cluster.Names.Select(other => cluster[other]).FirstOrDefault(
                     other => other != this && other.AnswersProbes && other.Runs(probe.Resource)) is { } owner)
                 {

@@ -75,6 +75,9 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Whether its kernel answers requests for its virtual IPs.</summary>
     public bool AnswersProbes { get; set; } = true;
 
+    /// <summary>Whether a third host responds to it.</summary>
+    public bool HasNeighbour { get; set; } = true;
+
     /// <summary>How many such requests its engine has sent.</summary>
     public int HostProbes { get; private set; }
 

@@ -137,9 +137,9 @@ public sealed class StallToleranceScenarios
     [InlineData(2, true, false, StallObstacle.Protection, 1)]
     [InlineData(2, false, true, StallObstacle.VrrpBridge, 1)]
     public void Tolerance_LengthensALeaseOnlyInAnUnprotectedPair(
-        int nodes, bool hasArbiter, bool hasBridge, StallObstacle obstacle, int lease)
+        int nodes, bool isProtected, bool hasBridge, StallObstacle obstacle, int lease)
     {
-        var tolerance = StallTolerance.Of(Tolerance, nodes, new() { HasArbiter = hasArbiter }, hasBridge);
+        var tolerance = StallTolerance.Of(Tolerance, nodes, isProtected, hasBridge);
 
         Assert.Equal((obstacle, lease), (tolerance.Obstacle, LeaseRule.Lease(1, tolerance)));
         Assert.Equal((0, 30), (LeaseRule.Lease(0, tolerance), LeaseRule.Lease(30, tolerance)));

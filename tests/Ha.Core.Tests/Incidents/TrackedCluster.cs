@@ -23,9 +23,14 @@ internal sealed class TrackedCluster
     private readonly List<IncidentState> messages = [];
     private long ticks;
 
-    public TrackedCluster(params string[] names)
+    public TrackedCluster(params string[] names) : this(new ScenarioCluster(names: names))
     {
-        Cluster = new ScenarioCluster(names: names) { PingNodes = ["gateway"] };
+    }
+
+    public TrackedCluster(ScenarioCluster cluster)
+    {
+        Cluster = cluster;
+        cluster.PingNodes = ["gateway"];
         foreach (var name in Cluster.Names) Start(name);
         Run(10);
         ClientOutages.Clear();

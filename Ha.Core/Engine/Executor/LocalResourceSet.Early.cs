@@ -1,0 +1,40 @@
+namespace Ha.Core.Engine.Executor;
+
+/// <summary>An early takeover starts a virtual IP without an action of the coordinator, and without history.</summary>
+internal sealed partial class LocalResourceSet
+{
+    public void ClaimEarly(LocalResource resource, string owner, EffectList effects)
+    {
+        Invariant.Holds(resource is { State: ResourceState.Stopped, IsIdle: true, Definition.IsVip: true });
+        (resource.RunsAs, resource.Early) = (resource.Definition, EarlyClaim.Claiming);
+        Begin(resource, new LocalOperation(0, OperationKind.Start, 0, Token: null, Attempt: 1), urgent: true, effects,
+            owner);
+    }
+
+    /// <summary>Reports an unconfirmed claim as running. The coordinator then resolves it like a split-brain.</summary>
+    public void RevealClaim(LocalResource resource, MonotonicTime now)
+    {
+        Invariant.Holds(resource is { Early: EarlyClaim.Held, IsIdle: true });
+        resource.Early = EarlyClaim.None;
+        resource.History.Record(
+            OperationKind.Start, 0, OperationOutcome.Succeeded, failed: false, resource.RunsAs, "", now);
+        Changed = true;
+    }
+
+    // A failure does not count: the ordinary start at the deadtime needs no forwarding.
+    private EndedOperation CompleteClaim(LocalResource resource, LocalOperation operation, OperationCompleted done,
+        MonotonicTime now, EffectList effects)
+    {
+        var isHeld = done.Outcome == OperationOutcome.Succeeded;
+        SetState(resource, isHeld ? ResourceState.Started : ResourceState.Unknown, now);
+        Changed = true;
+        if (isHeld)
+        {
+            resource.Early = EarlyClaim.Held;
+            Continue(resource, now, effects);
+        }
+        else Probe(resource, effects);
+
+        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsChange: true);
+    }
+}

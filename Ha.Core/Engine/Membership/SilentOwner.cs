@@ -1,0 +1,127 @@
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// Detects that both the agent and the host of a pair's peer are silent, while this node's own network works
+/// (docs/internals/engine.md#early-takeover).
+/// </summary>
+/// <remarks>
+/// The peer offers the takeover in its heartbeats, and sends them more often. Only a missing one starts the probes.
+/// Silence is counted in unanswered probes too, so neither a stall nor an outage of this node is mistaken for it.
+/// </remarks>
+internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber prober)
+{
+    private const int ProbesPerDelay = 12;
+    private const int MinUnanswered = 4;
+
+    /// <summary>Switches limit the rate of ARP, so further probes are half a delay apart.</summary>
+    private const int MaxBurst = 8;
+
+    private static readonly TimeSpan FirstTestPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxTestPause = TimeSpan.FromSeconds(16);
+    private static readonly TimeSpan TestValidity = TimeSpan.FromMinutes(1);
+
+    private MonotonicTime hostAt = MonotonicTime.LongAgo;
+    private MonotonicTime neighbourAt = MonotonicTime.LongAgo;
+    private MonotonicTime nextProbeAt = MonotonicTime.LongAgo;
+    private MonotonicTime nextTestAt = MonotonicTime.LongAgo;
+    private TimeSpan testPause = FirstTestPause;
+    private int burst;
+    private int unanswered;
+
+    /// <summary>What the test probes have found, which run while the peer's heartbeats arrive.</summary>
+    public EarlyObstacle Obstacle { get; private set; }
+
+    /// <summary>When the peer last responded; null unless its addresses were taken, and it is still silent.</summary>
+    public DateTimeOffset? Since { get; private set; }
+
+    public TimeSpan Silence => step.At - LastSignOf(nodes.Peers[0]);
+
+    public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
+        : step.At < SuspicionOf(peer) ? MonotonicTime.Min(SuspicionOf(peer), nextTestAt)
+        : MonotonicTime.Max(SuspicionOf(peer), nextProbeAt);
+
+    private Peer? Watched => nodes.IsPair && nodes.Peers[0] is { State: NodeState.Online } peer
+        && peer.Heartbeats.EarlyDelay > TimeSpan.Zero && Since is null ? peer : null;
+
+    /// <returns>The peer, if its addresses may be taken now.</returns>
+    public Peer? AdvanceTime()
+    {
+        if (Watched is not { } peer)
+        {
+            (nextTestAt, testPause) = (MonotonicTime.LongAgo, FirstTestPause);
+            Report(EarlyObstacle.None);
+            return null;
+        }
+
+        if (step.At < SuspicionOf(peer))
+        {
+            if (step.At >= nextTestAt) Test(peer);
+            return null;
+        }
+
+        if (step.At < nextProbeAt) return null;
+        var delay = peer.Heartbeats.EarlyDelay;
+        var hasNetwork = neighbourAt > LastSignOf(peer) && step.At - neighbourAt <= delay;
+        var isSilent = hasNetwork && unanswered >= MinUnanswered && Silence >= delay && IsRecent(hostAt);
+        unanswered = hasNetwork ? unanswered + 1 : 0;
+        nextProbeAt = step.At + (++burst < MaxBurst ? delay / ProbesPerDelay : delay / 2);
+        prober.Send(peer, asksNeighbour: true);
+        return isSilent ? peer : null;
+    }
+
+    public void NoteTakeover()
+    {
+        Since = step.Now.Wall - Silence;
+        step.RequestSnapshot();
+    }
+
+    public void NoteHeartbeat()
+    {
+        if (Since is not null) step.RequestSnapshot();
+        Since = null;
+        Restart();
+    }
+
+    public void NoteHost()
+    {
+        hostAt = step.At;
+        Restart();
+        if (IsRecent(neighbourAt)) Report(EarlyObstacle.None);
+    }
+
+    public void NoteNeighbour()
+    {
+        neighbourAt = step.At;
+        if (IsRecent(hostAt)) Report(EarlyObstacle.None);
+    }
+
+    /// <summary>Forgets the unanswered probes.</summary>
+    public void Restart() => (nextProbeAt, burst, unanswered) = (MonotonicTime.LongAgo, 0, 0);
+
+    private MonotonicTime LastSignOf(Peer peer) => MonotonicTime.Max(peer.Heartbeats.Last, hostAt);
+
+    private MonotonicTime SuspicionOf(Peer peer) => LastSignOf(peer) + (peer.Heartbeats.EarlyDelay / 2);
+
+    private bool IsRecent(MonotonicTime response) => response + TestValidity >= step.At;
+
+    // A probe that never gets a response proves no silence, and the forwarded packets would be dropped as well.
+    private void Test(Peer peer)
+    {
+        if (nextTestAt != MonotonicTime.LongAgo)
+        {
+            Report(!IsRecent(hostAt) ? EarlyObstacle.HostUnreachable
+                : !IsRecent(neighbourAt) ? EarlyObstacle.NoNeighbour : EarlyObstacle.None);
+        }
+
+        nextTestAt = step.At + testPause;
+        if (testPause < MaxTestPause) testPause *= 2;
+        prober.Send(peer, asksNeighbour: true);
+    }
+
+    private void Report(EarlyObstacle found)
+    {
+        if (found == Obstacle) return;
+        Obstacle = found;
+        step.RequestReport();
+    }
+}

@@ -1,0 +1,107 @@
+using System.Text.Json;
+using Ha.Core.Contracts;
+using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Probing;
+using Xunit.Abstractions;
+
+namespace Ha.EndToEnd.Tests;
+
+/// <summary>The pair that setup writes: the active node's kernel and agent are both silent.</summary>
+public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenario(output)
+{
+    // A busy machine must not turn a pause into a failover.
+    private static readonly TimerProfile Lenient = TimerProfile.Setup with { Deadtime = "60", Initdead = "120" };
+
+    [Theory]
+    [InlineData(300)]
+    [InlineData(50)]
+    public void EachNodePausesInTurn_TheOtherServesNewClients_AndNoConnectionOfEitherIsCut(int delayMs)
+    {
+        Serve(Lenient, delayMs);
+        using var onS1 = new ConnectedClients(Cluster.Lab, 10);
+
+        using var onS2 = PauseUntilTheOtherServes(S1, S2);
+        using var again = PauseUntilTheOtherServes(S2, S1);
+
+        var over = LabClock.Now;
+        Assert.All([onS1, onS2, again], clients =>
+        {
+            WaitUntil(() => clients.HaveEndedWaiting(over), "a client still waits");
+            Assert.True(clients.Cut == 0, clients.Problem);
+        });
+        Assert.Equal(("s1", "s2"), (onS1.Nodes.Single(), onS2.Nodes.Single()));
+        Assert.DoesNotContain(S1.Events, static one => one.Kind is EventKind.NodeDead or EventKind.AddressConflict);
+    }
+
+    [Fact]
+    public void PowerLoss_NewClientsAreServedBeforeTheDeadtime_AndWaitingOnesAreResetAtIt()
+    {
+        Serve(TimerProfile.Setup with { Deadtime = "4" }, delayMs: 300);
+        using var waiting = new WaitingClients(S1.Node, 20);
+        Last(1);
+
+        var from = S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+        WaitUntil(() => waiting.Told == 20, "the waiting clients are not reset");
+
+        Assert.Equal([EventKind.EarlyTakeover, EventKind.NodeDead], S2.Events.Select(static one => one.Kind)
+            .Where(static kind => kind is EventKind.EarlyTakeover or EventKind.NodeDead));
+        Assert.DoesNotContain("ha_pass_", S2.Node.Run("nft", "list", "tables"), StringComparison.Ordinal);
+        var outages = JsonSerializer.Deserialize(S2.Cli("incidents", "--json").Output,
+            HaJson.Default.ImmutableArrayIncident).SelectMany(static incident => incident.Outages);
+        var recorded = Assert.Single(outages, static outage => !outage.IsPlanned);
+        Assert.Equal(OutageMs(from), (recorded.To!.Value - recorded.From).TotalMilliseconds, tolerance: 2000);
+    }
+
+    [Fact]
+    public void CutDrill_MeasuresAnEarlyTakeover_AndRestoresTheOwner()
+    {
+        Serve(TimerProfile.Setup, delayMs: 300);
+
+        var drill = S2.Cli("drill", "cut");
+
+        Print(drill.Output);
+        Assert.True(drill.ExitCode == 0, drill.Output + drill.Error);
+        Assert.True(S2.Saw(EventKind.EarlyTakeover));
+        Probe.WaitUntilServedBy(S1.Node, Soon);
+    }
+
+    private void Serve(TimerProfile timers, int delayMs)
+    {
+        BuildAndServe(timers, haproxy: ReferenceHaproxy.Setup);
+        S1.Node.Run("ha-agent", "early-takeover", "on", "--delay", $"{delayMs}", "--wait");
+        WaitUntilReady(S2);
+    }
+
+    private ConnectedClients PauseUntilTheOtherServes(HaNode active, HaNode standby)
+    {
+        var (from, resume) = (LabClock.Now, active.Node.Pause());
+        ConnectedClients clients;
+        try
+        {
+            Probe.WaitUntilServedBy(standby.Node, Soon);
+            Print($"outage: {OutageMs(from)} ms");
+            clients = new ConnectedClients(Cluster.Lab, 10);
+            WaitUntil(() => clients.Answers > 1, "the new owner does not serve");
+        }
+        finally
+        {
+            resume();
+        }
+
+        WaitUntil(() => active.Snapshot?.Groups.Single(static group => group.Id == "vip").Resources[0].Nodes
+            .Any(on => on.Node == active.Node.Name && on.Drain is not null) == true, "the former owner does not drain");
+        WaitUntilReady(active);
+        return clients;
+    }
+
+    private void WaitUntilReady(HaNode standby)
+    {
+        WaitUntil(() => standby.Snapshot is { Transition: null, EarlyTakeover.Groups: ["vip"] } cluster
+            && cluster.Checks.SelectMany(static check => check.Nodes).All(static on => on.State == CheckState.Healthy),
+            "the standby is not ready");
+        // The first test probe follows the owner's next heartbeat.
+        Last(0.5);
+    }
+}
