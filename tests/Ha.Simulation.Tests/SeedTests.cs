@@ -128,6 +128,7 @@ public sealed class SeedTests
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
         Assert.NotEqual(0, batch.Coverage[CoverageMark.StallTolerated]);
+        Assert.NotEqual(0, batch.Coverage[CoverageMark.TakenOverEarly]);
     }
 
     [Theory]

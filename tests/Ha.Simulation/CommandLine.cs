@@ -62,7 +62,7 @@ public sealed record CommandLine
                           troubles: as drawn, with nobody who cleans up, and with more of what passes by itself
                           all: by turns drawn, ties, checks and troubles
                           warm: addresses before an HAProxy that runs on every node
-                          stalls: a pair without protection that tolerates stalls of an agent
+                          stalls: a pair without protection that tolerates stalls, and takes over early
           --mode NAME     classic, fencing, quorum or arbiter: what all clusters have against two owners (drawn)
           --large         engines ration plans and reports as with 400 resources
           --jobs N        seeds that run side by side (all processors)

@@ -32,7 +32,7 @@ public enum ClusterMix
     /// <summary>Addresses before an HAProxy that runs on every node; half of the runs are unattended.</summary>
     Warm = 6,
 
-    /// <summary>An unprotected pair with a stall tolerance, and the groups of any other profile.</summary>
+    /// <summary>An unprotected pair with a stall tolerance and early takeover, and the groups of any profile.</summary>
     Stalls = 7,
 }
 

@@ -63,19 +63,46 @@ public static class SimulationRun
         if (options.Mix == ClusterMix.Warm) profile = TieDraw.Warm(new SplitMix64(seed ^ 0x3A53), profile);
         if (options.Mix == ClusterMix.Stalls) profile = Tolerate(new SplitMix64(seed ^ 0x57A1), profile);
         var plan = FaultPlan.Draw(root.Split(), profile, options.Length);
+        if (profile.EarlyTakeover is not null) plan = AddPauses(new SplitMix64(seed ^ 0xEA21), profile, plan);
         plan = AdministrationDraw.Change(root.Split(), profile, plan);
         return (profile, AdministrationDraw.Confirm(root.Split(), profile, plan));
     }
 
     private static SimulationProfile Tolerate(SplitMix64 random, SimulationProfile profile)
     {
-        var mixed = random.Next(0, 3) switch
+        var mixed = random.Next(0, 6) switch
         {
-            0 => TieDraw.Warm(random, profile),
-            1 => Trouble(random, profile),
+            0 or 1 or 2 => TieDraw.Warm(random, profile),
+            3 => TieDraw.Tie(random, profile),
+            4 => Trouble(random, profile),
             _ => profile,
         };
-        return mixed with { StallTolerance = TimeSpan.FromSeconds(random.Next(1, 61)) };
+        return mixed with
+        {
+            StallTolerance = random.Chance(3, 4) ? TimeSpan.FromSeconds(random.Next(1, 61)) : null,
+            // The simulated heartbeats are slow, so the delay is too. A shorter one only costs time.
+            EarlyTakeover = random.Chance(7, 8) ? profile.Keepalive * random.Next(15, 31) / 10 : null,
+        };
+    }
+
+    // Interruptions around the delay and the deadtime: of either node, of both, and of one direction.
+    private static FaultPlan AddPauses(SplitMix64 random, SimulationProfile profile, FaultPlan plan)
+    {
+        var (faults, longest) = (plan.Faults.ToList(), (int)(1.2 * profile.Deadtime.TotalMilliseconds));
+        var (first, last) = ((int)profile.Initdead.TotalMilliseconds, plan.Calms[0].Begins / Micros.Millisecond);
+        for (var count = random.Next(1, 6); count > 0 && last - longest > first; count--)
+        {
+            var (at, node) = (random.Next(first, (int)last - longest) * Micros.Millisecond, random.Next(0, 2));
+            var pause = new Fault(FaultKind.MachineFrozen, at, random.Next(1, longest) * Micros.Millisecond, node);
+            faults.AddRange(random.Next(0, 4) switch
+            {
+                0 => [pause with { Kind = FaultKind.OneWay }],
+                1 => [pause, pause with { Node = 1 - node, Duration = pause.Duration * random.Next(1, 11) / 10 }],
+                _ => (Fault[])[pause],
+            });
+        }
+
+        return plan.With(faults.OrderBy(static fault => fault.At));
     }
 
     private static SimulationProfile Trouble(SplitMix64 random, SimulationProfile profile)

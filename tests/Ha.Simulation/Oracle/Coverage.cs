@@ -197,6 +197,9 @@ public enum CoverageMark
 
     /// <summary>A host answered a probe after its agent had been silent for a deadtime.</summary>
     StallTolerated = 62,
+
+    /// <summary>A node started an address before its peer's deadtime.</summary>
+    TakenOverEarly = 63,
 }
 
 /// <summary>How often each situation was reached, and how often each kind of event was written.</summary>
@@ -216,7 +219,7 @@ public sealed class Coverage
                 SimulationProfile.DrawnModes.Contains(SafetyMode.Quorum),
             CoverageMark.ArbiterGranted or CoverageMark.ArbiterRefused or CoverageMark.ArbiterSilent =>
                 SimulationProfile.DrawnModes.Contains(SafetyMode.Arbiter),
-            CoverageMark.StallTolerated => false,
+            CoverageMark.StallTolerated or CoverageMark.TakenOverEarly => false,
             _ => !OfTroubles.Contains(mark),
         });
 

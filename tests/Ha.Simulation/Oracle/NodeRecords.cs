@@ -42,6 +42,9 @@ public sealed class NodeRecords(int resources)
     /// <summary>Whether its agent started it in its present life: an earlier one had not left it running.</summary>
     public bool[] StartedInThisLife { get; } = new bool[resources];
 
+    /// <summary>Whether its last start of a resource was an early takeover.</summary>
+    public bool[] TookEarly { get; } = new bool[resources];
+
     /// <summary>When it was last started there while it was not active.</summary>
     public long[] ActiveSince { get; } = new long[resources];
 

@@ -75,6 +75,23 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         if (!Profile.Lies && !Nodes[node].MayBeActive[resource]) CheckNoOtherOwner(now, node, resource);
     }
 
+    /// <summary>Only addresses that move alone get a second owner before the deadtime, after their own delay.</summary>
+    public void CheckEarlyTakeover(long now, int node, Place place)
+    {
+        Coverage.Reach(CoverageMark.TakenOverEarly);
+        var group = Profile.Groups[place.Group];
+        bool IsAddresses(string id) =>
+            Profile.Groups.First(other => other.Id == id).Resources.All(static resource => resource.IsVip);
+        if (Profile.ExcludesTwoOwners || !IsAddresses(group.Id)
+            || Profile.Ties.Any(tie => tie.Other == group.Id && !IsAddresses(tie.Group)
+                && !handsOff.IsLeftAlone(Cluster.IndexOfGroup(tie.Group))))
+            Fail("S19 early takeover", now, $"{Name(node)} takes {place.Id} early, which must have one owner");
+        // Clocks drift.
+        if (Profile.EarlyTakeover is not { } delay
+            || Hearing.SinceStatus(now, node, 1 - node) < Micros.From(delay) * 99 / 100)
+            Fail("S19 early takeover", now, $"{Name(node)} takes {place.Id} early, although it hears its peer");
+    }
+
     private void NoteOwner(long now, int node, int group)
     {
         var last = lastOwner[group];
@@ -106,6 +123,8 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         for (var other = 0; other < Nodes.Length; other++)
         {
             if (other == node || !Nodes[other].MayBeActive[resource]) continue;
+            // The former owner may restart an address before it learns of an early takeover.
+            if (Nodes[other].TookEarly[resource]) continue;
             // Whoever has left is gone for all that did not hear it come back.
             var isUnknown = Nodes[other].StartedInThisLife[resource] ? !Hearing.SeenCurrentGeneration(node, other)
                 : RestartsBesideUntold(Nodes[node], Nodes[other], resource);

@@ -145,7 +145,7 @@ public sealed class SafetyChecker
         if (request.Kind is OperationKind.Start or OperationKind.Stop) LastChangeAskedAt = now;
         if (request.Kind == OperationKind.Start)
         {
-            StartAsked(now, node, resource);
+            StartAsked(now, node, resource, request.IsEarly);
         }
         else if (request.Kind == OperationKind.Stop)
         {
@@ -218,7 +218,7 @@ public sealed class SafetyChecker
         return true;
     }
 
-    private void StartAsked(long now, int node, int resource)
+    private void StartAsked(long now, int node, int resource, bool isEarly)
     {
         var books = nodes[node];
         var place = places[resource];
@@ -229,10 +229,12 @@ public sealed class SafetyChecker
         order.CheckStartOrder(now, node, resource);
         if (place.Position == 0) Ties.CheckStartedAfter(now, node, place.Group);
         quorum.CheckMajority(now, node, resource);
-        if (!place.IsClone) ownership.CheckOwnership(now, node, place, resource);
+        if (isEarly) ownership.CheckEarlyTakeover(now, node, place);
+        else if (!place.IsClone) ownership.CheckOwnership(now, node, place, resource);
         if (!books.MayBeActive[resource]) books.ActiveSince[resource] = now;
         books.StartedInThisLife[resource] |= !books.MayBeActive[resource];
         books.MayBeActive[resource] = true;
+        books.TookEarly[resource] = isEarly;
         // Ordered before it was told that it has to leave.
         books.GivesUp = books.ShutdownAsked;
     }

@@ -171,6 +171,9 @@ public sealed class Hearing
         return at.Alive && silence >= threshold + more;
     }
 
+    /// <summary>The world time since an observer has last processed a status of another node.</summary>
+    public long SinceStatus(long now, int observer, int other) => now - receivedAt[observer, other];
+
     /// <summary>Whether a node's agent runs.</summary>
     public bool Runs(int node) => observers[node].Alive && observers[node].Runs;
 

@@ -161,7 +161,7 @@ public sealed partial class SimulatedWorld
                 EndDrain((SimulatedDrain)next.Item!);
                 break;
             case WorldEventKind.HostResponds:
-                if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, (HostResponded)next.Item!);
+                if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, (ClusterInput)next.Item!);
                 break;
             case WorldEventKind.FaultBegins:
                 Begin(plan.Faults[next.Index]);

@@ -37,7 +37,7 @@ public sealed partial record SimulationProfile
             Options = document.Options! with
             {
                 NoQuorumPolicy = Mode == SafetyMode.Classic ? NoQuorumPolicy.Ignore : NoQuorum,
-                StallTolerance = StallTolerance,
+                StallTolerance = StallTolerance, EarlyTakeover = EarlyTakeover,
             },
             ResourceDefaults = document.ResourceDefaults! with
             {

@@ -35,6 +35,9 @@ public sealed partial record SimulationProfile
     /// <summary>How long a silent peer counts as alive while its host responds; null if that is off.</summary>
     public TimeSpan? StallTolerance { get; init; }
 
+    /// <summary>The silence after which a node takes its peer's addresses early; null if that is off.</summary>
+    public TimeSpan? EarlyTakeover { get; init; }
+
     /// <summary>By how much the tolerance can delay a failover.</summary>
     public TimeSpan StallDelay => StallTolerance + LeaseRule.KernelDelay ?? TimeSpan.Zero;
 
