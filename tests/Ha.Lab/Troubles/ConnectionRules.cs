@@ -26,6 +26,8 @@ internal static class ConnectionRules
     {
         var states = connections.All.Select(connection => connection.State).ToHashSet();
         if (states.Contains(ConnectionState.Open)) yield return $"connections are hanging: {connections}";
+        if (trouble.MustKeepConnections && !states.SetEquals([ConnectionState.Finished]))
+            yield return $"connections were cut: {connections}";
         if (!trouble.Kind.FollowsSwitchover) yield break;
         if (states.Contains(ConnectionState.ErrorResponse))
             yield return $"open connections got an error response after the switchover: {connections}";

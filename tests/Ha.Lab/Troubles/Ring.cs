@@ -18,6 +18,8 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     /// <summary>Silence of 400 ms, the decision, the takeover with a start of HAProxy, the client's next try.</summary>
     internal const double TakeoverSeconds = 2;
 
+    private const double EarlyTakeoverSeconds = 0.6;
+
     /// <summary>What the slowest of the services takes to start.</summary>
     private const double StartSeconds = 2;
 
@@ -100,7 +102,7 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         var verdict = new Verdict(trouble, outages.Max(one => one.Milliseconds), well, broken);
         if (broken.Count > 0) SaveReport(trouble, verdict.ToString(), network);
         // A switchover pins the service to its new node, which would change what the next fault does.
-        if (broken.Count > 0 || trouble.Kind.FollowsSwitchover || powersOff) Forget();
+        if (broken.Count > 0 || trouble.Kind.FollowsSwitchover || trouble.MustKeepConnections || powersOff) Forget();
         return verdict;
     }
 
@@ -134,11 +136,12 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
     private RingCluster Healthy(Trouble trouble)
     {
         if (kept is { } known && (known.Size != trouble.Nodes || known.Service != trouble.Service
-            || known.Cluster.Lab.Topology != trouble.Topology))
+            || known.Cluster.Lab.Topology != trouble.Topology || trouble.MustKeepConnections))
             Forget();
         // Other faults edit HAProxy's files, and must be reproducible without the rollouts before them.
         if (kept is { HasManagedFiles: true } && trouble.Kind.Rollout is null) Forget();
-        return kept ??= new RingCluster(trouble.Nodes, trouble.Service, trouble.Topology, pauses);
+        return kept ??= new RingCluster(trouble.Nodes, trouble.Service, trouble.Topology, pauses,
+            takesOverEarly: trouble.MustKeepConnections);
     }
 
     /// <returns>The violations that were found while the fault lasted.</returns>
@@ -236,7 +239,8 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
         return line.Length <= Enough ? line : line[..Enough] + "…";
     }
 
-    private static double Allowed(Trouble trouble) => TakeoverSeconds + trouble.Kind.NoticedAfterSeconds
+    private static double Allowed(Trouble trouble) => trouble.MustKeepConnections ? EarlyTakeoverSeconds
+        : TakeoverSeconds + trouble.Kind.NoticedAfterSeconds
         + (!trouble.Kind.IsSeenByMonitor ? 0 : trouble.Service == Service.Script ? ScriptMonitorSeconds : 1);
 
     private static double SecondsSince(long at) => LabClock.Milliseconds(at, LabClock.Now) / 1000;

@@ -23,14 +23,14 @@ internal sealed class RingCluster : IDisposable
     private Releases? releases;
 
     /// <summary>Builds it, starts ha-api and the agents as their units do, and waits until it is stable.</summary>
-    internal RingCluster(int nodes, Service service, Topology topology, MachinePauses pauses)
+    internal RingCluster(int nodes, Service service, Topology topology, MachinePauses pauses, bool takesOverEarly)
     {
         (Size, Service) = (nodes, service);
-        Cluster = new ReferenceCluster(TimerProfile.Fast, nodes,
+        Cluster = new ReferenceCluster(takesOverEarly ? TimerProfile.Setup : TimerProfile.Fast, nodes,
             service == Service.Warm ? ReferenceHaproxy.Warm : ReferenceHaproxy.Script, DiskMegabytes, topology);
         try
         {
-            foreach (var node in Cluster.Nodes) Install(node);
+            foreach (var node in Cluster.Nodes) Install(node, takesOverEarly);
             Probe = new Probe(Cluster.Lab, ProbePace, ProbeLife);
             Reports = new ClusterReports(Cluster);
             Reporting = new ReportingRules(Reports, [new(Probe)], pauses);
@@ -104,7 +104,7 @@ internal sealed class RingCluster : IDisposable
     }
 
     /// <summary>The reference files, with names for addresses, and few enough connections to use them up.</summary>
-    private void Install(HaNode node)
+    private void Install(HaNode node, bool takesOverEarly)
     {
         const string HaproxyFile = "/etc/haproxy/haproxy.cfg";
         const string Document = "/var/lib/ha-appliance/cluster.json";
@@ -128,6 +128,8 @@ internal sealed class RingCluster : IDisposable
         // As setup adds it, but with the shortest hold-down, so that the cluster recovers before the next fault.
         document["checks"] = JsonNode.Parse(
             """[{ "id": "service", "type": "service", "holdDown": "1s", "effect": { "group": "address" } }]""");
+        if (takesOverEarly)
+            (document["options"]!["earlyTakeover"], document["options"]!["stallTolerance"]) = ("300ms", "10s");
         machine.Write(Document, document.ToJsonString(), ClusterFiles.SecretMode);
     }
 

@@ -22,6 +22,7 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
         new("sites-down", "the servers of two services fail, one after the other", static on => on.SitesDown()),
         new("site-blocked", "the switch drops the port of one service", static on => on.SiteBlocked()),
         new("site-and-failover", "the active node loses power while a service is down", static on => on.Failover()),
+        new("active-paused", "the active node pauses for up to 5 s", static on => on.Pause()),
         new("services-added", "services are added and removed", static on => on.AddAndRemove()) { IsHarmless = true },
         new("services-changed", "services are changed on both nodes", static on => on.Change()) { IsHarmless = true },
         new("reboot-all", "all nodes shut down cleanly at once, and boot", static on => on.Reboot(isClean: true)),
@@ -61,6 +62,12 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
         Last(15, 20);
         using (new Undo(new Patient(at.Cluster, at.Active).Off())) Last(5, 15);
         Last(10, 15);
+    }
+
+    private void Pause()
+    {
+        using (new Undo(at.Active.Node.Pause())) Last(0, 5);
+        Last(5, 6);
     }
 
     private void AddAndRemove()

@@ -55,7 +55,7 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
     internal static Trouble Draw(IReadOnlyList<TroubleKind> kinds, ulong seed, int number)
     {
         var (fault, next) = (DrawFault(kinds, seed, number), DrawFault(kinds, seed, number + 1));
-        var isLastOfCluster = fault.Kind.FollowsSwitchover
+        var isLastOfCluster = fault.Kind.FollowsSwitchover || fault.MustKeepConnections
             || (fault.Nodes, fault.Service, fault.Topology) != (next.Nodes, next.Service, next.Topology);
         return fault with { EndsWithPowerOff = isLastOfCluster || From(seed, 5, number).Chance(1, 6) };
     }
@@ -81,8 +81,10 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
         if (kind.OnlyOn is { } only) (place, times) = (only, 1);
         if (kind.Rollout is not null) (place, times) = (place == Place.InTurn ? Place.Active : place, 1);
         seconds = Math.Max(seconds, kind.MinSeconds);
+        // A third false alarm would suspend early takeover.
+        if (kind.SurvivedSeconds is { } survived) (nodes, times, seconds) = (2, 1, Math.Min(seconds, survived));
         // Two minutes in all, whichever way.
-        if (place == Place.InTurn) seconds = Math.Round(seconds / nodes, 1);
+        if (place == Place.InTurn && kind.SurvivedSeconds is null) seconds = Math.Round(seconds / nodes, 1);
         return new Trouble(seed, number, nodes, kind.Needs ?? service, kind,
             kind.StrikesAll ? Place.Active : place, kind.IsBlow ? 0 : seconds, times, pause)
         {
@@ -98,6 +100,8 @@ internal sealed record Trouble(ulong Seed, int Number, int Nodes, Service Servic
     /// Whether every open connection must finish or be ended. After a failure of all nodes, none knows the connections.
     /// </summary>
     internal bool MustEndConnections => !Kind.LosesClientPackets && (!IsEverywhere || Kind.Leaves == Leaves.NodeWell);
+
+    internal bool MustKeepConnections => Kind.SurvivedSeconds is not null;
 
     /// <summary>Whether the topology hides the fault: no standby gets responses that go to the virtual IP.</summary>
     internal bool IsUndetectable => Kind.NeedsBackendOnStandby && Topology.ConnectsFromVirtualIp;

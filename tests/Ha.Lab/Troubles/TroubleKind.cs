@@ -71,6 +71,12 @@ internal sealed record TroubleKind(string Name, string What, Leaves Leaves, Func
     /// <summary>The shortest duration that is generated, so that the cluster has to react.</summary>
     internal double MinSeconds { get; init; }
 
+    /// <summary>
+    /// Up to this duration the fault must cut no connection of a pair with setup's timers and early takeover, which it
+    /// then gets. Null for any other fault.
+    /// </summary>
+    internal double? SurvivedSeconds { get; init; }
+
     /// <summary>The fault makes a standby unable to serve, so <see cref="ReadinessRule"/> applies while it lasts.
     /// </summary>
     internal bool DisablesStandby { get; init; }

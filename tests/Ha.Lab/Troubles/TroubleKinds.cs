@@ -110,6 +110,11 @@ internal static class TroubleKinds
         // The machine.
         new("machine-frozen", "the machine pauses, as in a VM migration", OthersWell,
             on => on.FrozenMachine()),
+        new("machine-paused", "a pause within the deadtime, in which the kernel answers nothing", OthersWell,
+            on => on.Node.Pause()) { Needs = Service.Warm, MinSeconds = 0.5, SurvivedSeconds = 1.2 },
+        new("agent-stalled", "SIGSTOP to the agent within the stall tolerance", NodeWell,
+            on => { on.Node.Freeze("ha-agent"); return () => on.Node.Thaw("ha-agent"); })
+            { Needs = Service.Warm, MinSeconds = 2.5, SurvivedSeconds = 5 },
         new("machine-off", "the machine loses power, then boots", OthersWell,
             on => on.Off()),
         new("boot-no-network", "the machine boots without a network", OthersWell,

@@ -17,7 +17,7 @@ internal sealed class MachineImage
         "systemd", "systemd-sysv", "udev", "dbus", "kmod", "procps", "psmisc", "mount", "e2fsprogs",
         "busybox-static", "qemu-guest-agent", "iproute2", "iputils-ping", "iputils-arping", "netbase", "curl",
         "fence-agents", "ipmitool", "resource-agents", "ldirectord", "ipvsadm", "nfs-kernel-server", "nfs-common",
-        "keepalived",
+        "keepalived", "nftables",
     ];
 
     // None of them has work here, and each costs seconds of an emulated boot.
