@@ -5,7 +5,8 @@
 #   compare     --runs 11 --minutes 10  the default: HaAppliance, keepalived and Heartbeat in one table. Runs usual,
 #                                       fast, the fast profile under load, idle and return; takes half an hour
 #   installed   --runs 11 --minutes 1   the package with setup's defaults against Debian's keepalived, on systemd
-#                                       hosts: node failure, HAProxy killed, switchover, memory, CPU and starts
+#                                       hosts: power loss, pause, stall, HAProxy killed, switchover, memory, CPU, starts
+#   loss        --minutes 60            the package under 5 % packet loss: cut connections and takeovers
 #   load-balancer                       the next four in one table
 #   change      --runs 11               time until a change of a service is live on both nodes
 #   throughput  --runs 11               a generated service against a hand-written haproxy.cfg, with wrk
@@ -64,7 +65,7 @@ load-balancer | change | throughput | reloads | scale) tools=(curl lego openssl 
 esac
 need_packages haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux "${tools[@]}"
 use_native_lab
-if [ "${1:-}" = installed ]; then
+if [ "${1:-}" = installed ] || [ "${1:-}" = loss ]; then
     need_packages ca-certificates chromium-headless-shell curl systemd
     PACKAGE_COMPRESSION=none step "building the package" "$root/package.sh" --deb
 fi

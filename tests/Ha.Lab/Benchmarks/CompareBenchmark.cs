@@ -54,10 +54,14 @@ internal static class CompareBenchmark
     /// <summary>The shortest times of each: a death.</summary>
     internal static void RunShortestTimes(int runs, Results results)
     {
-        using var ours = new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Failback), TimerProfile.Fastest, Pace);
+        using var ours =
+            new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Failback), TimerProfile.FastestEarly, Pace);
         using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Fastest, Pace);
-        TurnByTurn(runs, [ours, keepalived],
-            one => results.Add("node failure, fast profile, ms", one.Software.Name, one.Death().OutageMs));
+        TurnByTurn(runs, [ours, keepalived], one =>
+        {
+            if (one == ours) ours.Lab.S1.Run("ha-agent", "early-takeover", "on", "--delay", "10", "--wait");
+            results.Add("node failure, fast profile, ms", one.Software.Name, one.Death().OutageMs);
+        });
     }
 
     /// <summary>The reference cluster's own times: memory and processor of the node that serves.</summary>

@@ -62,8 +62,7 @@ internal sealed partial class Contestant : IDisposable
 
     /// <summary>s1 dies; then it comes back and takes its resources again.</summary>
     /// <param name="afterBoot">What the node runs by itself when it comes back, before the cluster software.</param>
-    /// <param name="afterFailover">Runs when s2 serves, and s1 is still off.</param>
-    internal Failover Death(Action<LabNode>? afterBoot = null, Action? afterFailover = null)
+    internal Failover Death(Action<LabNode>? afterBoot = null)
     {
         using var probe = Ready();
         using var wire = Watching.PacketCapture.AtPortOf(Lab.S2, f => f.IsGratuitousArp(Laboratory.VirtualAddress));
@@ -71,7 +70,6 @@ internal sealed partial class Contestant : IDisposable
         probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
         var failover = new Failover(from, probe.Recording.LongestOutage(from)?.Milliseconds,
             wire.Frames.FirstOrDefault(f => f.At > from)?.At);
-        afterFailover?.Invoke();
         Lab.S1.Boot();
         afterBoot?.Invoke(Lab.S1);
         var back = LabClock.Now;

@@ -1,5 +1,8 @@
+using System.Text.Json;
+using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
+using Ha.Lab.Probing;
 
 namespace Ha.Lab.Benchmarks;
 
@@ -17,9 +20,12 @@ internal static class InstalledBenchmark
     /// <summary>The programs finish their start in this time, so that it does not count as idle cost.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(45);
 
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5), Stall = TimeSpan.FromSeconds(4);
+
     internal static void Run(int runs, TimeSpan idle, Results results)
     {
-        using var ours = new Contestant(new InstalledHaAppliance(), TimerProfile.Setup, Pace);
+        var product = new InstalledHaAppliance();
+        using var ours = new Contestant(product, TimerProfile.Setup, Pace);
         using var keepalived = new Contestant(new InstalledKeepalived(), TimerProfile.Setup, Pace);
         Contestant[] all = [ours, keepalived];
         foreach (var contestant in all) contestant.ColdStart();
@@ -41,19 +47,69 @@ internal static class InstalledBenchmark
         }
 
         for (var run = 0; run < runs; run++) active.MeasureApiStart();
+        using var quick = new Contestant(new InstalledKeepalived(isQuick: true), TimerProfile.Setup, Pace);
         for (var run = 0; run < runs; run++)
         {
             Console.Error.WriteLine($"run {run + 1} of {runs}, load {File.ReadAllText("/proc/loadavg").Trim()}");
             standby.MakeDashboardIdle();
-            MeasureOutages(ours, results, standby.MeasureFirstPage);
-            MeasureOutages(keepalived, results);
+            MeasureInterruptions(ours, results, standby.MeasureFirstPage);
+            MeasureInterruptions(keepalived, results);
+            MeasureInterruptions(quick, results);
+            foreach (var contestant in all) MeasureMoves(contestant, results);
+        }
+
+        for (var run = 0; run < runs; run++)
+        {
+            // The third pause within the deadtime would suspend early takeover.
+            if (run % 2 == 0) product.SetDeadtime(ours.Lab, seconds: 10);
+            Add(results, ours, "the same with deadtime 10", ours.MachinePause(Pause));
         }
     }
 
-    private static void MeasureOutages(Contestant contestant, Results results, Action? afterFailover = null)
+    /// <summary><c>bench loss</c>: the switch drops 5 % of all packets, those of the clients too.</summary>
+    internal static void RunWithLoss(TimeSpan time, Results results)
+    {
+        var product = new InstalledHaAppliance();
+        using var ours = new Contestant(product, TimerProfile.Setup);
+        LabClock.WaitUntil(() => product.IsSettled(ours.Lab), WarmUp * 2, () => "the cluster did not stabilize");
+        using var clients = new ConnectedClients(ours.Lab, Contestant.KeptAlive);
+        using var probe = new Probe(ours.Lab, Pace * 10, time + WarmUp);
+        var from = DateTimeOffset.UtcNow;
+        var heal = ours.Lab.Switch.Disturb("numgen random mod 100 < 5 drop");
+        LabClock.Pause(time);
+        heal();
+        results.Add($"connections cut, of {Contestant.KeptAlive}", product.Name, clients.Cut);
+        results.Add("responses on each of them, at least", product.Name, clients.Answers);
+        results.Add("new connections", product.Name, probe.Count);
+        var events = ours.Lab.Nodes.SelectMany(node => product.On(node)
+                .Run("ha-agent", "events", "--json", "--limit", "1000")
+                .Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            .Select(static line => JsonSerializer.Deserialize(line, HaJson.Default.JournalEntry)!.Event)
+            .Where(one => one.At >= from).DistinctBy(static one => one.Id).ToList();
+        foreach (var kind in (EventKind[])[EventKind.EarlyTakeover, EventKind.NodeDead, EventKind.TransitionStarted])
+            results.Add($"events {kind}", product.Name, events.Count(one => one.Kind == kind));
+        foreach (var one in events) Console.Error.WriteLine($"{one.At:T} {one.Node}: {one.Sentence}");
+        Console.Error.WriteLine(clients.Problem);
+    }
+
+    private static void MeasureInterruptions(Contestant contestant, Results results, Action? afterFailover = null)
+    {
+        Add(results, contestant, "power loss", contestant.PowerLoss(afterFailover));
+        Add(results, contestant, "machine paused for 5 s", contestant.MachinePause(Pause));
+        Add(results, contestant, "daemon stalled for 4 s", contestant.DaemonStall(Stall));
+    }
+
+    private static void Add(Results results, Contestant contestant, string what, Interruption seen)
+    {
+        var name = contestant.Software.Name;
+        results.Add($"{what}: new clients wait, ms", name, seen.OutageMs);
+        results.Add($"{what}: connections cut, of {Contestant.KeptAlive}", name, seen.Cut);
+        results.Add($"{what}: a kept-alive client waits, ms", name, seen.KeptAliveWaitMs);
+    }
+
+    private static void MeasureMoves(Contestant contestant, Results results)
     {
         void Add(string what, double? value) => results.Add(what, contestant.Software.Name, value);
-        Add("node failure, ms", contestant.Death(afterFailover: afterFailover).OutageMs);
         Add("HAProxy killed, ms", contestant.HaproxyKilled());
         var switchover = contestant.HandOver(Clients);
         Add($"switchover: open connections cut, of {Clients}", switchover.Cut);

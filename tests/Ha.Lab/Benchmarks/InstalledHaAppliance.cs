@@ -35,6 +35,18 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
             { Transition: null, View.Members.Length: 2 } snapshot
         && snapshot.Groups.All(static group => group.State == GroupState.Active));
 
+    /// <summary>Restarts the agents, which also makes them forget their false alarms.</summary>
+    public void SetDeadtime(Laboratory lab, int seconds)
+    {
+        foreach (var node in lab.Nodes)
+        {
+            On(node).Run("sed", "-i", $"s/^deadtime .*/deadtime {seconds}/; s/^initdead .*/initdead {2 * seconds}/",
+                "/etc/ha.d/ha.cf");
+            On(node).Run("systemctl", "restart", Process);
+            LabClock.WaitUntil(() => IsSettled(lab), WaitTimeout, () => On(node).Try("ha-agent", "status").Output);
+        }
+    }
+
     protected override void Install(Server server)
     {
         server.Install();

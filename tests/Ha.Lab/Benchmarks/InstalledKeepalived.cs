@@ -6,9 +6,10 @@ namespace Ha.Lab.Benchmarks;
 /// Debian's keepalived under its own unit, with the usual configuration for HAProxy: default advertisement interval,
 /// preemption, and a script that checks for the process every 2 s. A switchover is a stop of the unit.
 /// </summary>
-internal sealed class InstalledKeepalived : InstalledSoftware
+/// <param name="isQuick">Whether it advertises every 100 ms instead.</param>
+internal sealed class InstalledKeepalived(bool isQuick = false) : InstalledSoftware
 {
-    public override string Name => new KeepalivedSoftware().Name;
+    public override string Name => new KeepalivedSoftware().Name + (isQuick ? ", 100 ms" : "");
 
     public override string Process => "keepalived";
 
@@ -32,6 +33,7 @@ internal sealed class InstalledKeepalived : InstalledSoftware
             global_defs {
               enable_script_security
               script_user root
+              {{(isQuick ? "vrrp_version 3" : "")}}
             }
             vrrp_script haproxy {
               script "/usr/bin/killall -0 haproxy"
@@ -42,6 +44,7 @@ internal sealed class InstalledKeepalived : InstalledSoftware
               state {{(isFirst ? "MASTER" : "BACKUP")}}
               interface eth0
               virtual_router_id 51
+              {{(isQuick ? "advert_int 0.1" : "")}}
               priority {{(isFirst ? 101 : 100)}}
               virtual_ipaddress {
                 {{Laboratory.VirtualAddress}}/24

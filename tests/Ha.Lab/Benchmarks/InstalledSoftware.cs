@@ -38,6 +38,17 @@ internal abstract class InstalledSoftware : IClusterSoftware
         foreach (var pid in On(node).Processes("haproxy")) LabNode.Signal(pid, Libc.SigKill);
     }
 
+    /// <returns>Lets the daemon continue.</returns>
+    public Action Stall(LabNode node)
+    {
+        var processes = On(node).Processes(Process);
+        foreach (var pid in processes) LabNode.Signal(pid, Libc.SigStop);
+        return () =>
+        {
+            foreach (var pid in processes) LabNode.Signal(pid, Libc.SigCont);
+        };
+    }
+
     public abstract void Standby(LabNode node);
 
     public abstract void Return(LabNode node);

@@ -20,7 +20,10 @@ public sealed record TimerProfile(string Name, string Keepalive, string Deadtime
     /// <summary>As fast, with the longer wait at start that Heartbeat needs on a busy machine.</summary>
     public static readonly TimerProfile FastPatient = new("fast", "100ms", "400ms", "250ms", "5000ms");
 
-    /// <summary>What <c>ha-agent setup --fast</c> writes: a dead node is declared after 20 ms.</summary>
+    /// <summary>What <c>ha-agent setup --fast</c> writes if only virtual IPs move, which are taken early.</summary>
+    public static readonly TimerProfile FastestEarly = new("fastest", "50ms", "250ms", "150ms", "12");
+
+    /// <summary>What it writes otherwise: a dead node is declared after 20 ms.</summary>
     public static readonly TimerProfile Fastest = new("fastest", "5ms", "20ms", "15ms", "12");
 
     /// <summary>A node is dead a second after the lease of 3 s of its addresses has run out.</summary>
