@@ -9,6 +9,13 @@ public sealed class IncidentOutbox
     /// <summary>A message can be lost, so the whole state follows this long after a change.</summary>
     private static readonly TimeSpan Repetition = TimeSpan.FromMinutes(5);
 
+    /// <summary>Packet loss often comes with the incident, so a changed one is also repeated after these pauses.
+    /// </summary>
+    private static readonly TimeSpan[] QuickRepeats =
+        [TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(20)];
+
+    private readonly HashSet<string> changed = [];
+    private (DateTimeOffset At, int Number)? quickRepeat;
     private Dictionary<string, long> revisions = [];
     private NodeTimeline? timeline;
     private DateTimeOffset? repeatAt;
@@ -18,10 +25,10 @@ public sealed class IncidentOutbox
     public List<IncidentState> Take(IncidentTracker tracker, DateTimeOffset now)
     {
         var isWhole = joins != tracker.Joins || repeatAt <= now;
-        if (!isWhole && tracker.IsIdle) return [];
+        if (!isWhole && tracker.IsIdle && !(quickRepeat?.At <= now)) return [];
         var state = tracker.State;
-        List<Incident> incidents = [.. state.Incidents.Reverse().Where(incident =>
-            isWhole || (tracker.IsLeader && revisions.GetValueOrDefault(incident.Id) != incident.Revision))];
+        var due = TakeChanged(tracker.IsLeader ? state.Incidents : [], now);
+        List<Incident> incidents = [.. state.Incidents.Reverse().Where(one => isWhole || due.Contains(one.Id))];
         var own = state.Timelines[0];
         var timelines = isWhole ? state.Timelines : timeline is null || HasChanged(timeline, own) ? [own] : [];
         (joins, timeline) = (tracker.Joins, timelines.IsEmpty ? timeline : own);
@@ -35,6 +42,26 @@ public sealed class IncidentOutbox
             .. Batches(incidents).Select(batch => state with { Incidents = batch, Timelines = [] }),
             .. timelines.Select(next => state with { Incidents = [], Timelines = [next] }),
         ];
+    }
+
+    private HashSet<string> TakeChanged(ImmutableArray<Incident> written, DateTimeOffset now)
+    {
+        HashSet<string> due = [.. written.Where(one => revisions.GetValueOrDefault(one.Id) != one.Revision)
+            .Select(static one => one.Id)];
+        if (due.Count > 0)
+        {
+            changed.IntersectWith(written.Select(static one => one.Id));
+            changed.UnionWith(due);
+            quickRepeat = (now + QuickRepeats[0], 1);
+        }
+        else if (quickRepeat is var (at, number) && at <= now)
+        {
+            due.UnionWith(changed);
+            quickRepeat = number < QuickRepeats.Length ? (now + QuickRepeats[number], number + 1) : null;
+            if (quickRepeat is null) changed.Clear();
+        }
+
+        return due;
     }
 
     private static IEnumerable<ImmutableArray<Incident>> Batches(List<Incident> incidents)

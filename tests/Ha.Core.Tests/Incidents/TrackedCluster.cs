@@ -54,6 +54,9 @@ internal sealed class TrackedCluster
     /// <summary>Whether the trackers miss the snapshots of all steps.</summary>
     public bool SkipsSnapshots { get; set; }
 
+    /// <summary>Whether the trackers' messages are lost for good.</summary>
+    public bool LosesMessages { get; set; }
+
     /// <summary>The periods in which no reachable node ran the whole group.</summary>
     public List<Period> ClientOutages { get; } = [];
 
@@ -159,6 +162,7 @@ internal sealed class TrackedCluster
         Events.AddRange(agent.Tracker.Update(now));
         foreach (var message in agent.Outbox.Take(agent.Tracker, now))
         {
+            if (LosesMessages) continue;
             messages.Add(message);
             node.Relay(null, "incidents", (messages.Count - 1).ToString(CultureInfo.InvariantCulture));
         }
