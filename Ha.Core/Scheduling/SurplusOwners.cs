@@ -55,9 +55,15 @@ internal sealed class SurplusOwners(ActiveConfiguration configuration, ClusterSt
     [
         .. plan.Placements.Where(static placement => placement.Blocked)
         .Select(placement => configuration.GroupOf(placement.Group))
+            .Concat(plan.Steps.Where(StartsBesideFailedStop).Select(step => configuration.GroupOf(step.Resource)))
             .OfType<ResourceGroup>().DistinctBy(static group => group.Id)
             .Where(group => state.Nodes.Any(node => node.Presence == NodePresence.Member && IsStuck(node, group))),
     ];
+
+    // The plan does not always show such a group as blocked, for example when maintenance of the resource ends.
+    private bool StartsBesideFailedStop(PlanStep step) => step.Kind == ActionKind.Start
+        && configuration.GroupOf(step.Resource) is { IsClone: false, Resources.Length: > 1 } group
+        && state.Nodes.Any(node => node.Name == step.Node && IsStuck(node, group));
 
     private bool IsKept(ResourceDefinition resource, NodeSituation? keeper) => resource.IsVip
         && keeper is not null && Report(keeper, resource) is { State: ResourceState.Started };
