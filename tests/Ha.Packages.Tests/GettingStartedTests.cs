@@ -41,6 +41,8 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScena
             AssertNewClientsReach(authority, "web1", "web2", "web3");
             await AssertSessionAsync(visitor, server, through: S1);
 
+            // An open dashboard reloads itself after the failover, which would interrupt the navigation below.
+            await page.GotoAsync("about:blank");
             S1.Host.Die();
             SiteResponse.WaitFor(Lab, Site, static response => response.Node == "s2", "--cacert", authority.RootFile);
             await AssertSessionAsync(visitor, server, through: S2);

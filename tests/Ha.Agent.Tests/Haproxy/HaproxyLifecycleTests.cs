@@ -78,7 +78,7 @@ public sealed class HaproxyLifecycleTests : IDisposable
         bench.Run(OperationKind.Start);
         var worker = bench.FindWorker();
 
-        bench.Signal(worker, Stop);
+        StoppedProcess.Stop(worker);
 
         var reported = bench.Await<ResourceDisturbed>(static one => one.Resource == HaproxyBench.Id, "it is noticed");
         var stopped = HaproxyMessages.HaproxyProcessStopped(worker);
@@ -96,7 +96,7 @@ public sealed class HaproxyLifecycleTests : IDisposable
         bench.Parameters["check_interval"] = "100";
         bench.Parameters["check_timeout"] = "100";
         bench.Run(OperationKind.Start);
-        bench.Signal(bench.FindWorker(), Stop);
+        StoppedProcess.Stop(bench.FindWorker());
 
         for (var i = 0; i < 30; i++)
         {

@@ -168,7 +168,7 @@ public sealed class HttpCheckTests : IDisposable
             Wait.Until(() => Inspect(url, ("contains", "is well")).IsGood, "HAProxy serves");
 
             // The kernel still accepts: that the port is open says nothing.
-            Assert.Equal(0, Libc.Kill(haproxy.Id, SignalStop));
+            StoppedProcess.Stop(haproxy.Id);
             Good(TcpCheckConnected(),
             Once(new TcpCheck(), At(CheckKind.Tcp, ("address", "127.0.0.1"), ("port", $"{port}"))));
             Bad(CheckProbeTimedOut(Short), Once(Kind, At(CheckKind.Http, Short, ("url", url))));
@@ -182,7 +182,6 @@ public sealed class HttpCheckTests : IDisposable
         }
     }
 
-    private const int SignalStop = 19;
     private const int SignalContinue = 18;
 
     private HttpCheck Kind => new(folder.Environment, folder.Programs, AgentProgram.Path);

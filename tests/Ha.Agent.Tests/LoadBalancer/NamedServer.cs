@@ -8,11 +8,11 @@ namespace Ha.Agent.Tests.LoadBalancer;
 /// <summary>A TCP server on a test host that responds to each message with a text.</summary>
 internal sealed class NamedServer(TestHost host, string address, string text) : IDisposable
 {
-    private TcpListener? listener;
+    private TestListener? listener;
 
     public NamedServer Start()
     {
-        listener = host.Run(() => new TcpListener(IPEndPoint.Parse(address)));
+        listener = host.Run(() => new TestListener(IPEndPoint.Parse(address)));
         listener.Start();
         _ = AcceptAsync(listener);
         return this;

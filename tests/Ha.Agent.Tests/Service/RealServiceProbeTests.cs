@@ -232,9 +232,9 @@ public sealed class RealServiceProbeTests : IDisposable
         return (result ?? attempt.TimedOut()).Outcome;
     });
 
-    private TcpListener Listen(IPAddress address, int port) => host.Run(() =>
+    private TestListener Listen(IPAddress address, int port) => host.Run(() =>
     {
-        var listener = new TcpListener(address, port);
+        var listener = new TestListener(new IPEndPoint(address, port));
         listener.Start();
         return listener;
     });
