@@ -58,6 +58,18 @@ public sealed class ViewCheckerTests
     }
 
     [Fact]
+    public void CoordinatorThatRepeatsAGeneration_MayUseItsIdsAgain()
+    {
+        views.Saw(1, 0, 7, Snapshot("4.0", "n1", ["n1"]));
+        views.Started(0, 7);
+
+        views.Saw(9, 0, 7, Snapshot("4.0", "n1", ["n1", "n2"]));
+
+        Assert.Equal("S18 members",
+            CheckerRecords.Broken(() => views.Saw(9, 1, 7, Snapshot("4.0", "n1", ["n1", "n2", "n3"]))).Rule);
+    }
+
+    [Fact]
     public void NodeLearnsOfTheCoordinatorsNextGeneration_ItsOwnViewIsStillTheEarlierOne()
     {
         views.Saw(1, 1, 7, Snapshot("4.0", "n1", ["n1", "n2"]));

@@ -12,8 +12,26 @@ public sealed class ViewChecker(SimulationProfile profile)
 {
     private readonly Dictionary<(string Id, long Life), ViewSnapshot> views = [];
     private readonly (string Id, long Life)?[] current = new (string Id, long Life)?[profile.Nodes];
-    private readonly uint[] incarnations = new uint[profile.Nodes];
     private readonly HashSet<(int Node, uint Life, (string Id, long Life) View)> left = [];
+
+    /// <summary>
+    /// A node starts. It repeats a generation if both its disk and its clock were set back, and then its view ids too.
+    /// </summary>
+    public void Started(int node, uint generation)
+    {
+        current[node] = null;
+        left.RemoveWhere(one => one.Node == node);
+        foreach (var (key, view) in views)
+        {
+            if (key.Life != generation || view.Coordinator != Name(node)) continue;
+            views.Remove(key);
+            left.RemoveWhere(one => one.View == key);
+            for (var other = 0; other < current.Length; other++)
+            {
+                if (current[other] == key) current[other] = null;
+            }
+        }
+    }
 
     /// <summary>A node, in one of its lives, says which view it is in.</summary>
     public void Saw(long now, int node, uint incarnation, ClusterSnapshot snapshot)
@@ -21,9 +39,6 @@ public sealed class ViewChecker(SimulationProfile profile)
         var view = snapshot.View;
         var id = view is null ? ((string, long)?)null
             : KeyOf(node, incarnation, view, IncarnationOf(snapshot, view.Coordinator));
-        // Nobody says anything between two lives: the next one may come into any view.
-        if (incarnations[node] != incarnation) current[node] = null;
-        incarnations[node] = incarnation;
         if (current[node] == id || IsStillIn(current[node], view)) return;
         if (current[node] is { } before) left.Add((node, incarnation, before));
         current[node] = id;

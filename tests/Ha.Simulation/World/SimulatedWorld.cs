@@ -190,6 +190,7 @@ public sealed partial class SimulatedWorld
         // A new life knows nothing of what the last one heard.
         for (var sender = 0; sender < nodes.Length; sender++) heardGeneration[node.Index, sender] = 0;
         node.Start(now);
+        views.Started(node.Index, node.Generation);
         lastDisturbance = now;
     }
 
