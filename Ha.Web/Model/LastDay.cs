@@ -39,13 +39,13 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
     /// <summary>The worst state of a check on a node in each time slot, oldest first.</summary>
     public ImmutableArray<CheckState> CheckStates(string check, CheckOnNode present)
     {
-        var changes = Events.Where(logged => logged.Subject == check && logged.Node == present.Node
+        var events = Events.Where(logged => logged.Subject == check && logged.Node == present.Node
                 && logged.Kind is EventKind.CheckFailed or EventKind.CheckFlapping or EventKind.CheckRecovered)
             .OrderBy(logged => logged.At)
-            .Select(logged => (logged.At, State: StateAfter(logged.Kind))).ToList();
-        // A recovery implies an earlier failure. Without events, the current state has applied since its start.
-        var state = changes.Count > 0
-            ? changes[0].State == CheckState.Healthy ? CheckState.Unhealthy : CheckState.Healthy
+            .ToList();
+        var changes = events.ConvertAll(logged => (logged.At, State: StateAfter(logged.Kind)));
+        // Without events, the current state has applied since its start.
+        var state = events.Count > 0 ? StateBefore(events[0])
             : present.Since <= Begin ? present.State : CheckState.Unknown;
         if (changes.Count == 0 && present.Since is { } since) changes.Add((since, present.State));
         var slots = ImmutableArray.CreateBuilder<CheckState>(Slots);
@@ -65,6 +65,11 @@ public sealed record LastDay(DateTimeOffset Now, ImmutableArray<ClusterEvent> Ev
 
         return slots.ToImmutable();
     }
+
+    // Events of earlier releases do not name the former state.
+    private static CheckState StateBefore(ClusterEvent change) =>
+        change.Data.GetValueOrDefault("before") == "unknown" ? CheckState.Unknown
+        : change.Kind == EventKind.CheckRecovered ? CheckState.Unhealthy : CheckState.Healthy;
 
     private static CheckState StateAfter(EventKind kind) => kind switch
     {

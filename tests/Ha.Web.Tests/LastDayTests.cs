@@ -34,6 +34,18 @@ public sealed class LastDayTests
         Assert.Equal((CheckState.Unhealthy, CheckState.Healthy), (probes[0], probes[^1]));
     }
 
+    [Theory]
+    [InlineData(EventKind.CheckRecovered, CheckState.Healthy)]
+    [InlineData(EventKind.CheckFailed, CheckState.Unhealthy)]
+    public void ItStartedToday_ItsStateWasUnknownBefore(EventKind kind, CheckState state)
+    {
+        var first = Change(-45, kind);
+
+        var probes = Day(first with { Data = first.Data.Add("before", "unknown") }).CheckStates("web", Healthy);
+
+        Assert.Equal([.. Enumerable.Repeat(CheckState.Unknown, 46), state, state], probes.ToList());
+    }
+
     [Fact]
     public void FailuresOfAResource_AreCountedForEachNode()
     {

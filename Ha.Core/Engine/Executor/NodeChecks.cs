@@ -171,7 +171,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         if (change.After == CheckState.Unknown && before != CheckVerdict.Unhealthy) return;
         events.Emit(kind, severity, id,
             HealthCheckMessages.HealthCheckChanged(id, nodes.LocalName, change.Description),
-            data: Evidence(check, probed));
+            data: Evidence(check, probed).Add("before", change.Before.ToString().ToLowerInvariant()));
     }
 
     private static (EventKind Kind, EventSeverity Severity) Classify(CheckState state) => state switch
