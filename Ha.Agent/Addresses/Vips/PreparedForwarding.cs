@@ -37,7 +37,16 @@ internal sealed class PreparedForwarding(KeeperCallbacks callbacks, ConnectionFo
         return true;
     }
 
-    public void Remove(ManagedAddress vip)
+    /// <summary>Removes the rules of all other addresses, such as those that have left the configuration.</summary>
+    public void KeepOnly(ManagedAddress[] addresses)
+    {
+        foreach (var vip in prepared.Keys)
+        {
+            if (Array.IndexOf(addresses, vip) < 0) Remove(vip);
+        }
+    }
+
+    private void Remove(ManagedAddress vip)
     {
         // A drain has replaced the table with its own.
         if (prepared.Remove(vip, out var known) && known.Rules is not null && vip.PassedOn is null)

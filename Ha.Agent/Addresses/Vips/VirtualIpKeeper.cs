@@ -288,7 +288,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             }
         }
 
-        foreach (var vip in addresses.All) prepared.Remove(vip);
+        prepared.KeepOnly([]);
         drains.ForgetClients();
         returning.End();
         while (moves.TryDequeue(out var move)) move();
@@ -313,6 +313,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             vip.AnnounceAt = now + callbacks.ReturnDelay(vip.Resource);
         var mustCheck = guardChanged;
         guardChanged = false;
+        prepared.KeepOnly(addresses.All);
         foreach (var vip in addresses.All)
         {
             if (mustCheck && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
