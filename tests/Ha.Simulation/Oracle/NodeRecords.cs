@@ -28,6 +28,9 @@ public sealed class NodeRecords(int resources)
     /// <summary>It decides while another node does not answer: what runs there waits for nobody.</summary>
     public bool DecidesAlone { get; set; }
 
+    /// <summary>When it last installed a view with each node, and so had that node's report.</summary>
+    public Dictionary<string, long> SharedViewAt { get; } = [];
+
     public long MinuteOfEvents { get; set; }
 
     public int EventsInMinute { get; set; }

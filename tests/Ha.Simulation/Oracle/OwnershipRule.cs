@@ -130,7 +130,8 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
                 : RestartsBesideUntold(Nodes[node], Nodes[other], resource);
             var excused = !Profile.ExcludesTwoOwners && (isUnknown || (Nodes.Length == 2
                 ? Hearing.MayHoldForLost(now, node, other) : Hearing.AnyoneMayHoldForLost(now)));
-            if (excused || handsOff.IsKeptUnknownTo(now, node, other, resource)) continue;
+            if (excused || (!Profile.ExcludesTwoOwners && RestartsBesideUnreported(node, other, resource))) continue;
+            if (handsOff.IsKeptUnknownTo(now, node, other, resource)) continue;
             // A failed stop blocks, whoever knows of it.
             var rule = Nodes[other].StopFailedSince >= 0 && Nodes[other].Unresolved[resource]
                 ? "S10 stop failure blocks" : "S1 two owners";
@@ -143,6 +144,12 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
     // Both agents found it running, and the other has not told yet: a restart in place adds no owner (ServiceGuard).
     private static bool RestartsBesideUntold(NodeRecords node, NodeRecords other, int resource) =>
         node.DecidesAlone && other.ActiveSince[resource] < node.LifeSince && node.GoneAt[resource] > node.LifeSince;
+
+    // Both ran it after a partition, and the other's agent has had no view with this node since it ran there.
+    private bool RestartsBesideUnreported(int node, int other, int resource) =>
+        Nodes[node] is { DecidesAlone: true } own && Nodes[other] is var peer
+        && own.GoneAt[resource] > Math.Max(own.LifeSince, peer.ActiveSince[resource])
+        && own.SharedViewAt.GetValueOrDefault(Name(other)) < Math.Max(peer.LifeSince, peer.ActiveSince[resource]);
 
     private struct Overlap
     {

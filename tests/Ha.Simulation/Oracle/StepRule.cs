@@ -137,6 +137,12 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
         if (happened.Kind == EventKind.AuthorityLost) books.GivesUp = true;
         if (happened.Kind == EventKind.TransitionStarted)
             books.DecidesAlone = happened.Data.ContainsKey(ServiceGuard.WithoutNodes);
+        if (happened.Kind == EventKind.ViewInstalled)
+        {
+            foreach (var member in happened.Data["members"].Split([' ', ','], StringSplitOptions.RemoveEmptyEntries))
+                books.SharedViewAt[member] = now;
+        }
+
         if (happened.Kind == EventKind.ConfigurationConflict)
         {
             configuration.ConflictReported(now);
