@@ -45,8 +45,8 @@ public static class CertificateMessages
         Message.Of($"lego on {node} did not finish within {minutes} min");
 
     public static Message CertificateProviderMissing(string node, string provider) =>
-        Message.Of($"lego on {node} has no DNS provider '{provider}'. Check the name with 'lego dnshelp'. Debian's "
-            + $"build omits some of the listed providers; for those, install lego 4 as /usr/local/bin/lego");
+        Message.Of($"lego on {node} has no DNS provider '{provider}'. Choose one that 'ha-agent certificate "
+            + $"providers' lists, or install a build of lego 4 that has it as /usr/local/bin/lego");
 
     public static Message CertificateExpiredInUse(string service, string certificate, int others) =>
         Message.Of($"clients reject service {service}, because its certificate {certificate} has expired"

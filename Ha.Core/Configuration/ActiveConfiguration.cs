@@ -48,6 +48,9 @@ public sealed record ActiveConfiguration
     /// <summary>Whether it defines load-balanced services, which older releases cannot read.</summary>
     public ImmutableArray<ServiceSnapshot> Services { get; init; } = [];
 
+    /// <summary>A setting of the services that release 0.2.0 cannot read; null if there is none.</summary>
+    public string? LaterServiceSetting { get; init; }
+
     public bool HasServices => !Services.IsEmpty;
 
     public ImmutableArray<VirtualServer> VirtualServers { get; init; } = [];

@@ -39,6 +39,7 @@ public static class DocumentCompiler
             Safety = FencingCompiler.Compile(document.Fencing, nodes.Length),
             Checks = CheckCompiler.Compile(document),
             Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
+            LaterServiceSetting = ServiceTopology.FindLaterSetting(document.Services),
             VirtualServers = document.VirtualServers,
             RoleHooks = document.RoleHooks,
             Vrrp = document.Vrrp is { Enabled: true } bridge ? bridge.Instances : [],

@@ -98,7 +98,10 @@ public sealed record CertificateSettings
     /// <summary>For upload: a PKCS#12 file instead.</summary>
     public byte[]? Pkcs12 { get; init; }
 
-    /// <summary>For upload: the password of that file or of an encrypted key.</summary>
+    /// <summary>For upload, with or instead of the PEM text: certificates and the key in DER, or PKCS#7.</summary>
+    public ImmutableArray<byte[]>? Der { get; init; }
+
+    /// <summary>For upload: the password of the PKCS#12 file or of an encrypted key.</summary>
     public string? Password { get; init; }
 
     /// <summary>For selfSigned and acme: the names to cover.</summary>
@@ -106,6 +109,19 @@ public sealed record CertificateSettings
 
     /// <summary>For acme.</summary>
     public AcmeSettings? Acme { get; init; }
+
+    /// <summary>An upload of files in any supported format. A binary file that comes alone is PKCS#12.</summary>
+    public static CertificateSettings OfFiles(IEnumerable<byte[]> files)
+    {
+        var byFormat = files.ToLookup(static file => file.AsSpan().IndexOf("-----BEGIN "u8) >= 0);
+        var texts = byFormat[true].Select(static file => Encoding.UTF8.GetString(file).TrimStart('\uFEFF')).ToList();
+        ImmutableArray<byte[]> binary = [.. byFormat[false]];
+        var upload = new CertificateSettings { Source = CertificateSource.Upload };
+        return texts.Count == 0 && binary is [var only] ? upload with { Pkcs12 = only } : upload with
+        {
+            Pem = texts.Count == 0 ? null : string.Join('\n', texts), Der = binary.IsEmpty ? null : binary,
+        };
+    }
 }
 
 /// <summary>How a certificate is ordered from an ACME authority.</summary>
@@ -137,7 +153,27 @@ public sealed record AcmeSettings
 
     /// <summary>For dns: whether not to wait for the zone's authoritative servers.</summary>
     public bool SkipPropagationCheck { get; init; }
+
+    /// <summary>For an authority that requires external account binding: the key identifier that it issued.</summary>
+    public string? EabKeyId { get; init; }
+
+    /// <summary>The MAC key of that identifier, in Base64. Write-only; null keeps it.</summary>
+    public string? EabMacKey { get; init; }
 }
+
+/// <summary>A DNS provider that the responding node can use for the DNS challenge.</summary>
+/// <param name="Code">The value for <see cref="AcmeSettings.DnsProvider"/>.</param>
+public sealed record DnsProvider(string Code)
+{
+    /// <summary>Its variables; empty in the list of all providers.</summary>
+    public ImmutableArray<DnsProviderField> Fields { get; init => field = value.IsDefault ? [] : value; } = [];
+}
+
+/// <summary>A variable for <see cref="AcmeSettings.DnsCredentials"/>.</summary>
+/// <param name="Name">The variable's name.</param>
+/// <param name="Description">Its meaning.</param>
+/// <param name="IsCredential">Whether it belongs to the credentials. The others have defaults.</param>
+public sealed record DnsProviderField(string Name, string Description, bool IsCredential);
 
 /// <summary>How control of a name is proved.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<AcmeChallenge>))]
@@ -208,6 +244,9 @@ public enum CertificateAction
 
     /// <summary>Validates a put, changes nothing, and responds with a <see cref="CertificatePreview"/>.</summary>
     Preview = 6,
+
+    /// <summary>The usable DNS providers; with a name, that one with its variables.</summary>
+    DnsProviders = 7,
 }
 
 /// <summary>What to expect of valid certificate settings.</summary>

@@ -219,6 +219,9 @@ public sealed record LinkSnapshot
     /// <summary>The link state, including whether the peer acknowledges this node's packets.</summary>
     public required LinkState State { get; init; }
 
+    /// <summary>Whether it is a serial line, which lacks the bandwidth for anything but the cluster itself.</summary>
+    public bool IsSerial() => Medium.StartsWith("serial", StringComparison.Ordinal);
+
     /// <summary>When a packet was last received on this link; null if never.</summary>
     public DateTimeOffset? LastHeardAt { get; init; }
 

@@ -43,6 +43,12 @@ public sealed record VerdictProblem(VerdictLevel Level, string Subject, string S
     /// </summary>
     public string? Code { get; init; }
 
+    /// <summary>
+    /// The stable code of the remedy, for example <c>remedyCheckServers</c>, or the kind of the finding that has it;
+    /// null without a remedy, or from an older node. Codes may be added.
+    /// </summary>
+    public string? RemedyCode { get; init; }
+
     /// <summary>Identifies the problem for as long as it lasts, and when it returns; null from an older node.</summary>
     public string? Id { get; init; }
 

@@ -172,6 +172,9 @@ public sealed record ControlReply
     /// <summary>The preview of a new or replaced certificate.</summary>
     public CertificatePreview? CertificatePreview { get; init; }
 
+    /// <summary>The DNS providers for certificates.</summary>
+    public ImmutableArray<DnsProvider>? DnsProviders { get; init; }
+
     /// <summary>The list of certificates.</summary>
     public ImmutableArray<ManagedCertificate>? Certificates { get; init; }
 

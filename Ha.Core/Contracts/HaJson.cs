@@ -108,6 +108,10 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(Page<ServiceTemplate>))]
 [JsonSerializable(typeof(Page<ManagedCertificate>))]
 [JsonSerializable(typeof(DashboardCertificate))]
+[JsonSerializable(typeof(Page<DnsProvider>))]
+[JsonSerializable(typeof(RequestLogMessage))]
+[JsonSerializable(typeof(ServerStateRequest))]
+[JsonSerializable(typeof(ServerStateResponse))]
 public sealed partial class HaJson : JsonSerializerContext;
 
 /// <summary>Writes an enum as a camelCase word; an unknown word is an error, a number is refused.</summary>

@@ -173,7 +173,10 @@ public sealed record HaproxyTraffic
 /// <param name="Traffic">The traffic counters.</param>
 public sealed record HaproxyFrontend(string Name, string Mode, string Status, HaproxyTraffic Traffic)
 {
-    /// <summary>The part of <see cref="Traffic"/> that the cluster's own probes cause; null if unknown.</summary>
+    /// <summary>
+    /// The part of <see cref="Traffic"/> that the cluster's own probes cause, or that another frontend counts again;
+    /// null if unknown.
+    /// </summary>
     public HaproxyTraffic? ProbeTraffic { get; init; }
 }
 

@@ -94,6 +94,14 @@ public static class PeerTopics
         "alert-senders", Agent, "AlertSender[]", State, "0.2.0",
         "Whether the sender's API can deliver alerts"));
 
+    public static PeerTopic ServerStateRequest { get; } = Declare(new(
+        "server-state-request", Agent, "ServerStateRequest", State, "0.3.0",
+        "A request for the state of one backend server"));
+
+    public static PeerTopic ServerStateResponse { get; } = Declare(new(
+        "server-state", Agent, "ServerStateResponse", State, "0.3.0",
+        "That server's health and sessions on the sender"));
+
     public static PeerTopic HaproxyFiles { get; } = Declare(new(
         "haproxy-files", Api, "FilesMessage", Secret, "0.1.0",
         "A request for HAProxy's files, or the compressed files"));
@@ -177,6 +185,14 @@ public static class PeerTopics
     public static PeerTopic Statistics { get; } = Declare(new(
         "statistics", Api, "FrameMessage", State, "0.2.0",
         "A request for blocks of statistics, or the blocks"));
+
+    public static PeerTopic RequestSearch { get; } = Declare(new(
+        "request-search", Api, "RequestLogMessage", Secret, "0.3.0",
+        "A search in the request log, or its result"));
+
+    public static PeerTopic RequestCopies { get; } = Declare(new(
+        "request-copies", Api, "text", Secret, "0.3.0",
+        "The newest lines of the sender's request log"));
 
     /// <summary>Null for the topic of a later version, or of another client of the control socket.</summary>
     public static PeerTopic? Find(string name) => ByName.GetValueOrDefault(name);

@@ -9,7 +9,10 @@ public sealed record ServiceDefinition
     /// <summary>The protocol. Default http.</summary>
     public ServiceMode? Mode { get; init; }
 
-    /// <summary>Virtual IPs with ports, such as <c>192.168.1.100:443</c> or <c>[fd00::100]:443</c>.</summary>
+    /// <summary>
+    /// Virtual IPs with ports, such as <c>192.168.1.100:443</c>, <c>[fd00::100]:443</c> or, for tcp,
+    /// <c>192.168.1.100:5000-5010</c>.
+    /// </summary>
     public ImmutableArray<string> Listen { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The host names that select it on a shared port; <c>*.</c> may precede one. Empty: all others.</summary>
@@ -74,6 +77,47 @@ public sealed record ServiceDefinition
 
     /// <summary>The id of the <c>builtin:haproxy</c> resource; required if there are several.</summary>
     public string? Haproxy { get; init; }
+
+    /// <summary>A URL to which clients are redirected, with their path and query. It replaces the servers.</summary>
+    public string? RedirectTo { get; init; }
+
+    /// <summary>The status of that redirect: 301, 302, 307 or 308. Default 308.</summary>
+    public int? RedirectStatus { get; init; }
+
+    /// <summary>Whether the matching prefix of <see cref="Paths"/> is removed from each request.</summary>
+    public bool? StripPath { get; init; }
+
+    /// <summary>A prefix that is added to each request's path, after <see cref="StripPath"/>.</summary>
+    public string? AddPath { get; init; }
+
+    /// <summary>The HTTP version that the servers speak. Default http1.</summary>
+    public ServerProtocol? ServerProtocol { get; init; }
+
+    /// <summary>The users who may send requests. Default: everyone.</summary>
+    public BasicAuthentication? BasicAuth { get; init; }
+
+    /// <summary>The PEM certificates of the authorities that must have issued each client's certificate.</summary>
+    public string? ClientAuthorities { get; init; }
+
+    /// <summary>The proxies whose forwarding headers name the client.</summary>
+    public TrustedProxies? TrustedProxies { get; init; }
+
+    /// <summary>The names for which browsers must use only HTTPS, for one year. Default: none.</summary>
+    public HstsScope? Hsts { get; init; }
+
+    /// <summary>What the request log keeps. Default on.</summary>
+    public RequestLogMode? RequestLog { get; init; }
+}
+
+/// <summary>The HTTP version between HAProxy and the servers.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ServerProtocol>))]
+public enum ServerProtocol
+{
+    /// <summary>HTTP/1.1.</summary>
+    Http1 = 0,
+
+    /// <summary>HTTP/2, with or without TLS. gRPC needs it.</summary>
+    Http2 = 1,
 }
 
 /// <summary>The protocol of a service.</summary>

@@ -10,6 +10,9 @@ public sealed record ServiceSnapshot(string Id, string Resource, ImmutableArray<
     /// <summary>Whether its clients get the maintenance page, or are rejected on purpose.</summary>
     public bool IsInMaintenance { get; init; }
 
+    /// <summary>What its request log keeps; null means on.</summary>
+    public RequestLogMode? RequestLog { get; init; }
+
     /// <summary>The virtual IPs of <see cref="Listen"/>.</summary>
     public IEnumerable<string> Addresses() => Listen.Select(static port => port.Address).Distinct();
 

@@ -98,7 +98,7 @@ public sealed record ServicePreview
 /// <summary>The starting point for a common kind of service.</summary>
 public sealed record ServiceTemplate
 {
-    /// <summary>The name: <c>web</c>, <c>kubernetes</c>, <c>database</c> or <c>tcp</c>.</summary>
+    /// <summary>The name: <c>web</c>, <c>kubernetes</c>, <c>database</c>, <c>tcp</c> or <c>grpc</c>.</summary>
     public required string Name { get; init; }
 
     /// <summary>The name for people.</summary>

@@ -57,5 +57,19 @@ public static class ServiceTemplates
             Description = "Any TCP protocol, to the server with the fewest connections.",
             Service = new() { Id = "tcp", Mode = ServiceMode.Tcp, Balance = BalanceMethod.LeastConnections },
         },
+        new()
+        {
+            Name = "grpc",
+            Title = "gRPC",
+            Description = "HTTP/2 to the servers, with long timeouts for streams.",
+            Port = 50051,
+            Service = new()
+            {
+                Id = "grpc",
+                ServerProtocol = ServerProtocol.Http2,
+                Balance = BalanceMethod.LeastConnections,
+                Timeouts = new() { Client = "1h", Server = "1h" },
+            },
+        },
     ];
 }

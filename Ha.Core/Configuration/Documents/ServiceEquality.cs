@@ -17,6 +17,10 @@ public static class ServiceEquality
             Deny = Share(left.Deny, right.Deny),
             FrontendLines = Share(left.FrontendLines, right.FrontendLines),
             BackendLines = Share(left.BackendLines, right.BackendLines),
+            BasicAuth = right.BasicAuth is { } auth
+                ? auth with { Users = Share(left.BasicAuth?.Users ?? [], auth.Users) } : null,
+            TrustedProxies = right.TrustedProxies is { } proxies
+                ? proxies with { Networks = Share(left.TrustedProxies?.Networks ?? [], proxies.Networks) } : null,
         });
 
     public static bool AreEqual(ImmutableArray<ServiceDefinition> left, ImmutableArray<ServiceDefinition> right) =>

@@ -11,12 +11,15 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
     private const string LongestLifetime = "576h";
     private const string ServerInUse = $"ipv6({ProxyNames.ServerInUseKey})";
     private const string SniVariable = "txn.ha_sni";
-    private const int NetworksPerLine = 8;
+    private const string ParentSegment = @"(/|\\|%2f|%5c)(\.|%2e){2}(/|\\|%2f|%5c|;|$)";
+    private const int HstsSeconds = 365 * 24 * 60 * 60;
 
     /// <summary>Consistent hashing multiplies a server's id by 4,096, within 32 bits.</summary>
     private const int MaxServerId = (1 << 20) - 1;
 
     private readonly CheckLines check = new(service);
+    private readonly AccessLines access = new(service, output);
+    private readonly bool keepsPort = ServiceListener.Of(service).Any(static listener => listener.IsRange);
 
     private bool IsHttp => service.Mode is null or ServiceMode.Http;
 
@@ -31,18 +34,27 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
 
     public void Write()
     {
+        access.WriteUsers();
         output.Begin("backend", ProxyNames.Backend(service));
         if (!IsHttp) output.Line("mode tcp");
         WriteBalancing();
         if (service.Timeouts?.Connect is { } connect) output.Line($"timeout connect {Duration(connect)}");
         output.Line($"timeout server {Duration(service.Timeouts?.Server ?? ClientTimeout(service))}");
         if (IsHttp) output.Line($"timeout tunnel {Duration(service.Timeouts?.Tunnel ?? StreamTimeout)}");
-        WriteAccessList("ha_denied", service.Deny, "if");
-        WriteAccessList("ha_allowed", service.Allow, "unless");
+        access.WriteAdmission();
         if (ServiceRenderer.HasTable(service)) WriteTable();
+        access.WritePassword();
         WriteMaintenance();
+        WritePaths();
         WriteHeaders("http-request", service.RequestHeaders);
         WriteHeaders("http-response", service.ResponseHeaders);
+        if (service.Hsts is { } scope)
+        {
+            // Unlike http-response, this also applies to HAProxy's own responses.
+            output.Line("http-after-response set-header Strict-Transport-Security "
+                + Quote($"max-age={HstsSeconds}{(scope == HstsScope.Subdomains ? "; includeSubDomains" : "")}"));
+        }
+
         check.Write(output);
         output.Line("load-server-state-from-file local");
         output.Line($"server-state-file-name {Quote(context.ServerStateFile)}");
@@ -95,15 +107,6 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         output.Line($"cookie ha-{service.Id} insert indirect nocache httponly{secure}");
     }
 
-    private string Reject(int status) =>
-        IsHttp ? $"http-request deny deny_status {status}" : "tcp-request content reject";
-
-    private void WriteAccessList(string acl, ImmutableArray<string> networks, string condition)
-    {
-        foreach (var chunk in networks.Chunk(NetworksPerLine)) output.Line($"acl {acl} src {string.Join(' ', chunk)}");
-        if (!networks.IsEmpty) output.Line($"{Reject(403)} {condition} {acl}");
-    }
-
     // A table of IPv6 addresses also stores IPv4 addresses. Counters 0 and 1 stay free for raw lines.
     private void WriteTable()
     {
@@ -118,7 +121,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         if (service.RateLimit is not { } limit) return;
         // An IPv6 host can use any address of its /64.
         output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src,ipmask(32,64)");
-        output.Line($"{Reject(429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
+        output.Line($"{access.Reject(429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
     }
 
     // After the raw lines, because an accept ends the evaluation of rules.
@@ -146,7 +149,36 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         // The service probes of release 0.2.0 reach the backend, and would report a 503 as an outage.
         if (IsHttp) output.Line("http-request return status 200 if { req.fhdr(user-agent) -m str ha-agent }");
         // Without a condition, HAProxy warns of every later rule.
-        output.Line($"{Reject(503)} if TRUE");
+        output.Line($"{access.Reject(503)} if TRUE");
+    }
+
+    private void WritePaths()
+    {
+        if (service.StripPath == true) WriteStrip();
+        if (service.AddPath?.TrimEnd('/') is [_, ..] added)
+        {
+            // The server would resolve such a path to one outside the prefix.
+            output.Line($"{access.Reject(400)} if {{ path -i -m reg {Quote(ParentSegment)} }}");
+            output.Line($"http-request set-path {Literal(added)}%[path]");
+        }
+
+        if (service.RedirectTo is not { } url) return;
+        output.Line(
+            $"http-request redirect code {service.RedirectStatus ?? 308} prefix {Literal(url.TrimEnd('/'))} if TRUE");
+    }
+
+    // Only the longest matching prefix goes, as it is the one that has selected the service.
+    private void WriteStrip()
+    {
+        foreach (var prefix in service.Paths.Select(static path => path.TrimEnd('/')).Distinct()
+            .OrderByDescending(static prefix => prefix.Length))
+        {
+            output.Line($"http-request set-var(txn.ha_rest) path,bytes({prefix.Length}) "
+                + $"if {{ path,concat(/) -m beg {Quote(prefix + "/")} }} !{{ var(txn.ha_rest) -m found }}");
+        }
+
+        output.Line("http-request set-var(txn.ha_rest) str(/) unless { var(txn.ha_rest) -m beg / }");
+        output.Line("http-request set-path %[var(txn.ha_rest)]");
     }
 
     private void WriteHeaders(string rule, ImmutableArray<ServiceHeader> headers)
@@ -162,6 +194,7 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
     {
         var (name, address) = (ProxyNames.Server(server), HostPort.Parse(server.Address));
         var line = new StringBuilder($"server {name} {address}");
+        if (keepsPort) KeepClientPort(line, server, address);
         if (ids.TryGetValue(name, out var id)) line.Append($" id {id}");
         if (server.Weight is { } weight) line.Append($" weight {weight}");
         // Persistence would keep clients on a backup server after the others have returned.
@@ -176,7 +209,19 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         }
 
         AppendTls(line, server, server.TlsName ?? (address.IsName ? address.Host : null));
+        if (service.ServerProtocol == ServerProtocol.Http2) line.Append(check.Http2Options(server));
         output.Line(line.ToString());
+    }
+
+    // The server's own port is left to the check, which with a port of its own inherits no other option.
+    private void KeepClientPort(StringBuilder line, ServiceServer server, HostPort address)
+    {
+        line.Length -= $"{address.Port}".Length;
+        line.Append("+0");
+        if (service.Check?.Port is not null) return;
+        line.Append($" port {address.Port}");
+        if (service.SendProxy is not null) line.Append(" check-send-proxy");
+        if (server.Tls is not (null or ServerTls.Off) && !check.UsesTls) line.Append(" check-ssl");
     }
 
     private void AppendTls(StringBuilder line, ServiceServer server, string? name)

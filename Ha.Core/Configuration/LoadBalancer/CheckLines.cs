@@ -35,6 +35,16 @@ internal sealed class CheckLines(ServiceDefinition service)
             new ServiceServer { Address = server.Address, Name = server.Name })],
     };
 
+    /// <summary>The options of a server that speaks HTTP/2. So does its check, unless that has another port.</summary>
+    public string Http2Options(ServiceServer server)
+    {
+        var isHttp = check.Type == ServerCheckType.Http;
+        // With TLS and 'proto h2', every HTTP check of HAProxy 2.6 times out.
+        if (server.Tls is not (null or ServerTls.Off))
+            return isHttp ? $" alpn h2 check-alpn {(check.Port is null ? "h2" : "http/1.1")}" : " alpn h2";
+        return isHttp && (check.Port is not null || UsesTls) ? " proto h2 check-proto h1" : " proto h2";
+    }
+
     public void Write(HaproxyWriter output)
     {
         // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.

@@ -2,15 +2,16 @@ using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
 
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>The frontend of one address and port. Its listeners agree on the protocol; for ACME it may have none.
+/// <summary>
+/// The frontend of one address and port. Its listeners agree on the protocol; for ACME it may have none. A port with
+/// both passthrough and terminated TLS has two: the outer one relays the terminated names to the inner one.
 /// </summary>
-internal sealed class FrontendSection(
-    HostPort address, ImmutableArray<ServiceListener> listeners, RenderContext context, HaproxyWriter output)
+/// <param name="neighbours">The listeners of the port's other frontend.</param>
+internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceListener> listeners,
+    ImmutableArray<ServiceListener> neighbours, RenderContext context, HaproxyWriter output)
 {
     /// <summary>More routes go into maps, because rules take linear time.</summary>
     private const int MaxInline = 8;
-
-    private const int NamesPerLine = 100;
 
     private const string ChallengePath = "/.well-known/acme-challenge/";
     private const string RequestHost = "req.hdr(host),field(1,:/),rtrim(.),lower";
@@ -18,16 +19,36 @@ internal sealed class FrontendSection(
     // ASP.NET Core's encrypted values begin with CfDJ8. A persistence cookie may have the same name, but not that.
     private const string DashboardCookie = "(^|;) *ha-web-[^=;]*=CfDJ8[^;]*";
 
-    private readonly string name = ProxyNames.Frontend(address);
+    private readonly string name = ProxyNames.Frontend(address)
+        + (neighbours is [{ IsPassthrough: true }, ..] ? ProxyNames.TlsSuffix : "");
+
     private readonly ServiceMode mode = listeners.FirstOrDefault()?.Mode ?? ServiceMode.Http;
     private readonly bool isTls = listeners.Any(static listener => listener.IsTls);
 
-    private readonly List<ServiceRoute> routes = [.. listeners.SelectMany(static listener => listener.Routes())
-        .OrderBy(static route => route.Match).ThenByDescending(static route => route.Path.Length)];
-
     /// <summary>The backend for clients that match no rule; null closes their connections.</summary>
-    public string? DefaultBackend =>
-        routes.Find(static route => route.IsDefault)?.Backend ?? (IsHttp ? ProxyNames.NotFound : null);
+    public string? DefaultBackend => Routes.Find(static route => route.IsDefault)?.Backend
+        ?? (IsHttp ? ProxyNames.NotFound : IsOuter ? Relay : null);
+
+    /// <summary>Whether it sends requests to <see cref="ProxyNames.Misdirected"/>.</summary>
+    public bool IsInnerHttp => IsInner && IsHttp;
+
+    public bool LogsRequests => listeners.Any(static listener =>
+        listener is { RedirectPort: null, Service.RequestLog: not RequestLogMode.Off });
+
+    private List<ServiceRoute> Routes => field ??=
+    [
+        .. listeners.SelectMany(static listener => listener.Routes()).Concat(NeighbourRoutes())
+            .OrderBy(static route => route.Match).ThenByDescending(static route => route.Path.Length),
+    ];
+
+    private bool IsOuter => neighbours is [{ IsPassthrough: false }, ..];
+
+    private bool IsInner => neighbours is [{ IsPassthrough: true }, ..];
+
+    private string Relay => ProxyNames.Frontend(address) + ProxyNames.RelaySuffix;
+
+    // An abstract socket needs no path in HAProxy's chroot.
+    private string RelaySocket => $"abns@{Relay}";
 
     private bool IsHttp => mode == ServiceMode.Http;
 
@@ -38,22 +59,32 @@ internal sealed class FrontendSection(
 
     private string ProbeBackend => name + ProxyNames.ProbeSuffix;
 
+    /// <summary>The frontends of one port.</summary>
+    public static IEnumerable<FrontendSection> Of(
+        HostPort address, IEnumerable<ServiceListener> all, RenderContext context, HaproxyWriter output)
+    {
+        var kinds = all.ToLookup(static listener => listener.IsPassthrough);
+        if (kinds[true].Any()) yield return new(address, [.. kinds[true]], [.. kinds[false]], context, output);
+        if (kinds[false].Any() || !kinds[true].Any())
+            yield return new(address, [.. kinds[false]], [.. kinds[true]], context, output);
+    }
+
     public void Write()
     {
         var timeout = Longest(listeners.Select(static listener => BackendSection.ClientTimeout(listener.Service))
             .DefaultIfEmpty(BackendSection.HttpTimeout));
-        var proxy = AcceptsProxy ? " accept-proxy" : "";
         output.Begin("frontend", name);
         if (!IsHttp) output.Line("mode tcp");
-        // With transparent, a standby can bind the virtual IP that it does not have.
-        output.Line($"bind {address} transparent{proxy}{(isTls ? TlsOptions() : "")}");
-        if (context.HasLog) output.Line(IsHttp ? "option httplog" : "option tcplog");
+        WriteBind();
+        WriteLogging();
         output.Line($"timeout client {timeout}");
+        if (IsOuter) output.Line("timeout client-fin 30s");
         if (IsHttp) WriteHttp(timeout);
         foreach (var line in listeners.Where(static listener => listener.RedirectPort is null)
             .SelectMany(static listener => listener.Service.FrontendLines)) output.Line(line);
-        WriteRouting(routes.FindAll(static route => !route.IsDefault));
+        WriteRouting(Routes.FindAll(static route => !route.IsDefault));
         if (DefaultBackend is { } backend) output.Line($"default_backend {backend}");
+        if (IsOuter) WriteRelay();
         if (!IsProbed) return;
         // Each frontend has its own, whose counters the statistics subtract.
         output.Begin("backend", ProbeBackend);
@@ -61,41 +92,40 @@ internal sealed class FrontendSection(
         output.Line("http-request return status 200");
     }
 
-    private string TlsOptions()
+    // A browser reuses a connection for every name of its certificate, unless it gets the status 421.
+    private IEnumerable<ServiceRoute> NeighbourRoutes() => !IsOuter && !IsHttp ? [] : neighbours
+        .SelectMany(static listener => listener.Routes())
+        .Select(route => new ServiceRoute(route.Host, "/", IsOuter ? Relay : ProxyNames.Misdirected)).Distinct();
+
+    private void WriteBind()
     {
-        var choice = new CertificateChoice(
-            [.. listeners.Select(static listener => listener.Service)], context.Certificates);
-        var certificates = choice.All is [var only] ? $"crt {Quote(context.CertificatePath(only))}"
-            : $"crt-list {Quote(WriteCertificateList(choice))}";
-        return $" ssl {certificates}{(IsHttp ? " alpn h2,http/1.1" : "")}";
+        var services = listeners.Select(static listener => listener.Service).ToImmutableArray();
+        var tls = !isTls ? "" : $" {new BindCertificates(name, services, context, output).Write(address.Host)}"
+            + (IsHttp ? " alpn h2,http/1.1" : "");
+        var last = listeners is [{ IsRange: true } range] ? $"-{address.Port + range.Ports - 1}" : "";
+        // With transparent, a standby can bind the virtual IP that it does not have.
+        output.Line(IsInner ? $"bind {RelaySocket} accept-proxy{tls}"
+            : $"bind {address}{last} transparent{(AcceptsProxy ? " accept-proxy" : "")}{tls}");
     }
 
-    private string WriteCertificateList(CertificateChoice choice)
+    private void WriteLogging()
     {
-        var served = choice.Names.SelectMany(choice.For, static (host, certificate) => (host, certificate)).ToList();
-        var exact = served.Where(static entry => entry.host[0] != '*').ToList();
-        var exactByWildcard =
-            exact.ToLookup(static entry => CertificateChoice.WildcardOf(entry.host), static entry => entry.host);
-        // The first line is the default, and its filter keeps its own names out of the choice.
-        var list = new StringBuilder();
-        Add(choice.Default(address.Host), "!*", "other names");
-        foreach (var hosts in exact.GroupBy(static entry => entry.certificate, static entry => entry.host))
-        {
-            foreach (var chunk in hosts.Chunk(NamesPerLine).Select(static chunk => string.Join(' ', chunk)))
-                Add(hosts.Key, chunk, chunk);
-        }
+        if (context.HasLog) output.Line(IsHttp ? "option httplog" : "option tcplog");
+        if (!LogsRequests) return;
+        // Without a format for the message, HAProxy sends nothing.
+        if (!context.HasLog) output.Line("log-format -");
+        output.Line($"log 127.0.0.1:{RequestLogFormat.Port} len {RequestLogFormat.MaxBytes} format rfc5424 local0");
+        output.Line($"log-format-sd {Quote(RequestLogFormat.Fields(IsHttp))}");
+    }
 
-        // Unless a name is excluded, HAProxy prefers a wildcard's EC certificate to its own RSA certificate.
-        foreach (var (wildcard, certificate) in served.Except(exact))
-            Add(certificate, string.Join(" !", exactByWildcard[wildcard].Distinct().Prepend(wildcard)), wildcard);
-        return output.AddFile($"lists/{name}.certificates", list.ToString());
-
-        // The comments make a changed certificate visible in this file's diff.
-        void Add(string certificate, string filters, string comment)
-        {
-            list.Append($"{context.CertificatePath(certificate)} {filters}\n");
-            output.Line($"# {comment} -> certificate {certificate}");
-        }
+    private void WriteRelay()
+    {
+        output.Begin("backend", Relay);
+        output.Line("mode tcp");
+        // The inner frontend has the timeouts and the log.
+        output.Line("timeout tunnel 7d");
+        output.Line("tcp-request content set-log-level silent");
+        output.Line($"server tls {RelaySocket} send-proxy-v2");
     }
 
     private void WriteHttp(string clientTimeout)
@@ -113,6 +143,10 @@ internal sealed class FrontendSection(
                 + $"{{ path_reg '^{ChallengePath}[-_A-Za-z0-9]+$' }}{hosts}");
         }
 
+        if (LogsRequests)
+            output.Line($"http-request set-var({RequestLogFormat.HostVariable}) req.hdr(host),bytes(0,255)");
+        if (listeners.Any(static listener => listener.Service.TrustedProxies is not null))
+            output.Line($"http-request set-var({AccessLines.ProtocolVariable}) req.hdr(x-forwarded-proto)");
         // An upstream proxy knows better how the client has connected.
         output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}"
             + (AcceptsProxy ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
@@ -125,10 +159,17 @@ internal sealed class FrontendSection(
 
     private void WriteRouting(List<ServiceRoute> selective)
     {
-        if (mode == ServiceMode.Passthrough && selective.Count > 0)
+        var readsHello = mode == ServiceMode.Passthrough && selective.Count > 0;
+        if (readsHello)
         {
             output.Line("tcp-request inspect-delay 5s");
             output.Line("tcp-request content reject unless { req.ssl_hello_type 1 }");
+        }
+
+        if (LogsRequests && !IsHttp && (readsHello || isTls))
+        {
+            output.Line($"tcp-request content set-var({RequestLogFormat.HostVariable}) "
+                + $"{HostSample(HostMatch.Exact)},bytes(0,255)");
         }
 
         if (selective.Count > MaxInline) WriteMaps(selective);

@@ -3,6 +3,8 @@ namespace Ha.Core.Configuration.LoadBalancer;
 /// <summary>Collects sections and files, and quotes values for HAProxy's parser.</summary>
 internal sealed class HaproxyWriter(string directory)
 {
+    private const int NetworksPerLine = 8;
+
     private readonly List<RenderedSection> sections = [];
     private readonly Dictionary<string, string> files = new(StringComparer.Ordinal);
     private readonly StringBuilder text = new();
@@ -36,6 +38,20 @@ internal sealed class HaproxyWriter(string directory)
         var path = $"{directory}/{relativePath.Replace(':', '_')}";
         files.Add(path, content);
         return path;
+    }
+
+    /// <summary>Adds a file that is named after its content, which makes a change visible in the diff.</summary>
+    public string AddSharedFile(string prefix, string extension, string content)
+    {
+        var path = $"{directory}/{prefix}-{ProxyNames.Digest(content)}.{extension}";
+        files[path] = content;
+        return path;
+    }
+
+    /// <summary>Defines a named condition for the client's address.</summary>
+    public void Networks(string acl, ImmutableArray<string> networks)
+    {
+        foreach (var chunk in networks.Chunk(NetworksPerLine)) Line($"acl {acl} src {string.Join(' ', chunk)}");
     }
 
     public RenderedServices Finish()

@@ -18,12 +18,19 @@ public static class ProxyNames
     /// <summary>Follows a frontend's name in that of the backend which responds to the cluster's probes.</summary>
     public const string ProbeSuffix = ":probes";
 
+    /// <summary>Follows a frontend's name in that of the backend which leads to <see cref="TlsSuffix"/>.</summary>
+    public const string RelaySuffix = ":relay";
+
+    /// <summary>Follows a frontend's name in that of the frontend which terminates TLS beside passthrough.</summary>
+    public const string TlsSuffix = ":tls";
+
     /// <summary>The request header that marks the cluster's probes.</summary>
     public const string ProbeHeader = "X-Ha-Probe";
 
     internal const string Defaults = "ha.service.defaults";
     internal const string Resolvers = "ha.system.dns";
     internal const string NotFound = "ha.not.found";
+    internal const string Misdirected = "ha.other.connection";
     internal const int MaxServerLength = 100;
 
     private const string Prefix = "ha.";
@@ -51,6 +58,8 @@ public static class ProxyNames
         var name = $"{address.Host}:{address.Port}";
         return name.Length <= MaxServerLength ? name : $"{name[..(MaxServerLength / 2)]}-{Digest(name)}";
     }
+
+    internal static string Users(ServiceDefinition service) => $"{Backend(service)}:users";
 
     internal static string Redirect(int port) => $"ha.redirect:{port}";
 

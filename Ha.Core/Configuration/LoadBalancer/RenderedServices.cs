@@ -19,7 +19,12 @@ public sealed record RenderedServices(
     /// <summary>The backend and the frontends of a service.</summary>
     public string TextOf(ServiceDefinition service)
     {
-        var names = ProxyNames.Frontends(service).Add(ProxyNames.Backend(service));
+        var frontends = ProxyNames.Frontends(service);
+        List<string> names =
+        [
+            .. frontends, .. frontends.Select(static name => name + ProxyNames.TlsSuffix), ProxyNames.Users(service),
+            ProxyNames.Backend(service),
+        ];
         return string.Join('\n',
             Sections.Where(section => names.Contains(section.Name)).Select(static section => section.Text));
     }

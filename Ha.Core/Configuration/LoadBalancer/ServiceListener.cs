@@ -1,6 +1,7 @@
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>A service's use of one address and port.</summary>
+/// <summary>A service's use of one address and port, or of a range of ports.</summary>
+/// <param name="Address">With a range, its first port.</param>
 /// <param name="Field">The JSON pointer, within the service, of the field that asks for it.</param>
 /// <param name="RedirectPort">The HTTPS port to which it redirects; null if it leads to the servers.</param>
 public sealed record ServiceListener(ServiceDefinition Service, HostPort Address, string Field, int? RedirectPort)
@@ -10,7 +11,20 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
 
     internal const int HttpsPort = 443;
 
+    /// <summary>HAProxy needs a socket for each port.</summary>
+    internal const int MaxRange = 1000;
+
+    /// <summary>The number of ports.</summary>
+    public int Ports { get; init; } = 1;
+
+    public bool IsRange => Ports > 1;
+
+    public IEnumerable<HostPort> Addresses =>
+        Enumerable.Range(Address.Port, Ports).Select(port => Address with { Port = port });
+
     internal ServiceMode Mode => Service.Mode ?? ServiceMode.Http;
+
+    internal bool IsPassthrough => Mode == ServiceMode.Passthrough;
 
     internal bool IsTls => RedirectPort is null && !Service.Certificates.IsEmpty;
 
@@ -20,8 +34,8 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
         var direct = new List<ServiceListener>();
         foreach (var (index, text) in service.Listen.Index())
         {
-            if (HostPort.TryParse(text) is { IsName: false } address)
-                direct.Add(new(service, address, $"/listen/{index}", RedirectPort: null));
+            if (TryParse(text) is var (address, ports))
+                direct.Add(new(service, address, $"/listen/{index}", RedirectPort: null) { Ports = ports });
         }
 
         if (service.RedirectToHttps != true || service.Certificates.IsEmpty) return direct;
@@ -29,6 +43,19 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
             .OrderBy(static address => address.Port != HttpsPort).DistinctBy(static address => address.Host)
             .Select(address =>
                 new ServiceListener(service, address with { Port = HttpPort }, "/redirectToHttps", address.Port)));
+    }
+
+    public bool Covers(HostPort other) =>
+        other.Host == Address.Host && other.Port >= Address.Port && other.Port < Address.Port + Ports;
+
+    /// <summary>Reads <c>IP:PORT</c> or <c>IP:FIRST-LAST</c>; null if it is invalid.</summary>
+    internal static (HostPort First, int Ports)? TryParse(string text)
+    {
+        var parts = text.Split('-', 2);
+        if (HostPort.TryParse(parts[0]) is not { IsName: false } first) return null;
+        if (parts.Length == 1) return (first, 1);
+        return Unsigned.Parse<ushort>(parts[1]) - first.Port + 1 is > 1 and <= MaxRange and var ports
+            ? (first, ports) : null;
     }
 
     internal IEnumerable<ServiceRoute> Routes()

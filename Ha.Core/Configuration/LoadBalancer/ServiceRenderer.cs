@@ -25,25 +25,27 @@ public static class ServiceRenderer
         var output = new HaproxyWriter(context.Directory);
         var listeners = services.SelectMany(ServiceListener.Of).ToList();
         var byAddress = listeners.ToLookup(static listener => listener.Address);
-        var frontends = byAddress.Select(static port => port.Key).Union(context.Acme?.Addresses ?? [])
+        var challenged = (context.Acme?.Addresses ?? []).Where(port => !listeners.Exists(used => used.Covers(port)));
+        var frontends = byAddress.Select(static port => port.Key).Concat(challenged).Distinct()
             .OrderBy(static address => address.Host, StringComparer.Ordinal).ThenBy(static address => address.Port)
-            .Select(address => new FrontendSection(address, [.. byAddress[address]], context, output)).ToList();
+            .SelectMany(address => FrontendSection.Of(address, byAddress[address], context, output)).ToList();
         if (frontends.Count == 0) return output.Finish();
 
-        if (!context.LimitsOldWorkers)
-        {
-            output.Begin("global");
-            output.Line($"mworker-max-reloads {MaxReloads}");
-        }
-
+        WriteGlobal(output, services, context);
         if (services.Any(HasDnsName)) WriteResolvers(output);
         if (!context.Peers.IsEmpty && services.Any(HasTable)) WritePeers(output, context);
-        WriteDefaults(output, context);
+        WriteDefaults(output, context, frontends.Exists(static frontend => frontend.LogsRequests));
         foreach (var frontend in frontends) frontend.Write();
         if (frontends.Exists(static frontend => frontend.DefaultBackend == ProxyNames.NotFound))
         {
             output.Begin("backend", ProxyNames.NotFound);
             output.Line("http-request return status 404 default-errorfiles");
+        }
+
+        if (frontends.Exists(static frontend => frontend.IsInnerHttp))
+        {
+            output.Begin("backend", ProxyNames.Misdirected);
+            output.Line("http-request return status 421 default-errorfiles");
         }
 
         foreach (var port in listeners.Select(static listener => listener.RedirectPort).OfType<int>().Distinct())
@@ -57,13 +59,23 @@ public static class ServiceRenderer
     {
         var (output, alone) = (new HaproxyWriter(context.Directory), context with { HasLog = false, Peers = [] });
         if (HasDnsName(service)) WriteResolvers(output);
-        WriteDefaults(output, alone);
-        new BackendSection(service with { MaintenancePage = null }, alone, output).Write();
+        WriteDefaults(output, alone, logsRequests: false);
+        new BackendSection(service with { MaintenancePage = null, BasicAuth = null }, alone, output).Write();
         return output.Finish().ToText();
     }
 
     private static bool HasDnsName(ServiceDefinition service) =>
         service.Servers.Any(static server => HostPort.Parse(server.Address).IsName);
+
+    private static void WriteGlobal(
+        HaproxyWriter output, ImmutableArray<ServiceDefinition> services, RenderContext context)
+    {
+        var forbidsResumption = ClientVerification.ForbidsResumption(services);
+        if (context.LimitsOldWorkers && !forbidsResumption) return;
+        output.Begin("global");
+        if (!context.LimitsOldWorkers) output.Line($"mworker-max-reloads {MaxReloads}");
+        if (forbidsResumption) output.Line("tune.ssl.cachesize 0");
+    }
 
     private static void WriteResolvers(HaproxyWriter output)
     {
@@ -88,16 +100,12 @@ public static class ServiceRenderer
         foreach (var peer in context.Peers) output.Line($"peer {Quote(peer.Name)} {HostPort.Parse(peer.Address)}");
     }
 
-    private static void WriteDefaults(HaproxyWriter output, RenderContext context)
+    private static void WriteDefaults(HaproxyWriter output, RenderContext context, bool logsRequests)
     {
         output.Begin("defaults", ProxyNames.Defaults);
         output.Line("mode http");
-        if (context.HasLog)
-        {
-            output.Line("log global");
-            output.Line("option dontlognull");
-        }
-
+        if (context.HasLog) output.Line("log global");
+        if (context.HasLog || logsRequests) output.Line("option dontlognull");
         // A server that has just died counts as up until its checks fail.
         output.Line("option redispatch 1");
         output.Line("timeout connect 5s");

@@ -25,6 +25,21 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     public ImmutableArray<ServiceDefinition> ServicesOf(string haproxy) =>
         [.. document.Services.Where(service => HaproxyOf(service) == haproxy)];
 
+    /// <summary>What release 0.2.0 cannot read in these services; null if it reads them all.</summary>
+    public static string? FindLaterSetting(ImmutableArray<ServiceDefinition> services)
+    {
+        var listeners = services.SelectMany(ServiceListener.Of).ToList();
+        var passedThrough = listeners.Where(static listener => listener.IsPassthrough)
+            .Select(static listener => listener.Address).ToHashSet();
+        return listeners.Find(listener => listener.IsRange
+            || (listener.IsTls && passedThrough.Contains(listener.Address))
+            || listener.Service is not
+            {
+                RedirectTo: null, StripPath: null, AddPath: null, ServerProtocol: null, BasicAuth: null,
+                ClientAuthorities: null, TrustedProxies: null, Hsts: null, RequestLog: null,
+            }) is { } later ? $"the settings of service {later.Service.Id}" : null;
+    }
+
     /// <summary>The services as the cluster's state lists them.</summary>
     public ImmutableArray<ServiceSnapshot> Summarize() =>
     [
@@ -33,7 +48,7 @@ public sealed class ServiceTopology(ConfigurationDocument document)
                 .. ServiceListener.Of(service).Select(static listener => listener.Address).Select(port =>
                     new ServiceEndpoint(port.Host, port.Port, virtualIps.GetValueOrDefault(port.Host)?.Id ?? "")),
             ],
-            service.Servers.Length) { IsInMaintenance = service.Maintenance == true }),
+            service.Servers.Length) { IsInMaintenance = service.Maintenance == true, RequestLog = service.RequestLog }),
     ];
 
     /// <summary>The TCP port on which the instances of an HAProxy share their stick tables.</summary>

@@ -64,6 +64,8 @@ public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IRe
         },
         Mode = service.Mode ?? ServiceMode.Http, Persistence = service.Persistence ?? SessionPersistence.None,
         RedirectToHttps = service.RedirectToHttps ?? false, AcceptProxy = service.AcceptProxy ?? false,
+        StripPath = service.StripPath ?? false, ServerProtocol = service.ServerProtocol ?? ServerProtocol.Http1,
+        RequestLog = service.RequestLog ?? RequestLogMode.On,
     });
 
     // Raw lines can select a server by its name.
@@ -95,6 +97,9 @@ public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IRe
     // Raw frontend lines apply to all services on their port.
     private string? NeighbourLines(ServiceDefinition service) => all
         .Where(other => !other.FrontendLines.IsEmpty
-            && other.Listen.Select(HostPort.Parse).Intersect(service.Listen.Select(HostPort.Parse)).Any())
+            && Ports(other).Intersect(Ports(service)).Any())
         .Select(static other => $"shares a port with the raw frontend lines of service {other.Id}").FirstOrDefault();
+
+    private static IEnumerable<HostPort> Ports(ServiceDefinition service) => ServiceListener.Of(service)
+        .Where(static listener => listener.RedirectPort is null).Select(static listener => listener.Address);
 }

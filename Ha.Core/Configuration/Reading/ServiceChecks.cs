@@ -8,7 +8,10 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
 {
     private const int MaxRoutes = 10_000;
 
-    private readonly Dictionary<HostPort, ServiceListener> ports = [];
+    // The first user of each port, separately for passthrough, which can share a port with terminated TLS.
+    private readonly Dictionary<(HostPort Address, bool IsPassthrough), ServiceListener> ports = [];
+    private readonly Dictionary<(HostPort Address, string Host), ServiceListener> hosts = [];
+    private readonly List<ServiceListener> verifying = [];
     private readonly Dictionary<(HostPort Address, string Host, string Path), string> routes = [];
 
     public static void Run(ConfigurationDocument document, DocumentFindings findings)
@@ -59,20 +62,57 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
             findings.Error(at, $"{address.Host} is not a virtual IP of the cluster",
                 "add a builtin:vip resource for it, or use `ha-agent service add`, which creates one");
         }
-        else if (!ports.TryAdd(address, listener) && Describe(ports[address], listener) is { } use)
+        else if (listener.Addresses.All(port => CheckPort(at, port, listener)))
         {
-            findings.Error(at, $"service {Quote(ports[address].Service.Id)} uses {address} {use}",
-                "choose another port or virtual IP, or give the services the same settings");
+            CheckRoutes(at, listener);
+            if (listener is { IsTls: true, Service.ClientAuthorities: not null }) CheckAuthorities(at, listener);
         }
-        else CheckRoutes(at, listener);
+    }
+
+    private bool CheckPort(string at, HostPort port, ServiceListener listener)
+    {
+        if (ports.Count == MaxRoutes)
+        {
+            findings.Error(at, $"the services have more than {MaxRoutes} ports", "use shorter ranges");
+            return false;
+        }
+
+        foreach (var isPassthrough in (bool[])[false, true])
+        {
+            if (!ports.TryGetValue((port, isPassthrough), out var first) || Describe(first, listener) is not { } use)
+                continue;
+            findings.Error(at, $"service {Quote(first.Service.Id)} uses {port} {use}",
+                "choose another port or virtual IP, or give the services the same settings");
+            return false;
+        }
+
+        ports.TryAdd((port, listener.IsPassthrough), listener);
+        return true;
+    }
+
+    // A handshake verifies the client before its request selects the service.
+    private void CheckAuthorities(string at, ServiceListener listener)
+    {
+        if (verifying.Find(other => other.Address == listener.Address
+            && ClientVerification.Conflict(other.Service, listener.Service)) is { } rival)
+        {
+            findings.Error(at,
+                $"service {Quote(rival.Service.Id)} verifies clients of the same host name with other authorities",
+                "give the services different host names, or the same authorities");
+        }
+
+        verifying.Add(listener);
     }
 
     // How the first user of a port differs from another; null if they can share it.
     private string? Describe(ServiceListener first, ServiceListener other)
     {
         if (topology.HaproxyOf(first.Service) != topology.HaproxyOf(other.Service)) return "in another HAProxy";
-        if (first.Mode != other.Mode) return $"in the mode `{first.Mode.ToString().ToLowerInvariant()}`";
-        if (first.IsTls != other.IsTls) return first.IsTls ? "with TLS" : "without TLS";
+        if (first.IsRange || other.IsRange) return "already, and a port range cannot be shared";
+        var isSplitBySni = (first.IsPassthrough && other.IsTls) || (first.IsTls && other.IsPassthrough);
+        if (first.Mode != other.Mode && !isSplitBySni)
+            return $"in the mode `{first.Mode.ToString().ToLowerInvariant()}`";
+        if (first.IsTls != other.IsTls && !isSplitBySni) return first.IsTls ? "with TLS" : "without TLS";
         var acceptsProxy = first.Service.AcceptProxy == true;
         return acceptsProxy == (other.Service.AcceptProxy == true) ? null
             : $"{(acceptsProxy ? "with" : "without")} the PROXY protocol";
@@ -89,10 +129,13 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
                 return;
             }
 
-            var key = (listener.Address, route.Host, route.Path);
-            if (routes.TryAdd(key, listener.Service.Id)) continue;
+            // Passthrough takes a host name with all its paths.
+            hosts.TryAdd((listener.Address, route.Host), listener);
+            var (first, key) = (hosts[(listener.Address, route.Host)], (listener.Address, route.Host, route.Path));
+            if (first.IsPassthrough == listener.IsPassthrough && routes.TryAdd(key, listener.Service.Id)) continue;
             var traffic = route.IsDefault ? "all traffic" : Quote(route.Host + (route.HasPath ? route.Path : ""));
-            findings.Error(at, $"service {Quote(routes[key])} already gets {traffic} on {listener.Address}",
+            var owner = routes.GetValueOrDefault(key, first.Service.Id);
+            findings.Error(at, $"service {Quote(owner)} already gets {traffic} on {listener.Address}",
                 listener is { Mode: ServiceMode.Tcp, IsTls: false } ? "choose another port or virtual IP"
                     : "choose another host name, path or port");
             return;

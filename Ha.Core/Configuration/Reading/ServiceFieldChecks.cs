@@ -6,24 +6,35 @@ namespace Ha.Core.Configuration.Reading;
 /// <summary>Checks the fields of one service against each other. Empty texts have been reported already.</summary>
 internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition service, DocumentFindings findings)
 {
+    private const string PrefixAdvice = "use a prefix such as `/api`, without a wildcard or query";
+
     // Changing them would let HAProxy and a server disagree on where a message ends.
     private static readonly string[] FramingHeaders = ["Content-Length", "Transfer-Encoding"];
+    private static readonly string[] HeadersWithoutAddresses = [.. FramingHeaders, "Host", "Forwarded"];
+
+    private readonly List<ServiceListener> listeners = [.. ServiceListener.Of(service)];
 
     public void Run()
     {
         if (service.Listen.IsEmpty)
             Error("/listen", "the service listens nowhere", "add a virtual IP and port, such as `192.168.1.100:80`");
-        CheckEach("/listen", service.Listen, static text => HostPort.TryParse(text) is { IsName: false },
-            "a virtual IP with a port", "use the form `192.168.1.100:80` or `[fd00::100]:80`");
+        CheckEach("/listen", service.Listen, static text => ServiceListener.TryParse(text) is not null,
+            "a virtual IP with a port", "use the form `192.168.1.100:80` or `[fd00::100]:80`, or a range of at most "
+                + $"{ServiceListener.MaxRange} ports such as `192.168.1.100:5000-5010`");
         CheckEach("/hosts", service.Hosts, IsHost, "a valid host name",
             "use a name such as `shop.example.com`; a wildcard is a leading `*.`");
-        CheckEach("/paths", service.Paths, static path => path.AsSpan().IndexOfAny("?#*") < 0, "a path prefix",
-            "use a prefix such as `/api`, without a wildcard or query");
+        CheckEach("/paths", service.Paths, IsPrefix, "a path prefix", PrefixAdvice);
         CheckNetworks("/allow", service.Allow);
         CheckNetworks("/deny", service.Deny);
         CheckHeaders("/requestHeaders", service.RequestHeaders);
         CheckHeaders("/responseHeaders", service.ResponseHeaders);
         CheckMode();
+        CheckRanges();
+        CheckRedirect();
+        CheckRewrite();
+        CheckUsers();
+        CheckTlsSettings();
+        if (service.TrustedProxies is { } proxies) CheckProxies(proxies);
         CheckServers();
         if (service.Check is { } check && !findings.Has(pointer + "/check/type")) CheckHealthCheck(check);
         if (Encoding.UTF8.GetByteCount(service.MaintenancePage ?? "") > ServiceShapes.MaxPageBytes)
@@ -45,19 +56,115 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             ("/timeouts/tunnel", service.Timeouts?.Tunnel is not null),
             ("/requestHeaders", !service.RequestHeaders.IsEmpty),
             ("/responseHeaders", !service.ResponseHeaders.IsEmpty),
-            ("/maintenancePage", service.MaintenancePage is not null));
+            ("/maintenancePage", service.MaintenancePage is not null), ("/redirectTo", service.RedirectTo is not null),
+            ("/stripPath", service.StripPath == true), ("/addPath", service.AddPath is not null),
+            ("/serverProtocol", service.ServerProtocol is not null), ("/basicAuth", service.BasicAuth is not null),
+            ("/trustedProxies", service.TrustedProxies is not null), ("/hsts", service.Hsts is not null));
         if (service.Mode == ServiceMode.Passthrough)
             RejectSet("the mode `http` or `tcp`", ("/certificates", !service.Certificates.IsEmpty));
         else if (service.Certificates.IsEmpty && !service.Hosts.IsEmpty)
             Error("/hosts", "plain TCP carries no host name", "remove them, or use the mode `passthrough` for TLS");
     }
 
+    private void CheckRanges()
+    {
+        if (listeners.Find(static listener => listener.IsRange) is not { } range) return;
+        if (service.Mode != ServiceMode.Tcp)
+            Error(range.Field, "a port range requires the mode `tcp`", "choose that mode, or name one port");
+        // The PROXY protocol names the destination port, so a client could reach any port of the servers.
+        RejectSet("single ports", ("/acceptProxy", service.AcceptProxy == true));
+    }
+
+    private void CheckRedirect()
+    {
+        if (service.RedirectTo is null)
+        {
+            RejectSet("`redirectTo`", ("/redirectStatus", service.RedirectStatus is not null));
+            return;
+        }
+
+        if (service.RedirectStatus is not (null or 301 or 302 or 307 or 308))
+            Error("/redirectStatus", "this is not the status of a redirect", "use 301, 302, 307 or 308");
+        if (!service.Servers.IsEmpty)
+            Error("/servers", "a service that redirects has no servers", "remove them, or remove `redirectTo`");
+        RejectSet("servers instead of `redirectTo`", ("/addPath", service.AddPath is not null),
+            ("/serverProtocol", service.ServerProtocol is not null), ("/sendProxy", service.SendProxy is not null),
+            ("/requestHeaders", !service.RequestHeaders.IsEmpty),
+            ("/responseHeaders", !service.ResponseHeaders.IsEmpty));
+        if (RedirectTarget.TryParse(service.RedirectTo) is not { } target)
+        {
+            Error("/redirectTo", $"{Quote(service.RedirectTo)} is not a URL to redirect to",
+                "use the form `https://example.com` or `https://example.com/path`, without a query");
+        }
+        else if (service.StripPath != true && listeners.Exists(target.LeadsTo))
+            Error("/redirectTo", "the service would redirect to itself", "use a URL that another service serves");
+    }
+
+    private void CheckRewrite()
+    {
+        if (service is { StripPath: true, Paths.IsEmpty: true })
+            Error("/stripPath", "the service has no path prefix to remove", "add one to `paths`, or turn this off");
+        if (service.AddPath is { } prefix && !IsPrefix(prefix))
+            Error("/addPath", $"{Quote(prefix)} is not a path prefix", PrefixAdvice);
+    }
+
+    // No error quotes a password or a hash.
+    private void CheckUsers()
+    {
+        if (service.BasicAuth is not { Users: var users }) return;
+        if (users.IsEmpty) Error("/basicAuth/users", "no user could sign in", "add one, or remove `basicAuth`");
+        var names = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        foreach (var (index, user) in users.Index().Where(static entry => entry.Item.Name.Length > 0))
+        {
+            var at = Pointer.To("/basicAuth/users", index);
+            if (!names.Add(user.Name)) Error(at + "/name", $"duplicate user {Quote(user.Name)}", "remove it");
+            if (user.Password is not null)
+            {
+                Error(at + "/password", "the configuration stores no password",
+                    "use `passwordHash`, or set the password with `ha-agent service set` or the dashboard");
+            }
+            else if (user.PasswordHash is null) Error(at + "/password", "the user has no password", "enter one");
+            else if (user.PasswordHash != SecretParameters.Hidden && !PasswordHashes.IsValid(user.PasswordHash))
+            {
+                Error(at + "/passwordHash", "this is not a SHA-256, SHA-512, bcrypt or yescrypt hash of crypt(3)",
+                    "create one with `htpasswd -B` or `openssl passwd -6`, or set `password`");
+            }
+        }
+    }
+
+    private void CheckTlsSettings()
+    {
+        if (service.Certificates.IsEmpty)
+        {
+            RejectSet("a certificate", ("/hsts", service.Hsts is not null),
+                ("/clientAuthorities", service.ClientAuthorities is not null));
+        }
+
+        // Every user can read this field.
+        if (service.ClientAuthorities?.Contains("PRIVATE KEY", StringComparison.Ordinal) == true)
+            Error("/clientAuthorities", "the text contains a private key", "include only the certificates");
+        else if (service.ClientAuthorities?.Contains("-----BEGIN CERTIFICATE-----", StringComparison.Ordinal) == false)
+            Error("/clientAuthorities", "the text contains no certificate", "use the authorities' certificates as PEM");
+    }
+
+    private void CheckProxies(TrustedProxies proxies)
+    {
+        if (proxies.Networks.IsEmpty)
+            Error("/trustedProxies/networks", "no proxy is listed", "add their addresses, or remove `trustedProxies`");
+        CheckNetworks("/trustedProxies/networks", proxies.Networks);
+        if (HeadersWithoutAddresses.Contains(proxies.Header, StringComparer.OrdinalIgnoreCase))
+        {
+            Error("/trustedProxies/header", $"the header {Quote(proxies.Header!)} is not a list of addresses",
+                "use one such as `X-Forwarded-For`, `X-Real-IP` or `CF-Connecting-IP`");
+        }
+    }
+
     private void CheckServers()
     {
-        if (service is { Servers.IsEmpty: true, BackendLines.IsEmpty: true, Maintenance: not true })
+        if (service is { Servers.IsEmpty: true, BackendLines.IsEmpty: true, Maintenance: not true, RedirectTo: null })
             Error("/servers", "the service has no server", "add one, or turn on `maintenance`");
         var names = new HashSet<string>(StringComparer.Ordinal);
-        var own = service.Listen.Select(HostPort.TryParse).ToList();
+        var own = listeners.FindAll(static listener => listener.RedirectPort is null);
         foreach (var (index, server) in service.Servers.Index().Where(static entry => entry.Item.Address.Length > 0))
         {
             var at = Pointer.To("/servers", index);
@@ -68,8 +175,15 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
                 continue;
             }
 
-            if (own.Contains(address))
+            if (own.Exists(listener => listener.Covers(address)))
                 Error(at + "/address", "the service would forward to itself", "use the backend server's own address");
+            if (own.Exists(static listener => listener.IsRange)
+                && !own.Exists(listener => listener.Covers(listener.Address with { Port = address.Port })))
+            {
+                Error(at + "/address", "with a port range, each port leads to the same port of the servers",
+                    "name one of the service's ports, which the health check then uses");
+            }
+
             if (!names.Add(ProxyNames.Server(server)))
             {
                 Error(at + (server.Name is null ? "/address" : "/name"),
@@ -135,6 +249,8 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
     {
         if (!findings.IsFull && !findings.Has(pointer + field)) findings.Error(pointer + field, problem, advice);
     }
+
+    private static bool IsPrefix(string path) => path.AsSpan().IndexOfAny("?#*") < 0;
 
     private static bool IsHost(string text) =>
         HostPort.IsDnsName(text is ['*', '.', .. var domain] ? domain : text) || IpText.TryParseV4(text, out _);

@@ -39,6 +39,15 @@ internal static class ServiceShapes
         @"^[^\u0000]+$", MaxPageBytes,
         static text => text.Length > 0 && !text.Contains('\0', StringComparison.Ordinal));
 
+    private static readonly TextShape RedirectUrl = new("a URL to redirect to",
+        "use at most 512 ASCII characters, without spaces", "^[!-~]+$", 512,
+        static text => text.Length > 0 && text.All(static c => c is > ' ' and <= '~'));
+
+    private static readonly TextShape Authorities =
+        Page with { What = "PEM text", Advice = "use at most 32 KiB of certificates", MaxLength = 32 << 10 };
+
+    private static readonly TextShape HeaderName = Name("a valid header name", "._-", 100);
+
     private static readonly ObjectShape Server = new("serviceServer", "A backend server of a service",
     [
         Public("address", Endpoint, "Address or DNS name, with a port", required: true),
@@ -81,7 +90,7 @@ internal static class ServiceShapes
 
     private static readonly ListShape Headers = new(new ObjectShape("serviceHeader", "An HTTP header to set or remove",
     [
-        Public("name", Name("a valid header name", "._-", 100), "Name of the header", required: true),
+        Public("name", HeaderName, "Name of the header", required: true),
         new("value", Line, "Literal value", "the header is removed"),
     ]), 0, 32);
 
@@ -93,18 +102,36 @@ internal static class ServiceShapes
             "`10s`"),
     ]);
 
+    private static readonly ObjectShape User = new("serviceUser", "A user of a password-protected service",
+    [
+        Public("name", Name("a valid user name", "._@-", 64), "User name", required: true),
+        new("password", Line, "New password. Only a change of the service accepts it, and stores `passwordHash`"),
+        new("passwordHash", Line, "Hash of the password, as `htpasswd -B` or `openssl passwd -6` prints it"),
+    ]);
+
+    private static readonly ObjectShape BasicAuth = new("basicAuthentication", "The password protection of a service",
+        [new("users", new ListShape(User, 0, 200), "Users; at least one")]);
+
+    private static readonly ObjectShape Proxies = new("trustedProxies", "The proxies in front of a service",
+    [
+        Public("networks", new ListShape(Network, 0, 1000), "Addresses and networks of the proxies; at least one"),
+        Public("header", HeaderName, "Header in which they name the client", "`X-Forwarded-For`"),
+    ]);
+
     public static ObjectShape Service { get; } = new("service", "A service that HAProxy balances over backend servers",
     [
         Public("id", Id, "Unique service ID", required: true),
         Public("mode", EnumShape.Of<ServiceMode>(), "Protocol. `passthrough` routes TLS without decrypting it",
             "`http`"),
-        Public("listen", new ListShape(Endpoint, 0, 16), "Virtual IPs with ports; at least one"),
+        Public("listen", new ListShape(Endpoint, 0, 16),
+            "Virtual IPs with ports, or for `tcp` port ranges; at least one"),
         Public("hosts", new ListShape(Host, 0, 100), "Host names. `*.` matches one label", "all other names"),
         Public("paths", new ListShape(UrlPath, 0, 32), "Path prefixes, matched by whole segments", "all other paths"),
         Public("certificates", new ListShape(Name("a valid certificate name", "._-", 253), 0, 1000),
             "Managed certificates with which TLS is terminated", "no TLS"),
         Public("redirectToHttps", Flag, "Redirect from port 80 of the same addresses", "`false`"),
-        new("servers", new ListShape(Server, 0, 1000), "Backend servers; at least one, except in maintenance"),
+        new("servers", new ListShape(Server, 0, 1000),
+            "Backend servers; at least one, except in maintenance and for a redirect"),
         Public("balance", EnumShape.Of<BalanceMethod>(), "Method of choosing a server", "`roundRobin`"),
         new("check", Check, "Health check of the servers", "`tcp`"),
         Public("persistence", EnumShape.Of<SessionPersistence>(), "Method of keeping a client on its server", "`none`"),
@@ -121,6 +148,19 @@ internal static class ServiceShapes
         new("frontendLines", new ListShape(Line, 0, 100), "Raw HAProxy lines. They apply to all services on the port"),
         new("backendLines", new ListShape(Line, 0, 100), "Raw HAProxy lines for the backend"),
         Public("haproxy", Texts.Id, "ID of the `builtin:haproxy` resource", "the only one"),
+        Public("redirectTo", RedirectUrl, "URL to which clients are redirected, with their path and query"),
+        Public("redirectStatus", new NumberShape(301, 308), "Status of that redirect: 301, 302, 307 or 308", "`308`"),
+        Public("stripPath", Flag, "Remove the matching prefix of `paths` from each request", "`false`"),
+        Public("addPath", UrlPath, "Prefix to add to each request's path, after `stripPath`"),
+        Public("serverProtocol", EnumShape.Of<ServerProtocol>(), "HTTP version of the servers. gRPC needs `http2`",
+            "`http1`"),
+        new("basicAuth", BasicAuth, "Password protection"),
+        Public("clientAuthorities", Authorities, "PEM certificates of the authorities that issue client certificates",
+            "clients need no certificate"),
+        new("trustedProxies", Proxies, "Proxies whose forwarding headers name the client"),
+        Public("hsts", EnumShape.Of<HstsScope>(), "Names for which browsers must use HTTPS for one year", "none"),
+        Public("requestLog", EnumShape.Of<RequestLogMode>(), "What the request log keeps. `on` masks query strings",
+            "`on`"),
     ]);
 
     private static MemberShape Public(

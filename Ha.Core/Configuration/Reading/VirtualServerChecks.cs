@@ -46,9 +46,10 @@ internal sealed class VirtualServerChecks(ConfigurationDocument document, Docume
         if (!(service.Nodes.IsEmpty ? names.Nodes : service.Nodes)
             .All(node => used.Add((node, service.Address, service.Port ?? service.FirewallMark, protocol))))
             findings.Error(at, "an earlier virtual server gets the same traffic", "combine them, or use another port");
-        if (protocol == TransportProtocol.Tcp && document.Services.FirstOrDefault(other => other.Listen.Any(listen =>
-            HostPort.TryParse(listen) is { } port && port.Host == service.Address
-            && (service.Port == 0 || service.Port == port.Port))) is { } shadowed)
+        if (protocol == TransportProtocol.Tcp && document.Services.SelectMany(ServiceListener.Of)
+            .FirstOrDefault(other => other.RedirectPort is null && other.Address.Host == service.Address
+                && (service.Port == 0 || other.Covers(other.Address with { Port = service.Port ?? 0 })))
+            is { Service: var shadowed })
             findings.Error(at + "/port", $"service {Quote(shadowed.Id)} listens on this port", "use another port");
     }
 

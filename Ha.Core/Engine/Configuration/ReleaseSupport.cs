@@ -43,7 +43,7 @@ internal static class ReleaseSupport
             .Select(static check => $"health check {check.Id}"))
         .Concat(configuration.StallTolerance.Configured > TimeSpan.Zero ? ["stallTolerance"] : [])
         .Concat(configuration.EarlyTakeover.Delay > TimeSpan.Zero ? ["earlyTakeover"] : [])
-        .FirstOrDefault();
+        .FirstOrDefault() ?? configuration.LaterServiceSetting;
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch
     {

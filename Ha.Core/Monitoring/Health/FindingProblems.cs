@@ -26,7 +26,7 @@ internal static class FindingProblems
         var problem = Problems.Warning(finding.Resource, ClusterHealthMessages.HealthServiceFinding(finding.Sentence))
             .About(finding.Kind).On(finding.Node) with
         {
-            Remedy = finding.Remedy, Title = finding.Title, IsUrgent = finding.IsUrgent,
+            Remedy = finding.Remedy, RemedyCode = finding.Kind, Title = finding.Title, IsUrgent = finding.IsUrgent,
             Topic = finding.Kind switch
             {
                 ServiceFinding.ConfigurationConflict => "configuration",

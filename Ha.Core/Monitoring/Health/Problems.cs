@@ -21,6 +21,9 @@ internal static class Problems
     public static VerdictProblem On(this VerdictProblem problem, string node) =>
         (problem.Subject == node ? problem : problem.About(node)) with { Node = node };
 
+    public static VerdictProblem WithRemedy(this VerdictProblem problem, Message remedy) =>
+        problem with { Remedy = remedy.Text, RemedyCode = remedy.Code };
+
     public static VerdictProblem OfService(this VerdictProblem problem, string service) =>
         problem with { Service = service, Topic = TopicOf(service) };
 
@@ -38,5 +41,8 @@ internal static class Problems
     public static bool Is(this VerdictProblem problem, string entry) => problem.Code == Message.CodeOf(entry);
 
     private static VerdictProblem Of(VerdictLevel level, string subject, Message message, Message? remedy) =>
-        new(level, subject, message.Text, remedy?.Text) { Code = message.Code, Id = $"{message.Code}/{subject}" };
+        new(level, subject, message.Text, remedy?.Text)
+        {
+            Code = message.Code, RemedyCode = remedy?.Code, Id = $"{message.Code}/{subject}",
+        };
 }

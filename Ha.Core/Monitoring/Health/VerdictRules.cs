@@ -285,16 +285,17 @@ public static class VerdictRules
     ];
 
     private static VerdictProblem Remedied(VerdictProblem problem, ClusterSnapshot cluster, GroupSnapshot group) =>
-        group.NextTry is not null ? problem with { Remedy = RemedyFixBeforeRetry().Text }
+        group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())
         : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
-            is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby ? problem with
+            is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby
+            ? problem.WithRemedy(remedy) with
             {
-                Remedy = remedy.Text, Action = standby.Action, Target = standby.Action is null ? null : idle.Name,
+                Action = standby.Action, Target = standby.Action is null ? null : idle.Name,
             }
-            : OnlyWaits(group) ? problem with { Remedy = RemedyMeetCondition().Text }
-            : problem with
+            : OnlyWaits(group) ? problem.WithRemedy(RemedyMeetCondition())
+            : problem.WithRemedy(RemedyCleanUpAfterStatus(group.Id)) with
             {
-                Remedy = RemedyCleanUpAfterStatus(group.Id).Text, Action = VerdictAction.TryAgain, Target = group.Id,
+                Action = VerdictAction.TryAgain, Target = group.Id,
             };
 
     private static bool OnlyWaits(GroupSnapshot group)

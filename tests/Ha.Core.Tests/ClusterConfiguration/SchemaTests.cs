@@ -30,8 +30,15 @@ public class SchemaTests
               "requestHeaders": [ { "name": "A", "value": "b" } ], "responseHeaders": [ { "name": "Server" } ],
               "allow": [ "10.0.0.0/8" ], "deny": [ "10.0.0.9" ], "rateLimit": { "limit": 9, "period": "1min" },
               "maintenance": false, "maintenancePage": "<p>Back soon</p>",
-              "frontendLines": [ "maxconn 99" ], "backendLines": [ "retries 2" ]
+              "frontendLines": [ "maxconn 99" ], "backendLines": [ "retries 2" ],
+              "stripPath": true, "addPath": "/app", "serverProtocol": "http2", "hsts": "host", "requestLog": "full",
+              "clientAuthorities": "-----BEGIN CERTIFICATE-----",
+              "trustedProxies": { "networks": [ "10.1.0.0/16" ], "header": "X-Real-IP" },
+              "basicAuth": {
+                "users": [ { "name": "anna", "passwordHash": "$5$salt$0123456789012345678901234567890123456789012" } ]
+              }
             },
+            { "id": "old", "listen": [ "192.168.1.100:81" ], "redirectTo": "https://shop.test", "redirectStatus": 301 },
             {
               "id": "db", "mode": "tcp", "listen": [ "192.168.1.100:5432" ],
               "servers": [ { "address": "10.0.0.2:5432" } ], "check": { "type": "postgresql", "user": "check" }
@@ -74,7 +81,7 @@ public class SchemaTests
     {
         var compared = new HashSet<Type>();
         Compare(ConfigurationText.TypeInfo, Schema, compared);
-        Assert.Equal(37, compared.Count);
+        Assert.Equal(40, compared.Count);
     }
 
     [Fact]

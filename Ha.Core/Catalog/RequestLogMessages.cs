@@ -1,0 +1,42 @@
+namespace Ha.Core.Catalog;
+
+/// <summary>The texts of the request log.</summary>
+public static class RequestLogMessages
+{
+    /// <summary>One of HAProxy's termination codes, as a clause: who ended the request, and in which phase.</summary>
+    public static Message RequestEnded(string code) => code switch
+    {
+        "CR" or "cR" => Message.Of($"the client did not send a complete request"),
+        ['C', _] => Message.Of($"the client closed the connection"),
+        ['c', _] => Message.Of($"the client was idle for too long"),
+        "SC" => Message.Of($"no server was up, or the server refused the connection"),
+        "SH" => Message.Of($"the server closed the connection before it responded"),
+        ['S', _] => Message.Of($"the server closed the connection"),
+        "sC" => Message.Of($"the server did not accept the connection in time"),
+        "sH" => Message.Of($"the server did not respond in time"),
+        "sQ" => Message.Of($"no server was free in time"),
+        ['s', _] => Message.Of($"the server was idle for too long"),
+        "PH" or "PD" => Message.Of($"HAProxy rejected the server's response or the client's data as invalid"),
+        ['P', _] => Message.Of($"HAProxy rejected the request"),
+        ['L', _] => Message.Of($"HAProxy responded itself"),
+        ['R', _] => Message.Of($"HAProxy ran out of memory, sockets or source ports"),
+        ['D', _] => Message.Of($"HAProxy closed the connection because the server went down"),
+        ['U', _] => Message.Of($"HAProxy closed the connection to a backup server because another server came up"),
+        ['K', _] => Message.Of($"an administrator or the cluster closed the connection"),
+        _ => Message.Of($"HAProxy ended the request with the code {code}"),
+    };
+
+    public static Message RequestLogSampled(long skipped) =>
+        Message.Of($"The log is a sample: it left out {skipped} requests of all services in this period, because too "
+            + $"many arrived.");
+
+    public static Message RequestLogNodeSilent(string node) =>
+        Message.Of($"{node} does not respond, so its requests come from a copy that may be incomplete.");
+
+    public static Message RequestLogPortUnavailable(string node, int port, string error) =>
+        Message.Of($"{node} records no requests, because it cannot use UDP port {port} of 127.0.0.1: {error:text}. "
+            + $"Stop the process that uses the port.");
+
+    public static Message RequestLogStorageFailed(string node, string error) =>
+        Message.Of($"{node} cannot use the files of its request log: {error:text}. Check its disk.");
+}
