@@ -1,6 +1,7 @@
 using Ha.Agent.Commands;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Certificates;
 
-// The name it was called by decides: Heartbeat's commands are links to this program.
+// The name it was called by decides: Heartbeat's commands and the hooks of ACME orders are links to this program.
 var calledAs = Path.GetFileName(File.ReadAllText("/proc/self/cmdline").Split('\0')[0]);
-return HeartbeatNames.Run(calledAs, args, AgentPaths.Default) ?? CommandLine.Run(args);
+return AcmeHooks.Run(calledAs, args) ?? HeartbeatNames.Run(calledAs, args, AgentPaths.Default) ?? CommandLine.Run(args);

@@ -45,8 +45,8 @@ install_tools() {
     local names=()
     if selected agent end-to-end; then
         names+=(cluster-glue curl e2fsprogs etcd-server fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping
-            iputils-ping ipvsadm keepalived kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light openipmi
-            openssl procps psmisc python3 resource-agents snmp socat systemd util-linux)
+            iputils-ping ipvsadm keepalived kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light
+            openipmi openssl procps psmisc python3 python3-grpcio resource-agents snmp socat systemd util-linux)
     fi
     if selected packages; then
         # The last line is what package.sh needs: two builds side by side cannot both call apt.

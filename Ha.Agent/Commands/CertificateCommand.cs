@@ -21,6 +21,16 @@ internal sealed class CertificateCommand(RolloutClient client)
         HaJson.Default.DashboardCertificate,
         static selected => $"{selected.Name ?? "The dashboard and the API use each node's own certificate."}\n");
 
+    public int ListProviders(string? code) => client.Print(
+        client.Send(new CertificateRequestMessage { Action = CertificateAction.DnsProviders, Name = code }).DnsProviders
+            ?? throw new RequestFailedException("the agent's response has no DNS providers"),
+        HaJson.Default.ImmutableArrayDnsProvider,
+        providers => code is null ? string.Concat(providers.Select(static provider => $"{provider.Code}\n"))
+            : new StringBuilder().AppendTable(["VARIABLE", "KIND", "MEANING"],
+                from variable in providers[0].Fields
+                select new[] { variable.Name, variable.IsCredential ? "credential" : "optional", variable.Description })
+                .ToString());
+
     public int Change(CertificateAction action, string? name, CertificateSettings? settings = null) =>
         client.Follow(client.Send(new CertificateRequestMessage { Action = action, Name = name, Settings = settings }));
 
@@ -113,6 +123,7 @@ internal sealed class CertificateCommand(RolloutClient client)
             ("Used by", string.Join(' ', Users(certificate).DefaultIfEmpty("-"))),
             ("Authority", acme is null ? null : acme.Directory ?? "Let's Encrypt"), ("Contact", acme?.Email),
             ("Challenge", acme is null ? null : ValueText.Of(acme.Challenge)), ("DNS provider", acme?.DnsProvider),
+            ("EAB key ID", acme?.EabKeyId),
             ("Next order", certificate.NextOrder is { } next ? Time(next) : null), ("Problem", certificate.Problem),
             ("Warning", Warning(certificate)),
         ];

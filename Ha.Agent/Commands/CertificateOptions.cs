@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 
@@ -9,7 +8,7 @@ namespace Ha.Agent.Commands;
 internal sealed class CertificateOptions
 {
     private readonly Option<string[]> files =
-        Valued<string[]>("--file", "FILE", "Upload PEM files in any order, or one PKCS#12 file; repeatable");
+        Valued<string[]>("--file", "FILE", "Upload PEM, DER or PKCS#7 files, or one PKCS#12 file; repeatable");
 
     private readonly Option<string?> passwordFile =
         Valued("--password-file", "FILE", "Read the upload's password from this file. Default: prompt if needed");
@@ -29,8 +28,14 @@ internal sealed class CertificateOptions
     private readonly Option<string?> authority =
         Valued("--acme-ca", "FILE", "Trust the ACME directory's URL by this PEM certificate");
 
+    private readonly Option<string?> eabKeyId =
+        Valued("--eab-key-id", "ID", "Bind the ACME account to this external account of the authority");
+
+    private readonly Option<string?> eabKeyFile =
+        Valued("--eab-key-file", "FILE", "Read that account's MAC key from this file. Default: prompt");
+
     private readonly Option<string?> dns =
-        Valued("--dns", "PROVIDER", "Use DNS-01 with this provider of lego. Default: HTTP-01");
+        Valued("--dns", "PROVIDER", "Use DNS-01 with one of 'certificate providers'. Default: HTTP-01");
 
     private readonly Option<string?> credentials =
         Valued("--dns-credentials", "FILE", "Read the provider's NAME=VALUE lines from this file. Default: prompt");
@@ -43,7 +48,7 @@ internal sealed class CertificateOptions
 
     public Option[] All => [files, passwordFile, selfSigned, acme, domains, .. OfAcme, .. OfDns];
 
-    private Option[] OfAcme => [email, acceptTerms, url, authority, dns];
+    private Option[] OfAcme => [email, acceptTerms, url, authority, eabKeyId, eabKeyFile, dns];
 
     private Option[] OfDns => [credentials, resolvers, skipPropagation];
 
@@ -55,6 +60,7 @@ internal sealed class CertificateOptions
         Require(line, [passwordFile], files);
         Require(line, OfAcme, acme);
         Require(line, OfDns, dns);
+        Require(line, [eabKeyFile], eabKeyId);
         Require(line, [selfSigned, acme], domains);
         Require(line, [acme], email);
         Require(line, [acme], acceptTerms);
@@ -89,23 +95,14 @@ internal sealed class CertificateOptions
         return variables.ToImmutable();
     }
 
-    /// <summary>Reads PEM files or one PKCS#12 file.</summary>
-    public static CertificateSettings Upload(params string[] paths)
-    {
-        var contents = paths.Select(CommandInput.Read).ToList();
-        var texts = contents.ConvertAll(static content => Encoding.UTF8.GetString(content).TrimStart('\uFEFF'));
-        if (texts.TrueForAll(static text => text.Contains("-----BEGIN ", StringComparison.Ordinal)))
-            return new() { Source = CertificateSource.Upload, Pem = string.Join('\n', texts) };
-        return contents is [var only] ? new() { Source = CertificateSource.Upload, Pkcs12 = only }
-            : throw UsageError(paths.Zip(contents.Select(UnsupportedFormats.OfFile))
-                .Where(static file => file.Second is not null).Select(static file => $"{file.First}: {file.Second}")
-                .FirstOrDefault("several files must all be PEM; pass a PKCS#12 file alone"));
-    }
+    public static CertificateSettings Upload(params string[] paths) =>
+        CertificateSettings.OfFiles(paths.Select(CommandInput.Read));
 
     private static CertificateSettings WithPassword(CertificateSettings upload, string? file)
     {
         if (file is not null) return upload with { Password = CommandInput.ReadText(file).Split('\r', '\n')[0] };
-        var mayBeEncrypted = upload.Pem?.Contains("ENCRYPTED", StringComparison.Ordinal) ?? true;
+        var mayBeEncrypted = upload is not { Pkcs12: null, Der: null }
+            || upload.Pem!.Contains("ENCRYPTED", StringComparison.Ordinal);
         return mayBeEncrypted && !Console.IsInputRedirected
             ? upload with { Password = CommandInput.PromptSecret("Password: ") } : upload;
     }
@@ -119,11 +116,15 @@ internal sealed class CertificateOptions
             ? CommandInput.ReadText(file).Split('\n')
             : Has(line, dns) && !Console.IsInputRedirected ? PromptCredentials() : []),
         DnsResolvers = [.. line.GetValue(resolvers) ?? []], SkipPropagationCheck = line.GetValue(skipPropagation),
+        EabKeyId = line.GetValue(eabKeyId),
+        EabMacKey = line.GetValue(eabKeyFile) is { } key ? CommandInput.ReadText(key).Trim()
+            : Has(line, eabKeyId) && !Console.IsInputRedirected ? CommandInput.PromptSecret("MAC key: ") : null,
     };
 
     private static IEnumerable<string> PromptCredentials()
     {
-        Console.Error.WriteLine("Enter the variables that 'lego dnshelp -c PROVIDER' lists, then an empty line.");
+        Console.Error.WriteLine(
+            "Enter the variables that 'ha-agent certificate providers PROVIDER' lists, then an empty line.");
         while (CommandInput.PromptSecret("NAME=VALUE (hidden): ") is { Length: > 0 } line) yield return line;
     }
 

@@ -11,6 +11,7 @@ internal static class CertificateVerbs
     {
         var name = Required("NAME", "Name by which services refer to the certificate");
         var source = new CertificateOptions();
+        var provider = Optional("PROVIDER", "Provider whose variables to list");
         var replace = Flag("--replace", "Replace a certificate that has this name");
         var files = new Argument<string[]>("FILE...")
         {
@@ -41,6 +42,8 @@ internal static class CertificateVerbs
                 (certificates, line) => certificates.Change(CertificateAction.Remove, line.GetRequiredValue(name)),
                 [.. RolloutOptions, name]),
             SelectDashboardCertificate(),
+            CertificateVerb("providers", "List the DNS providers that this node can use, or the variables of one",
+                (certificates, line) => certificates.ListProviders(line.GetValue(provider)), AsJson, provider),
         ]);
     }
 

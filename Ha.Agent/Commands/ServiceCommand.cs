@@ -79,7 +79,7 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
     private ImmutableArray<ServiceStatus> All() => client.Send(new ServiceRequest { Action = ServiceAction.List })
         .Services ?? throw new RequestFailedException("the agent's response has no services");
 
-    private ServiceStatus Find(string id) => All().FirstOrDefault(status => status.Service.Id == id)
+    public ServiceStatus Find(string id) => All().FirstOrDefault(status => status.Service.Id == id)
         ?? throw new CommandException($"there is no service {id}; see 'ha-agent service list'", ExitCode.Refused);
 
     private string Describe(ServicePreview preview) => new StringBuilder()
@@ -105,7 +105,8 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
         service.Id + (service.Maintenance == true ? " (maintenance)" : ""),
         ValueText.Of(service.Mode ?? ServiceMode.Http), ValueText.Some(service.Listen),
         ValueText.Some([.. service.Hosts, .. service.Paths]),
-        ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
+        service.RedirectTo is { } url ? $"redirect to {url}"
+            : ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
         ValueText.Some(service.Certificates), ValueText.Of(health?.State ?? ServiceState.Unknown),
     ];
 }

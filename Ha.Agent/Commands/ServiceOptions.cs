@@ -17,7 +17,9 @@ internal sealed class ServiceOptions
     public ServiceOptions()
     {
         AddRouting();
+        AddRewriting();
         AddBackend();
+        AddClients();
         AddAccess();
         Unset.AcceptOnlyFromAmong([.. settings.Select(static setting => setting.Name)]);
     }
@@ -61,9 +63,26 @@ internal sealed class ServiceOptions
             });
     }
 
+    /// <summary>Reads the lines of a password file. An error never quotes a line.</summary>
+    public static ImmutableArray<ServiceUser> ParseUsers(string text) =>
+    [
+        .. text.Split('\n').Select(static line => line.TrimEnd('\r')).Index()
+            .Where(static line => line.Item.Trim() is not ("" or ['#', ..]))
+            .Select(static line => line.Item.Split(':', 2) switch
+            {
+                // The agent rejects the kinds that HAProxy cannot verify, such as $apr1$.
+                [var name, ['{', 'S', 'H', 'A', '}', ..] hash] => new ServiceUser { Name = name, PasswordHash = hash },
+                [var name, ['$', ..] hash] when hash.AsSpan().Count('$') >= 3 =>
+                    new ServiceUser { Name = name, PasswordHash = hash.Trim() },
+                [var name, var password] => new ServiceUser { Name = name, Password = password },
+                _ => throw UsageError($"line {line.Index + 1} of the password file is not NAME:PASSWORD"),
+            }),
+    ];
+
     private void AddRouting()
     {
-        AddList("listen", "IP:PORT", "Accept clients here; a new address becomes a virtual IP",
+        AddList("listen", "IP:PORT",
+            "Accept clients here, or with tcp on IP:FIRST-LAST; a new address becomes a virtual IP",
             static (service, values) => service with { Listen = values });
         AddList("server", "SERVER", $"Use this backend server: {ServerSyntax}",
             static (service, values) => service with { Servers = [.. values.Select(ParseServer)] });
@@ -78,8 +97,52 @@ internal sealed class ServiceOptions
             static (service, value) => service with { RedirectToHttps = value });
     }
 
+    private void AddRewriting()
+    {
+        AddValue("redirect-to", "URL", "Redirect to this URL, with the path and query, instead of using servers",
+            static (service, url) => service with
+            {
+                RedirectTo = url, RedirectStatus = url is null ? null : service.RedirectStatus,
+            });
+        AddValue("redirect-status", "STATUS", "Redirect with this status. Default: 308. Values: 301, 302, 307, 308",
+                static (service, value) => service with { RedirectStatus = value is null ? null : int.Parse(value) })
+            .AcceptOnlyFromAmong("301", "302", "307", "308");
+        settings.Add(new("strip-path", Flag("--strip-path", "Remove the matching --path prefix from each request"),
+            static (service, values) =>
+                service with { StripPath = values is [var word] && bool.Parse(word) ? true : null }));
+        AddValue("add-path", "PREFIX", "Add this prefix to each request's path",
+            static (service, value) => service with { AddPath = value });
+    }
+
+    private void AddClients()
+    {
+        AddValue("basic-auth", "FILE", "Require a password; each line is NAME:PASSWORD, or NAME:HASH from htpasswd -B",
+            static (service, file) => service with
+            {
+                BasicAuth = file is null ? null : new() { Users = ParseUsers(CommandInput.ReadText(file)) },
+            });
+        AddValue("client-ca", "FILE", "Require a client certificate from an authority in this PEM file",
+            static (service, file) =>
+                service with { ClientAuthorities = file is null ? null : CommandInput.ReadText(file) });
+        AddList("trusted-proxy", "NETWORK", "Take the client's address from the headers of these proxies",
+            static (service, values) => service with
+            {
+                TrustedProxies = values.IsEmpty ? null : (service.TrustedProxies ?? new()) with { Networks = values },
+            });
+        AddValue("trusted-proxy-header", "NAME", "Read that address from this header. Default: X-Forwarded-For",
+            static (service, value) =>
+                service.TrustedProxies is { } known ? service with { TrustedProxies = known with { Header = value } }
+                : value is null ? service : throw UsageError("--trusted-proxy-header needs --trusted-proxy"));
+        AddChoice<HstsScope>("hsts", "Tell browsers to use only HTTPS, for one year",
+            static (service, value) => service with { Hsts = value });
+        AddChoice<RequestLogMode>("request-log", "Record requests; full keeps their query strings. Default: on",
+            static (service, value) => service with { RequestLog = value == RequestLogMode.On ? null : value });
+    }
+
     private void AddBackend()
     {
+        AddChoice<ServerProtocol>("server-protocol", "Speak this to the servers; gRPC needs http2. Default: http1",
+            static (service, value) => service with { ServerProtocol = value == ServerProtocol.Http1 ? null : value });
         AddChoice<BalanceMethod>("balance", "Choose servers by this method. Default: roundRobin",
             static (service, value) => service with { Balance = value });
         AddChoice<SessionPersistence>("persistence", "Keep each client on its server. Default: none",
@@ -160,7 +223,8 @@ internal sealed class ServiceOptions
             : throw new CommandException($"'{text}' is not a rate limit: use the form 100/10s", ExitCode.Usage);
 
     private static ImmutableArray<string> Values(ParseResult line, Option option) =>
-        [.. line.GetResult(option)?.Tokens.Select(static token => token.Value) ?? []];
+        option is Option<bool> flag ? line.GetResult(flag) is { Implicit: false } ? [$"{line.GetValue(flag)}"] : []
+        : [.. line.GetResult(option)?.Tokens.Select(static token => token.Value) ?? []];
 
     // Without values, Set clears the field.
     private sealed record Setting(

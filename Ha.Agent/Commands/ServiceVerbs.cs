@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
@@ -11,7 +12,10 @@ internal static class ServiceVerbs
     {
         var name = Required("NAME", "Name of the service");
         return Family("service", "Define the services that HAProxy balances",
-            [.. DefiningServices(name), .. ChangingServices(name), .. ReadingServices(name)]);
+        [
+            .. DefiningServices(name), .. ChangingServices(name), .. Deploying(name), .. ReadingServices(name),
+            Log(name),
+        ]);
     }
 
     private static IEnumerable<Command> DefiningServices(Argument<string> name)
@@ -59,6 +63,48 @@ internal static class ServiceVerbs
             [DryRun, .. RolloutOptions, name, removed]);
         yield return ServiceVerb("remove", "Remove a service",
             (services, line) => services.Remove(line.GetRequiredValue(name)), [DryRun, .. RolloutOptions, name]);
+    }
+
+    private static IEnumerable<Command> Deploying(Argument<string> name)
+    {
+        var server = Required("SERVER", "Address or name of the server");
+        var force = Flag("--force", "Drain the server even if no other one is up");
+        yield return Verb("drain", "Stop new traffic to a server; --wait disables it and returns when it is idle",
+            (paths, line) => Deployment(paths, line).Drain(line.GetValue(force)),
+            force, Reason, Wait, WaitTimeout, name, server);
+        yield return Verb("enable", "Return a server to service; --wait does so only after its health checks pass",
+            (paths, line) => Deployment(paths, line).Enable(), Reason, Wait, WaitTimeout, name, server);
+
+        ServerDeployment Deployment(AgentPaths paths, ParseResult line) => new(paths,
+            new ServiceCommand(Client(paths, line), dryRun: false).Find(line.GetRequiredValue(name)),
+            line.GetRequiredValue(server), line.GetValue(Reason) ?? "", Limit(line));
+    }
+
+    private static Command Log(Argument<string> name)
+    {
+        var follow = Flag("--follow", "Keep printing new requests");
+        var limit = Integer("--limit", "N", $"Print the newest N requests, at most {RequestLogQuery.MaxLimit}",
+            RequestLogQuery.DefaultLimit, min: 1);
+        var search = Valued("--search", "TEXT", "Print only requests with this text in client, host, path or server");
+        var status = Valued("--status", "STATUS", "Print only this status or class, such as 404 or 5xx");
+        var server = Valued("--server", "SERVER", "Print only the requests of this server");
+        var failed = Flag("--failed", "Print only requests with a status from 500, or with an abnormal end");
+        return Verb("log", "Print a service's requests, from all nodes", (paths, line) =>
+        {
+            var service = new ServiceCommand(new(paths.RuntimeDirectory, Console.Out, Console.Error), dryRun: false)
+                .Find(line.GetRequiredValue(name));
+            var query = new RequestLogQuery
+            {
+                Service = service.Service.Id, Text = line.GetValue(search), OnlyFailed = line.GetValue(failed),
+                Server = line.GetValue(server) is { } given ? ServerDeployment.NameOf(service, given) ?? given : null,
+                Status = line.GetValue(status) is not { } word ? null : StatusRange.TryParse(word)
+                    ?? throw UsageError($"'{word}' is not a status: use a number such as 404, or a class such as 5xx"),
+                Limit = line.GetValue(limit) <= RequestLogQuery.MaxLimit ? line.GetValue(limit)
+                    : throw UsageError($"--limit must be at most {RequestLogQuery.MaxLimit}"),
+            };
+            return new RequestLogCommand(paths, line.GetValue(AsJson))
+                .Run(service.Service, query, line.GetValue(follow));
+        }, follow, limit, search, status, server, failed, AsJson, name);
     }
 
     private static IEnumerable<Command> ReadingServices(Argument<string> name)

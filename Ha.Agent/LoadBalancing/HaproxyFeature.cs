@@ -64,6 +64,8 @@ internal sealed class HaproxyFeature : Feature
         routes.OnBlockingRequest(ControlMethod.HaproxyTexts, call =>
             call.Reply with { HaproxyTexts = [.. Instances.All.Select(static haproxy => haproxy.ReadTexts())] });
         routes.OnBlockingRequest(ControlMethod.HaproxyReload, Reload);
+        routes.OnMessage(
+            PeerTopics.ServerStateRequest, new ServerStateResponder(Instances, agent.Inputs.SendToPeers).Receive);
         routes.OnRequestAsync(ControlMethod.Counters, async call => call.Reply with
         {
             Counters = new(await Instances.Counters.ReadAsync(StatusTimeout, call.Cancellation),

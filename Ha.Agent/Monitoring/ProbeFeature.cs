@@ -18,9 +18,14 @@ internal sealed class ProbeFeature : Feature
     public ProbeFeature(AgentContext agent, FeatureSet features, HaproxyFeature haproxy, DuplicateDetector duplicates)
     {
         var stoppedUnits = new StoppedUnits(haproxy.Systemd);
+        var firstFrontend = new FirstFrontend(agent.Paths.StateDirectory);
         var ports = new PortSearch(haproxy.NewClientRequests(), new ResourceProcesses(agent.Environment).Owns);
         var sources = new ServiceSources(haproxy.Instances.Status, id => haproxy.TurnOf(id) == HaproxyTurn.Serves,
-            cluster => [.. stoppedUnits.Find(agent.Configuration, cluster), .. features.FindProblems()],
+            (cluster, haproxies) =>
+            [
+                .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),
+                .. features.FindProblems(),
+            ],
             new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost));
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);
         observations = new(agent.Publication, duplicates, agent.Inputs.TryPost, agent.Reports.Warn);

@@ -19,14 +19,11 @@ internal sealed class ControlFeature(AgentContext agent, ControlAccess access, E
     {
         // The engine's effect arrives here only if no feature owns the topic.
         routes.OnEffect<SideMessageReceived>(message =>
-        {
-            messages.Add(new PeerMessage(message.Topic, message.Text) { Node = message.Peer });
-            agent.Publication.Announce();
-        });
+            Deliver(new PeerMessage(message.Topic, message.Text) { Node = message.Peer }));
         routes.OnRequest(ControlMethod.SendToPeers, call =>
             call.Request.Message is not { Topic: not null, Text: not null } message
                 ? call.Fail("method 'tell' requires the field 'message' with 'topic' and 'text'")
-                : call.Reply with { Error = agent.Inputs.SendToPeers(message) });
+                : call.Reply with { Error = Send(message) });
     }
 
     public override void Start()
@@ -48,4 +45,19 @@ internal sealed class ControlFeature(AgentContext agent, ControlAccess access, E
     }
 
     public override void Dispose() => Close();
+
+    // The command line reaches this node's API in the same way as those of the other nodes.
+    private string? Send(PeerMessage message)
+    {
+        if (message.Node != agent.Node || PeerTopics.Find(message.Topic) is not { Owner: TopicOwner.Api } topic
+            || message.Text.Length > topic.MaxLength) return agent.Inputs.SendToPeers(message);
+        Deliver(message);
+        return null;
+    }
+
+    private void Deliver(PeerMessage message)
+    {
+        messages.Add(message);
+        agent.Publication.Announce();
+    }
 }

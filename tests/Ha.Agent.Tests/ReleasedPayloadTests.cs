@@ -37,6 +37,8 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.ServiceFindings] = HaJson.Default.ImmutableArrayServiceFinding,
             [PeerTopics.DuplicateAddresses] = HaJson.Default.ImmutableArrayDuplicateAddress,
             [PeerTopics.AlertSenders] = HaJson.Default.ImmutableArrayAlertSender,
+            [PeerTopics.ServerStateRequest] = HaJson.Default.ServerStateRequest,
+            [PeerTopics.ServerStateResponse] = HaJson.Default.ServerStateResponse,
         };
 
     [Fact]

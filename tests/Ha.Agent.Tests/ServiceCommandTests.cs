@@ -25,6 +25,24 @@ public sealed class ServiceCommandTests
     };
 
     [Fact]
+    public async Task RoutingAndAccessOptions_SetTheirFields()
+    {
+        await using var agent = new ScriptedAgent(Succeeded);
+
+        Assert.Equal(0, agent.Run("service add shop --strip-path --add-path /app --server-protocol http2 --hsts host "
+            + "--redirect-to https://a.test --redirect-status 301 --trusted-proxy 10.0.0.0/8 --trusted-proxy-header A "
+            + "--request-log full --basic-auth -", input: "echo anna:secret").Code);
+
+        AssertSent(agent, null, new()
+        {
+            Id = "shop", StripPath = true, AddPath = "/app", ServerProtocol = ServerProtocol.Http2,
+            Hsts = HstsScope.Host, RedirectTo = "https://a.test", RedirectStatus = 301,
+            TrustedProxies = new() { Networks = ["10.0.0.0/8"], Header = "A" }, RequestLog = RequestLogMode.Full,
+            BasicAuth = new() { Users = [new() { Name = "anna", Password = "secret" }] },
+        });
+    }
+
+    [Fact]
     public async Task Options_OverrideTheTemplate()
     {
         await using var agent = new ScriptedAgent(Succeeded);

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
@@ -146,7 +147,8 @@ public sealed class ServiceWatchTests : IDisposable
             {
                 probes++;
                 return Haproxies;
-            }, static _ => true, static _ => [], new ProbePlanner(() => Configuration, ports, Post));
+            }, static _ => true, static (_, haproxies) => [.. haproxies.SelectMany(HaproxyFindings.Of)],
+                new ProbePlanner(() => Configuration, ports, Post));
             watch = new ServiceWatch(publication, sources, Post, new Shortages(name, static _ => true),
                 Warnings.Enqueue, TimeSpan.FromMilliseconds(10));
             publication.Complete = watch.Complete;

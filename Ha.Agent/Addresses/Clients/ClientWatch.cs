@@ -340,11 +340,9 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         }
     }
 
-    // A serial link lacks the bandwidth.
     private static bool AnyListens(ClusterSnapshot cluster) => cluster.Nodes.Any(static node =>
         node is { IsLocal: false, Product: NodeProduct.HaAppliance }
-        && node.Links.Any(static link => link.State is LinkState.Up or LinkState.Late
-            && !link.Medium.StartsWith("serial", StringComparison.Ordinal)));
+        && node.Links.Any(static link => link.State is LinkState.Up or LinkState.Late && !link.IsSerial()));
 
     private void SendQueued(MonotonicTime now)
     {

@@ -14,11 +14,11 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
     private static readonly string[] SkippedEndings =
     [
         ".lock", ".new", ".db-shm", ".db-journal", ".db" + DatabaseCopy.LogSuffix, "/api-certificates.json",
-        "/" + AgentPaths.HandedOverFile, "/" + ArchiveProcess.DirectoryName,
+        "/" + AgentPaths.HandedOverFile, "/" + ArchiveProcess.DirectoryName, "/" + AgentPaths.NewClusterFile,
         // Its observations would be outdated at a restore. ha-api's archive has the incidents.
         "/" + IncidentFile.Name,
-        // Up to 500 MB, and no part of the configuration.
-        "/api/statistics.db",
+        // Hundreds of megabytes, and no part of the configuration.
+        "/api/statistics.db", "/api/requests",
     ];
 
     /// <param name="serviceFiles">Absolute paths of further files and directories.</param>

@@ -24,6 +24,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var reading = Write(document, peers, request.Fast);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
         NodeStart.HandOver(reading, paths, runsOn: true);
+        NodeStart.MarkAsNew(paths);
         if (NodeStart.Start(paths))
         {
             var served = string.Join(", ", addresses);

@@ -1,5 +1,6 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
@@ -51,6 +52,13 @@ internal static class NodeStart
     public static List<ResourceDefinition> Resources(BootstrapReading reading, AgentPaths paths) =>
         [.. (ConfigurationFiles.Read(paths.StateDirectory, reading.Configuration!, TimeProvider.System).Active?.Groups
             ?? []).SelectMany(static group => group.Resources)];
+
+    /// <summary>Marks the node as new, so that an HAProxy without a frontend raises no warning yet.</summary>
+    public static void MarkAsNew(AgentPaths paths)
+    {
+        ControlAccess.OfThisMachine().CreateDirectory(paths.StateDirectory);
+        new FirstFrontend(paths.StateDirectory).Await();
+    }
 
     /// <summary>Prints what the operator must do next if an HAProxy has no frontend.</summary>
     public static void NameNextStep(ConfigurationDocument document)

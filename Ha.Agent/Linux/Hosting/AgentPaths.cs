@@ -10,6 +10,9 @@ internal sealed record AgentPaths(string ConfigDirectory, string StateDirectory,
     /// <summary>File with the units that the host has handed over, for the removal of the package.</summary>
     public const string HandedOverFile = "handed-over";
 
+    /// <summary>An empty file that exists from setup until this node's HAProxy has had a frontend.</summary>
+    public const string NewClusterFile = "awaits-frontend";
+
     public const string DefaultConfigDirectory = "/etc/ha.d";
     public const string DefaultStateDirectory = "/var/lib/ha-appliance";
     public const string DefaultRuntimeDirectory = "/run/ha-appliance";

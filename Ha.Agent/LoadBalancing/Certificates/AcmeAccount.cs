@@ -15,14 +15,23 @@ internal sealed class AcmeAccount(string keyPem)
     }
 
     /// <summary>The hash of the public key (RFC 7638), which is part of every response to a challenge.</summary>
-    public string Thumbprint()
+    public string Thumbprint() => Base64Url.EncodeToString(SHA256.HashData(Encoding.ASCII.GetBytes(PublicKey())));
+
+    /// <summary>The public key as canonical JSON.</summary>
+    public string PublicKey()
     {
         using var key = ECDsa.Create();
         key.ImportFromPem(keyPem);
         var point = key.ExportParameters(includePrivateParameters: false).Q;
         var (x, y) = (Base64Url.EncodeToString(point.X), Base64Url.EncodeToString(point.Y));
-        return Base64Url.EncodeToString(
-            SHA256.HashData(Encoding.ASCII.GetBytes($$"""{"crv":"P-256","kty":"EC","x":"{{x}}","y":"{{y}}"}""")));
+        return $$"""{"crv":"P-256","kty":"EC","x":"{{x}}","y":"{{y}}"}""";
+    }
+
+    public byte[] Sign(byte[] data)
+    {
+        using var key = ECDsa.Create();
+        key.ImportFromPem(keyPem);
+        return key.SignData(data, HashAlgorithmName.SHA256);
     }
 
     /// <summary>The HAProxy rule with which a user's own frontend responds to HTTP-01 challenges.</summary>

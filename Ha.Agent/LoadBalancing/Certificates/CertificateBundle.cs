@@ -15,11 +15,12 @@ internal static class CertificateBundle
     private const int InvalidPassword = unchecked((int)0x80070056);
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromHours(1);
 
-    /// <summary>From PEM blocks in any order.</summary>
-    public static string FromPem(string text, string? password, DateTimeOffset now) =>
-        Assemble("/pem", text.Length, now, certificates =>
+    /// <summary>From PEM blocks and DER files, in any order.</summary>
+    public static string FromPem(
+        string text, string? password, DateTimeOffset now, params ImmutableArray<byte[]> der) =>
+        Assemble("/pem", text.Length + der.Sum(static file => file?.Length ?? 0), now, certificates =>
         {
-            var blocks = PemBlock.Parse(text);
+            var blocks = PemBlock.Parse(text).Concat(der.Select(DerFiles.ToBlock)).SelectMany(DerFiles.Unpack).ToList();
             foreach (var block in blocks.Where(static block => block.Label == "CERTIFICATE"))
                 certificates.Add(X509CertificateLoader.LoadCertificate(block.Data));
             if (certificates.Count == 0)

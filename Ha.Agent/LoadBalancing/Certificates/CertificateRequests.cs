@@ -21,6 +21,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             if (message.Action == CertificateAction.List) return reply with { Certificates = List() };
             if (message.Action == CertificateAction.Preview)
                 return reply with { CertificatePreview = Preview(message) };
+            if (message.Action == CertificateAction.DnsProviders)
+                return reply with { DnsProviders = LegoProviders.Describe(RequireLego(), message.Name) };
             var result = sources.Submit(Edit(message).ToChange(sources.Blobs, actor, message.Reason ?? ""));
             return reply with { Rollout = result.Rollout, Rejection = result.Rejection };
         }
@@ -50,7 +52,7 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 NotBefore = facts.NotBefore, NotAfter = facts.NotAfter, Fingerprint = facts.Fingerprint,
                 LacksChain = facts.LacksIssuer,
                 Services = [.. users[stored.Name]], IsDashboard = inventory.Dashboard?.Name == stored.Name,
-                Acme = acme is null ? null : acme.Settings with { DnsCredentials = [] },
+                Acme = acme is null ? null : acme.Settings with { DnsCredentials = [], EabMacKey = null },
                 IsOrdering = next <= now, NextOrder = next, Problem = problem,
             };
         })];
@@ -62,7 +64,7 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         var warning = message.Settings switch
         {
             { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
-                when sources.FindLego() is { } lego && LegoProviders.Lacks(lego, provider) =>
+                when sources.FindLego() is { } lego && !LegoProviders.IsUsable(lego, provider) =>
                 CertificateMessages.CertificateProviderMissing(sources.Node, provider),
             { Source: CertificateSource.Upload } when CertificateFacts
                 .Parse(Encoding.ASCII.GetBytes(edits.PemOf(SettingsValidation.Name(message.Name))!)).LacksIssuer =>
@@ -74,10 +76,17 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
 
     private string Uploaded(CertificateSettings? settings) => settings switch
     {
-        { Pem: { Length: > 0 } pem, Pkcs12: null or [] } => CertificateBundle.FromPem(pem, settings.Password, Now),
-        { Pem: null or "", Pkcs12: { Length: > 0 } file } => CertificateBundle.FromPkcs12(file, settings.Password, Now),
-        _ => throw new CertificateException("/pem", "an upload needs either PEM text or a PKCS#12 file"),
+        { Pkcs12: null or [] } and ({ Pem.Length: > 0 } or { Der.Length: > 0 }) =>
+            CertificateBundle.FromPem(settings.Pem ?? "", settings.Password, Now, settings.Der ?? []),
+        { Pem: null or "", Der: null or [], Pkcs12: { Length: > 0 } file } =>
+            CertificateBundle.FromPkcs12(file, settings.Password, Now),
+        _ => throw new CertificateException(
+            "/pem", "an upload needs the certificate and its key as PEM or DER, or else one PKCS#12 file"),
     };
+
+    private string RequireLego() => sources.FindLego() ?? throw new CertificateException(ChangeRejectionKind.Conflict,
+        $"{CertificateMessages.CertificateClientMissing(sources.Node)}; "
+        + CertificateMessages.CertificateClientRemedy().Text);
 
     private ILookup<string, string> Users() => sources.Services().Concat(sources.UnusedServices())
         .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id))).Distinct()
@@ -164,13 +173,7 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         var existing = inventory.Find(name);
         var names = SettingsValidation.Names(settings.Names);
         var acme = SettingsValidation.Acme(settings.Acme, names, existing?.Acme?.Settings);
-        if (sources.FindLego() is null)
-        {
-            throw new CertificateException(ChangeRejectionKind.Conflict,
-                $"{CertificateMessages.CertificateClientMissing(sources.Node)}; "
-                + CertificateMessages.CertificateClientRemedy().Text);
-        }
-
+        RequireLego();
         // Automation repeats its requests, and authorities limit duplicate certificates.
         if (existing?.Acme is { Failures: 0 } record
             && record.ToJson() == (record with { Names = names, Settings = acme }).ToJson()) return;

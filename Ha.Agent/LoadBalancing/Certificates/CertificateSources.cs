@@ -45,5 +45,8 @@ internal sealed record CertificateSources
     /// <summary>Where lego may be. An administrator's own build takes precedence over the package.</summary>
     public IReadOnlyList<string> LegoPaths { get; init; } = ["/usr/local/bin/lego", "/usr/bin/lego"];
 
+    /// <summary>The executable that <see cref="AcmeHooks"/> are links to.</summary>
+    public string AgentProgram { get; init; } = Environment.ProcessPath!;
+
     public string? FindLego() => LegoPaths.FirstOrDefault(File.Exists);
 }

@@ -12,7 +12,7 @@ internal sealed class Lego : IAcmeClient, IDisposable
     // lego has shorter timeouts of its own. Some DNS providers need most of an hour to publish a record.
     private const int HttpLimitMinutes = 15, DnsLimitMinutes = 75;
     private const int LogBytes = 64 << 10;
-    private static readonly TimeSpan HelpLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan HelpLimit = TimeSpan.FromSeconds(10), RegistrationLimit = TimeSpan.FromMinutes(3);
 
     private readonly CertificateSources sources;
     private readonly string directory;
@@ -80,13 +80,16 @@ internal sealed class Lego : IAcmeClient, IDisposable
 
     private OrderResult Run(string program, AcmeOrder order)
     {
-        var call = new LegoCall(order, directory);
+        var call = new LegoCall(order, directory, order.Record.Settings.DnsProvider == CloudflareDns.Code
+            && LegoProviders.Lacks(program, CloudflareDns.Code));
         // The script of the provider "exec" also runs as root.
         var refusal = ProgramFile.Check(program)
             ?? (call.Credential("EXEC_PATH") is { } script ? ProgramFile.Check(script) : null);
         if (refusal is { } refused) return Failed(refused.Output);
 
-        call.Prepare();
+        call.Prepare(sources.AgentProgram);
+        if (call.BindingProgram is { } binding && Register(binding, call) is { } rejected)
+            return LegoFailure.Explain(rejected, order, sources.Node);
         var errno = ChildProcess.Start(
             program, call.Arguments(), call.Variables(), out var child, excerpt: new OutputExcerpt(LogBytes));
         if (child is null) return Failed(Errno.Text(errno));
@@ -100,6 +103,19 @@ internal sealed class Lego : IAcmeClient, IDisposable
             { End: ChildEnd.Killed, Code: var signal } => Failed($"it was killed by signal {signal}"),
             _ when IsVersion5(program) => new(null, CertificateMessages.CertificateClientTooNew(sources.Node, program)),
             var exit => LegoFailure.Explain(exit.Output, order, sources.Node),
+        };
+    }
+
+    // Returns the cause of a failure, or null.
+    private string? Register(string program, LegoCall call)
+    {
+        var errno = ChildProcess.Start(
+            program, [], call.BindingVariables(), out var child, excerpt: new OutputExcerpt(LogBytes));
+        return child is null ? Errno.Text(errno) : Wait(child, program, RegistrationLimit) switch
+        {
+            { End: ChildEnd.Exited, Code: 0 } => null,
+            { End: ChildEnd.Exited } exit => exit.Output,
+            _ => "the registration of the account did not finish",
         };
     }
 

@@ -6,8 +6,11 @@ namespace Ha.Agent.LoadBalancing.Certificates;
 /// The files, arguments and environment of lego for one order. Every order is a <c>run</c> in an empty directory, so
 /// lego keeps no state that another node would lack.
 /// </summary>
-internal sealed class LegoCall(AcmeOrder order, string directory)
+/// <param name="usesOwnCloudflare">Whether <see cref="CloudflareDns"/> stands in for lego's provider.</param>
+internal sealed class LegoCall(AcmeOrder order, string directory, bool usesOwnCloudflare)
 {
+    public const string AuthorityVariable = "LEGO_CA_CERTIFICATES";
+
     private const string LetsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
 
     private static readonly string[] ProxyVariables =
@@ -19,14 +22,25 @@ internal sealed class LegoCall(AcmeOrder order, string directory)
 
     private string AuthorityFile => Path.Join(directory, "authority.pem");
 
+    /// <summary>The program that must register the account before lego runs; null if lego does that itself.</summary>
+    public string? BindingProgram => Settings.EabKeyId is null ? null : Path.Join(directory, AcmeHooks.Binding);
+
+    private string CloudflareProgram => Path.Join(directory, AcmeHooks.Cloudflare);
+
     /// <summary>Creates the directory, with the account key where lego expects it.</summary>
-    public void Prepare()
+    /// <param name="agent">The executable of <see cref="AcmeHooks"/>.</param>
+    public void Prepare(string agent)
     {
         Directory.CreateDirectory(directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         var host = new Uri(Server).Authority.Replace(':', '_');
         var keys = Directory.CreateDirectory(Path.Join(directory, "accounts", host, Settings.Email, "keys"));
         File.WriteAllText(Path.Join(keys.FullName, Settings.Email + ".key"), order.Account.KeyPem);
         if (Settings.DirectoryCa is { } authority) File.WriteAllText(AuthorityFile, authority);
+        if (usesOwnCloudflare) File.CreateSymbolicLink(CloudflareProgram, agent);
+        if (BindingProgram is null) return;
+        File.CreateSymbolicLink(BindingProgram, agent);
+        // With an account that lacks its registration, lego looks that up by the key instead of registering.
+        File.WriteAllText(Path.Join(keys.Parent!.FullName, "account.json"), $$"""{"email":"{{Settings.Email}}"}""");
     }
 
     /// <summary>The arguments, which every local user can read.</summary>
@@ -40,7 +54,8 @@ internal sealed class LegoCall(AcmeOrder order, string directory)
         ];
         // HAProxy responds to the challenge. Nothing serves this web root: it only keeps lego from listening.
         if (Settings.Challenge == AcmeChallenge.Http) arguments.AddRange("--http", $"--http.webroot={directory}");
-        else arguments.Add($"--dns={Settings.DnsProvider}");
+        else arguments.Add($"--dns={(usesOwnCloudflare ? "exec" : Settings.DnsProvider)}");
+        if (BindingProgram is not null) arguments.Add("--eab");
         if (Settings.SkipPropagationCheck) arguments.Add("--dns.disable-cp");
         return [.. arguments, "run"];
     }
@@ -51,9 +66,16 @@ internal sealed class LegoCall(AcmeOrder order, string directory)
         List<string> variables =
         [
             "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", $"HOME={directory}",
-            .. Settings.DnsCredentials,
+            .. Settings.DnsCredentials.Where(entry => !usesOwnCloudflare || !entry.StartsWith("EXEC_")),
         ];
-        if (Settings.DirectoryCa is not null) variables.Add($"LEGO_CA_CERTIFICATES={AuthorityFile}");
+        if (usesOwnCloudflare)
+        {
+            variables.AddRange($"EXEC_PATH={CloudflareProgram}",
+                $"EXEC_POLLING_INTERVAL={Credential("CLOUDFLARE_POLLING_INTERVAL") ?? "2"}",
+                $"EXEC_PROPAGATION_TIMEOUT={Credential("CLOUDFLARE_PROPAGATION_TIMEOUT") ?? "120"}");
+        }
+
+        if (Settings.DirectoryCa is not null) variables.Add($"{AuthorityVariable}={AuthorityFile}");
         foreach (var name in ProxyVariables)
         {
             if (Credential(name) is null && Environment.GetEnvironmentVariable(name) is { } value)
@@ -62,6 +84,14 @@ internal sealed class LegoCall(AcmeOrder order, string directory)
 
         return variables;
     }
+
+    public List<string> BindingVariables() =>
+    [
+        $"{AccountBinding.DirectoryVariable}={Server}", $"{AccountBinding.EmailVariable}={Settings.Email}",
+        $"{AccountBinding.AccountKeyVariable}={order.Account.KeyPem}",
+        $"{AccountBinding.KeyIdVariable}={Settings.EabKeyId}", $"{AccountBinding.MacKeyVariable}={Settings.EabMacKey}",
+        .. Variables(),
+    ];
 
     public string? Credential(string name) => Settings.DnsCredentials
         .FirstOrDefault(entry => entry.StartsWith(name + "=", StringComparison.Ordinal))?[(name.Length + 1)..];

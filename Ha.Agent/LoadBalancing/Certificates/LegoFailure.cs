@@ -17,13 +17,16 @@ internal static partial class LegoFailure
     public static OrderResult Explain(string log, AcmeOrder order, string node)
     {
         var settings = order.Record.Settings;
-        var fatal = EntryStart().Split(log)[^1];
-        var cause = Redact(fatal, settings.DnsCredentials);
+        var entries = EntryStart().Split(log);
+        // For a failed program of the provider exec, lego's own error names only the exit code.
+        var fatal = Array.Find(entries, static entry => entry.StartsWith(AcmeHooks.Cloudflare + ":")) ?? entries[^1];
+        var cause = Redact(fatal, settings.DnsCredentials.Add($"EAB={settings.EabMacKey}"));
         var problem = settings switch
         {
             { DnsProvider: { } provider } when fatal.Contains("unrecognized DNS provider") =>
                 CertificateMessages.CertificateProviderMissing(node, provider),
-            { Challenge: AcmeChallenge.Http } when Has("connection") || Has("unauthorized") =>
+            { Challenge: AcmeChallenge.Http }
+                when (Has("connection") || Has("unauthorized")) && !fatal.StartsWith(AcmeHooks.Binding) =>
                 CertificateMessages.CertificateChallengeFailed(cause, order.Account.ChallengeRule()),
             _ => CertificateMessages.CertificateClientFailed(node, cause),
         };

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Core.Contracts;
@@ -44,6 +45,8 @@ internal static class SettingsValidation
             Directory = string.IsNullOrWhiteSpace(given.Directory) ? null : DirectoryUrl(given.Directory),
             DirectoryCa = string.IsNullOrWhiteSpace(given.DirectoryCa) ? null : Authorities(given.DirectoryCa),
         };
+        if (!string.IsNullOrWhiteSpace(given.EabKeyId) || !string.IsNullOrWhiteSpace(given.EabMacKey))
+            common = WithBinding(common, given, previous);
         if (given.Challenge != AcmeChallenge.Dns)
         {
             Require(!names.Any(static name => name[0] == '*'), "/acme/challenge",
@@ -54,7 +57,7 @@ internal static class SettingsValidation
         }
 
         Require(given.DnsProvider is { Length: <= 64 } and not "manual" && IsWord(given.DnsProvider, "-"),
-            "/acme/dnsProvider", "the DNS challenge needs an automatic provider from 'lego dnshelp', such as rfc2136");
+            "/acme/dnsProvider", "the DNS challenge needs an automatic provider, such as cloudflare or rfc2136");
         Require(given.DnsResolvers.Length <= MaxResolvers && given.DnsResolvers.All(IsResolver), "/acme/dnsResolvers",
             $"name at most {MaxResolvers} resolvers, each as HOST or HOST:PORT");
         return common with
@@ -64,6 +67,19 @@ internal static class SettingsValidation
             DnsCredentials = given.DnsCredentials.IsEmpty && previous?.DnsProvider == given.DnsProvider
                 ? previous.DnsCredentials : Credentials(given.DnsCredentials),
         };
+    }
+
+    // Without a MAC key, the previous one of the same identifier stays.
+    private static AcmeSettings WithBinding(AcmeSettings settings, AcmeSettings given, AcmeSettings? previous)
+    {
+        var id = given.EabKeyId?.Trim();
+        Require(id is { Length: > 0 and <= 256 } && !id.Any(char.IsControl), "/acme/eabKeyId",
+            "external account binding needs the key identifier that the authority has issued");
+        var key = string.IsNullOrWhiteSpace(given.EabMacKey) && previous?.EabKeyId == id ? previous.EabMacKey
+            : given.EabMacKey?.Trim().TrimEnd('=').Replace('+', '-').Replace('/', '_');
+        Require(key is { Length: > 0 and <= 1024 } && Base64Url.IsValid(key), "/acme/eabMacKey",
+            "external account binding needs the MAC key that the authority has issued, in Base64");
+        return settings with { EabKeyId = id, EabMacKey = key };
     }
 
     private static ImmutableArray<string> Credentials(ImmutableArray<string> entries)

@@ -18,7 +18,7 @@ internal sealed class Proxies
 
     private readonly List<HaproxyBackend> backends = [];
     private readonly Dictionary<string, List<HaproxyServer>> servers = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, HaproxyTraffic> probes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, HaproxyTraffic> ownTraffic = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string), HaproxyServerAdmin> states = [];
 
     /// <summary>The servers that the file disables, regardless of later runtime commands.</summary>
@@ -26,7 +26,7 @@ internal sealed class Proxies
 
     public ImmutableArray<HaproxyFrontend> Frontends =>
     [
-        .. frontends.Select(frontend => probes.TryGetValue(frontend.Name + ProxyNames.ProbeSuffix, out var traffic)
+        .. frontends.Select(frontend => ownTraffic.TryGetValue(frontend.Name, out var traffic)
             ? frontend with { ProbeTraffic = traffic } : frontend),
     ];
 
@@ -48,8 +48,8 @@ internal sealed class Proxies
             case "0":
                 frontends.Add(new HaproxyFrontend(proxy, row.Text("mode"), row.Text("status"), row.Traffic()));
                 break;
-            case "1" when IsGenerated(proxy, ProxyNames.ProbeSuffix):
-                probes[proxy] = row.Traffic();
+            case "1" when IsGenerated(proxy, ProxyNames.ProbeSuffix) || IsGenerated(proxy, ProxyNames.RelaySuffix):
+                ownTraffic[proxy[..proxy.LastIndexOf(':')]] = row.Traffic();
                 break;
             case "1":
                 backends.Add(Backend(proxy, row));

@@ -58,9 +58,10 @@ internal sealed class ServiceGenerator(
             if (host.Haproxy(services.Key) is not { } haproxy || host.Committed(services.Key) is not { } content)
                 continue;
             var sockets = ForeignSockets(haproxy);
-            var taken = services.SelectMany(ServiceListener.Of).Where(listener => sockets(listener.Address))
-                .Select(listener => new Conflict(listener.Service, listener.Field,
-                    $"another process, such as the dashboard or the API, uses port {listener.Address.Port} on all "
+            var taken = services.SelectMany(ServiceListener.Of).SelectMany(
+                listener => listener.Addresses.Where(sockets).Take(1),
+                (listener, address) => new Conflict(listener.Service, listener.Field,
+                    $"another process, such as the dashboard or the API, uses port {address.Port} on all "
                         + $"addresses of {host.Node}", "choose another port, or bind that process to one address"));
             foreach (var conflict in FindConflicts(services, haproxy, content).Concat(taken)
                 .Concat(services.SelectMany(FindLargeHeaders))
@@ -155,10 +156,10 @@ internal sealed class ServiceGenerator(
         if (content.Files.FirstOrDefault(file => file.Path == haproxy.Layout.ThumbprintFile) is not { } thumbprint)
             return null;
         IEnumerable<HostPort> Ports(string resource) =>
-            topology.ServicesOf(resource).SelectMany(ServiceListener.Of).Select(static listener => listener.Address);
+            topology.ServicesOf(resource).SelectMany(ServiceListener.Of).SelectMany(static used => used.Addresses);
         var isTaken = ForeignSockets(haproxy);
         var addresses = topology.AddressesOf(content.Name).Concat(Ports(content.Name).Select(static port => port.Host))
-            .Where(static address => !IPAddress.Parse(address).IsIPv6LinkLocal)
+            .Distinct().Where(static address => !IPAddress.Parse(address).IsIPv6LinkLocal)
             .Select(static address => new HostPort(address, ServiceListener.HttpPort))
             .Except(topology.Haproxies.Remove(content.Name).SelectMany(Ports))
             .Where(address => user.FindBind(address) is null && !isTaken(address));
@@ -191,8 +192,10 @@ internal sealed class ServiceGenerator(
 
             foreach (var listener in ServiceListener.Of(service))
             {
-                if (user.FindBind(listener.Address) is not { } bind) continue;
-                yield return new(service, listener.Field, $"{bind.Path}:{bind.Line} also binds {listener.Address}",
+                if (listener.Addresses.FirstOrDefault(port => user.FindBind(port) is not null) is not { } bound)
+                    continue;
+                var bind = user.FindBind(bound)!;
+                yield return new(service, listener.Field, $"{bind.Path}:{bind.Line} also binds {bound}",
                     "choose another port, or change that line", bind);
             }
         }

@@ -63,6 +63,10 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
     private EditPlan Put(
         ServiceDefinition submitted, ServiceDefinition? current, ConfigurationDocument document, bool isRestricted)
     {
+        if (ServicePasswords.FindErrors(submitted).ToImmutableArray() is [_, ..] unusable)
+            return Reject(ChangeRejectionKind.Invalid, unusable);
+        // An unchanged hash would confirm a restricted user's guess.
+        submitted = ServicePasswords.Hash(submitted, isRestricted ? null : current);
         if (Errors(ConfigurationReader.CheckService(submitted), "") is [_, ..] invalid)
             return Reject(ChangeRejectionKind.Invalid, invalid);
         var topology = new ServiceTopology(document);

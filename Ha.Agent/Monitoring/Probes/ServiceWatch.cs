@@ -13,10 +13,11 @@ namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>The sources of <see cref="ServiceWatch"/> on this node.</summary>
 /// <param name="Serves">Whether clients use the HAProxy with this id.</param>
-/// <param name="FindProblems">Finds the problems of this node's other parts.</param>
+/// <param name="FindProblems">Finds the problems of those HAProxies and of this node's other parts.</param>
 /// <param name="Planner">Decides which ports are probed. The watch disposes of it.</param>
 internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haproxies, Func<string, bool> Serves,
-    Func<ClusterSnapshot, ImmutableArray<ServiceFinding>> FindProblems, ProbePlanner Planner);
+    Func<ClusterSnapshot, ImmutableArray<HaproxyStatus>, ImmutableArray<ServiceFinding>> FindProblems,
+    ProbePlanner Planner);
 
 /// <summary>
 /// Observes what clients experience and shares it, so that all members report the same health: service probes, empty
@@ -137,8 +138,7 @@ internal sealed class ServiceWatch : IDisposable
         var started = isStarted ? statuses : [];
         backends.Publish(cluster, backendSearch.In(started, prober.Now()));
         servers.Publish(cluster, serverSearch.Update(cluster.Node, started, prober.Now()));
-        findings.Publish(cluster, history.Update(
-            [.. statuses.SelectMany(HaproxyFindings.Of), .. sources.FindProblems(cluster)]));
+        findings.Publish(cluster, history.Update(sources.FindProblems(cluster, statuses)));
     }
 
     private void Publish(Observations next)

@@ -18,7 +18,7 @@ internal sealed class PeerMessages
         }
     }
 
-    /// <summary>Called by the loop. Drops the oldest message when full.</summary>
+    /// <summary>Drops the oldest message when full.</summary>
     public void Add(PeerMessage message)
     {
         lock (gate)

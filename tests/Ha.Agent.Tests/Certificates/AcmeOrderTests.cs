@@ -21,8 +21,14 @@ public sealed class AcmeOrderTests : IDisposable
         cluster.Changed += s2.Wake;
 
         ManagedCertificates Start(string node) =>
-            new(cluster.Sources(node) with { Clock = TimeProvider.System, LegoPaths = [OwnLego, "/usr/bin/lego"] });
+            new(cluster.Sources(node) with
+            {
+                Clock = TimeProvider.System, LegoPaths = [OwnLego, "/usr/bin/lego"], AgentProgram = AgentProgram.Path,
+            });
     }
+
+    // Unless the agent is native code, its hooks need the runtime.
+    private static string[] DotnetRoot => [$"DOTNET_ROOT={Lab.Command.DotnetRoot}"];
 
     private string OwnLego => cluster.Folder.File("own-lego");
 
@@ -62,6 +68,42 @@ public sealed class AcmeOrderTests : IDisposable
         AssertIssued(issued);
         Assert.Equal("*.example.test", Assert.Single(cluster.S1.Store.Read()!.Find("shop")!.Facts.Names));
         pebble.StartHaproxy("", cluster.Text(issued.Path)!);
+    }
+
+    [Fact]
+    public void Cloudflare_WorksWithDebiansLego_AndRemovesOnlyItsOwnRecord()
+    {
+        using var pebble = new Pebble();
+        using var cloudflare = new CloudflareApi(pebble.DnsManagement);
+        CertificateSettings With(string token) => Acme(pebble.Dns with
+        {
+            DnsProvider = "cloudflare",
+            DnsCredentials =
+            [
+                $"CF_DNS_API_TOKEN={token}", $"CLOUDFLARE_BASE_URL={cloudflare.Url}", "CLOUDFLARE_POLLING_INTERVAL=1",
+                "NO_PROXY=127.0.0.1", .. DotnetRoot,
+            ],
+        });
+
+        Assert.Contains("403: Invalid access token", Order(CertificateAction.Add, With("wrong")).Problem);
+        AssertIssued(Order(CertificateAction.Put, With(CloudflareApi.Token)));
+
+        Assert.Equal("foreign", Assert.Single(cloudflare.Txt).Key);
+    }
+
+    [Fact]
+    public void ExternalAccountBinding_NeedsTheRightKey_AndLastsForRenewals()
+    {
+        const string Key = "zWNDZM6eQGHWpSRTPal5eIUYFTu7EajVIoguysqZ9wG44nMEtx3MUAsUDkMTQ12W";
+        using var pebble = new Pebble(Key);
+        CertificateSettings With(string key) => Acme(pebble.Dns with
+        {
+            EabKeyId = "team", EabMacKey = key, DnsCredentials = [.. pebble.Dns.DnsCredentials, .. DotnetRoot],
+        });
+
+        Assert.Contains("external account binding", Order(CertificateAction.Add, With(Key[4..])).Problem);
+        AssertIssued(Order(CertificateAction.Put, With(Key)));
+        AssertIssued(Order(CertificateAction.Renew));
     }
 
     // A stand-in, with the commands that the reference of lego 5 lists.

@@ -58,7 +58,8 @@ public sealed class CertificateRequestTests : IDisposable
 
     [Theory]
     [InlineData("rfc2136", 0)]
-    [InlineData("cloudflare", 1)]
+    [InlineData("cloudflare", 0)]
+    [InlineData("azure", 1)]
     public void Preview_ChangesNothing_AndWarnsOfAProviderThatDebiansLegoLacks(string provider, int warnings)
     {
         File.Delete(cluster.Folder.File("lego"));
@@ -69,6 +70,35 @@ public sealed class CertificateRequestTests : IDisposable
         Assert.Equal(warnings, reply.CertificatePreview!.Warnings.Length);
         Assert.NotNull(Node.Send(CertificateAction.Preview, Acme(name: "*.example.test")).Rejection);
         Assert.Equal(0, cluster.Rollouts);
+    }
+
+    [Fact]
+    public void Providers_AreThoseThatDebiansLegoCanUse_WithTheirVariables()
+    {
+        File.Delete(cluster.Folder.File("lego"));
+        File.CreateSymbolicLink(cluster.Folder.File("lego"), "/usr/bin/lego");
+        ControlReply Describe(string? code) => Node.Send(CertificateAction.DnsProviders, name: code);
+
+        var codes = Describe(null).DnsProviders!.Value.Select(static provider => provider.Code).ToList();
+        var fields = Describe("rfc2136").DnsProviders!.Value.Single().Fields.ToDictionary(static field => field.Name);
+
+        Assert.Equal(["cloudflare", "exec", "route53"],
+            codes.Intersect(["azure", "cloudflare", "exec", "manual", "route53"]));
+        Assert.Equal((true, false), (fields["RFC2136_TSIG_SECRET"].IsCredential, fields["RFC2136_TTL"].IsCredential));
+        Assert.Equal(ChangeRejectionKind.NotFound, Describe("azure").Rejection?.Kind);
+    }
+
+    [Fact]
+    public void MacKey_IsWriteOnly_AndKeptForItsIdentifier()
+    {
+        Node.Send(CertificateAction.Add, Acme(Http with { EabKeyId = "id", EabMacKey = "a+b/cw==" }));
+        Assert.Equal(("id", null), (Node.Only.Acme!.EabKeyId, Node.Only.Acme.EabMacKey));
+
+        Assert.Null(Node.Send(CertificateAction.Put, Acme(Node.Only.Acme, "b.example.test")).Rejection);
+
+        Assert.Equal("a-b_cw", Node.Store.Read()!.Find("shop")!.Acme!.Settings.EabMacKey);
+        Assert.Equal("/acme/eabMacKey",
+            Node.Send(CertificateAction.Put, Acme(Http with { EabKeyId = "other" })).Rejection?.Errors[0].Pointer);
     }
 
     [Fact]
@@ -108,7 +138,7 @@ public sealed class CertificateRequestTests : IDisposable
 
         Node.Send(CertificateAction.Put, Acme(shown, "new.example.test"));
         cluster.Advance();
-        var call = new LegoCall(Node.Orders[^1], "/order");
+        var call = new LegoCall(Node.Orders[^1], "/order", usesOwnCloudflare: false);
         Assert.Contains(Dns.DnsCredentials[0], call.Variables());
         Assert.DoesNotContain("s3cr", string.Concat(call.Arguments()));
 

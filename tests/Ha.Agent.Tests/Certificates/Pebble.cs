@@ -13,15 +13,19 @@ internal sealed class Pebble : IDisposable
     private readonly List<Process> processes = [];
     private readonly int challengePort = LoopbackPort.Free();
 
-    public Pebble()
+    /// <param name="macKey">The key of the external account <c>team</c>; null requires no binding.</param>
+    public Pebble(string? macKey = null)
     {
         var (port, dns, management) = (LoopbackPort.Free(), LoopbackPort.Free(), LoopbackPort.Free());
+        DnsManagement = new($"http://127.0.0.1:{management}/");
+        var binding = macKey is null ? ""
+            : $$""" "externalAccountBindingRequired": true, "externalAccountMACKeys": { "team": "{{macKey}}" },""";
         var pem = SelfSignedCertificate.CreateFile(["127.0.0.1"], DateTimeOffset.UtcNow, isPlaceholder: false);
         Write("pebble.pem", pem);
         Start(management, "pebble-challtestsrv", $"-dns01=127.0.0.1:{dns} -management=127.0.0.1:{management} "
             + "-defaultIPv4=127.0.0.1 -defaultIPv6= -http01= -https01= -tlsalpn01=");
         Start(port, "pebble", $"-dnsserver 127.0.0.1:{dns} -config " + Write("pebble.json", $$"""
-            { "pebble": { "listenAddress": "127.0.0.1:{{port}}", "httpPort": {{challengePort}},
+            { "pebble": { "listenAddress": "127.0.0.1:{{port}}", "httpPort": {{challengePort}},{{binding}}
                           "certificate": "pebble.pem", "privateKey": "pebble.pem" } }
             """));
         var provider = Write("provider", $$"""
@@ -38,6 +42,9 @@ internal sealed class Pebble : IDisposable
             SkipPropagationCheck = true,
         };
     }
+
+    /// <summary>The API that sets the name server's records.</summary>
+    public Uri DnsManagement { get; }
 
     public AcmeSettings Http { get; }
 

@@ -48,6 +48,25 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
         Assert.Equal("/pkcs12", Field(() => CertificateBundle.FromPkcs12(file[..200], password, Now)));
     }
 
+    [Theory]
+    [InlineData("ec", "crl2pkcs7 -nocrl -certfile ec.crt -certfile root.crt", "pkey")]
+    [InlineData("rsa", "crl2pkcs7 -nocrl -certfile root.crt -certfile rsa.crt -outform der", "rsa -outform der")]
+    [InlineData("rsa", "x509 -in rsa.crt -outform der", "rsa -traditional -outform der")]
+    [InlineData("ec", "x509 -in ec.crt -outform der", "ec -outform der")]
+    [InlineData("ec", "x509 -in ec.crt", "pkcs8 -topk8 -outform der -passout pass:sésame")]
+    public void DerAndPkcs7_BecomeChainAndKey(string name, string certificate, string key)
+    {
+        files.Run($"{certificate} -out certificate");
+        files.Run($"{key} -in {name}.key -out key");
+        files.Run("x509 -in middle.crt -outform der -out middle");
+        var upload =
+            CertificateSettings.OfFiles(((string[])["key", "middle", "certificate", "root.crt"]).Select(files.Bytes));
+
+        AssertBundle(name, CertificateBundle.FromPem(upload.Pem!, "sésame", Now, upload.Der!.Value));
+        Assert.Equal("/der",
+            Field(() => CertificateBundle.FromPem(upload.Pem!, null, Now, files.Bytes("middle")[..99])));
+    }
+
     [Fact]
     public void UnusableUploads_EachHaveTheirOwnError()
     {
@@ -67,12 +86,12 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
     }
 
     [Theory]
-    [InlineData("x509 -in ec.crt -outform der", "openssl x509 -inform der")]
-    [InlineData("pkey -in rsa.key -outform der", "openssl pkey -inform der")]
-    [InlineData("ec -in ec.key -outform der", "openssl pkey -inform der")]
-    [InlineData("crl2pkcs7 -nocrl -certfile ec.crt -outform der", "openssl pkcs7 -inform der")]
+    [InlineData("x509 -in ec.crt -outform der", "with the private key")]
+    [InlineData("pkey -in rsa.key -outform der", "with its certificate")]
+    [InlineData("ec -in ec.key -outform der", "with its certificate")]
+    [InlineData("crl2pkcs7 -nocrl -certfile ec.crt -outform der", "with the private key")]
     [InlineData("base64 -in whole.p12", "base64 -d")]
-    public void FileInAnotherFormat_IsRejectedWithItsConversion(string command, string conversion)
+    public void SingleFileThatIsNoPkcs12_IsRejectedWithItsRemedy(string command, string conversion)
     {
         files.Run("pkcs12 -export -in ec.crt -inkey ec.key -out whole.p12 -passout pass:");
         files.Run($"{command} -out converted");
@@ -82,7 +101,6 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
     }
 
     [Theory]
-    [InlineData("crl2pkcs7 -nocrl -certfile ec.crt", "ec.key", "openssl pkcs7 -print_certs")]
     [InlineData("x509 -in ec.crt -trustout", "ec.key", "TRUSTED CERTIFICATE")]
     [InlineData("ec -in ec.key -param_enc explicit", "ec.crt", "-param_enc named_curve")]
     [InlineData("ec -in ec.key -conv_form compressed", "ec.crt", "-conv_form uncompressed")]
@@ -156,6 +174,8 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
         }
 
         public string this[string name] => File.ReadAllText(folder.File(name));
+
+        public string PathOf(string name) => folder.File(name);
 
         public byte[] Bytes(string name) => File.ReadAllBytes(folder.File(name));
 

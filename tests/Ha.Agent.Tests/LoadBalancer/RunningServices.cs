@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 
@@ -15,8 +16,8 @@ internal sealed record Response(int Status, string Text)
 
 /// <summary>
 /// Runs the generated files in a real HAProxy with the distribution's haproxy.cfg, in a network namespace. A second
-/// HAProxy is the backend servers: HTTP on ports 9001 to 9009, TLS on 9441 and 9442, and the PROXY protocol on 9500.
-/// They echo requests in headers.
+/// HAProxy is the backend servers: HTTP on ports 9001 to 9009, TLS on 9441 and 9442, HTTP/2 over TLS on 9443, and the
+/// PROXY protocol on 9500. They echo requests in headers.
 /// </summary>
 internal sealed class RunningServices : IDisposable
 {
@@ -27,6 +28,7 @@ internal sealed class RunningServices : IDisposable
 
     private readonly ServiceCluster cluster;
     private readonly Dictionary<string, Process> processes = [];
+    private readonly List<Process> others = [];
 
     public RunningServices(ServiceCluster cluster)
     {
@@ -49,10 +51,11 @@ internal sealed class RunningServices : IDisposable
                 timeout client 5m
                 bind 127.0.0.1:9001-9009
                 bind 127.0.0.1:9441-9442 ssl crt {{cluster.Layout.Certificate("server.test")}} alpn http/1.1
+                bind 127.0.0.1:9443 ssl crt {{cluster.Layout.Certificate("server.test")}} alpn h2
                 bind 127.0.0.1:9500 accept-proxy
                 http-request return status 500 if { path /health } { dst_port 9001 }
                 http-request return status 401 if { path /private }
-                http-request return status 426 unless { req.ver 1.1 } { req.hdr(host) -m found }
+                http-request return status 426 unless { req.ver 1.1 2.0 } { req.hdr(host) -m found }
                 http-request return status 421 if { path /named } !{ ssl_fc_sni a.test }
                 http-request return status 200 content-type text/plain string ok {{Echo}}
 
@@ -63,7 +66,9 @@ internal sealed class RunningServices : IDisposable
 
     private static string Echo => "hdr port %[dst_port] hdr client %[src] hdr for %[req.fhdr(x-forwarded-for,1)] "
         + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)] hdr sni %[ssl_fc_sni] "
-        + "hdr cookies %[req.fhdr(cookie)]";
+        + "hdr cookies %[req.fhdr(cookie)] hdr target %[pathq] hdr version %[req.ver] "
+        + "hdr credentials %[req.fhdr(authorization)] hdr subject %[req.fhdr(x-client-subject)] "
+        + "hdr real %[req.fhdr(x-real-ip)]";
 
     /// <summary>Starts a node's HAProxy, or restarts it with the current services.</summary>
     public void Start(string node = "s1")
@@ -103,9 +108,25 @@ internal sealed class RunningServices : IDisposable
         return Response.Parse(curl.StandardOutput.ReadToEnd());
     }
 
+    /// <summary>Starts a further server in the namespace, and waits until it listens.</summary>
+    public void StartServer(int port, string program, params string[] arguments)
+    {
+        var server = Run(program, arguments);
+        others.Add(server);
+        Wait.Until(() => server.HasExited
+            || Host.Run(Listener.ReadAll).Exists(listener => listener.EndPoint.Port == port), $"{program} listens");
+        if (server.HasExited) Assert.Fail(server.StandardError.ReadToEnd());
+    }
+
     public void Dispose()
     {
         foreach (var node in processes.Keys.ToList()) Kill(node);
+        foreach (var server in others)
+        {
+            server.Kill(entireProcessTree: true);
+            server.Dispose();
+        }
+
         Host.Dispose();
     }
 
@@ -130,7 +151,7 @@ internal sealed class RunningServices : IDisposable
         if (process.HasExited) Assert.Fail(process.StandardError.ReadToEnd());
     }
 
-    private Process Run(string program, string[] arguments) => Host.Run(() =>
+    public Process Run(string program, params string[] arguments) => Host.Run(() =>
         Process.Start(new ProcessStartInfo(program, arguments)
         {
             UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true,

@@ -22,7 +22,10 @@ public sealed class ServiceInjectionTests
           "timeouts": { "connect": "1s", "client": "2s", "server": "3s", "tunnel": "4s" },
           "requestHeaders": [{ "name": "X", "value": "v" }], "responseHeaders": [{ "name": "Y" }],
           "allow": ["10.0.0.0/8"], "deny": ["fd00::1"], "rateLimit": { "limit": 1, "period": "5s" },
-          "maintenancePage": "page", "haproxy": "haproxy" }
+          "maintenancePage": "page", "haproxy": "haproxy", "stripPath": true, "addPath": "/app",
+          "trustedProxies": { "networks": ["10.0.0.1"], "header": "X-Client" },
+          "basicAuth": { "users": [
+            { "name": "u", "passwordHash": "$5$salt$0123456789012345678901234567890123456789012" }] } }
         """;
 
     [Theory]
@@ -45,7 +48,9 @@ public sealed class ServiceInjectionTests
             accepted++;
             Assert.Equal(expected, lines.ConvertAll(static words => (words[0], words.Count)));
             Assert.DoesNotContain(lines.SelectMany(static words => words), static word => word.Contains("EXPANDED"));
-            var formats = lines.Where(static words => words is [_, "set-header" or "send", ..]).Select(Enumerable.Last);
+            var formats = lines.Where(static words => words is [_, "set-header" or "send" or "set-path", ..])
+                .Select(static words => words[^1].Replace("%[var(txn.ha_rest)]", ""))
+                .Select(static format => format.EndsWith("%[path]") ? format[..^"%[path]".Length] : format);
             Assert.DoesNotContain(formats, static format => format.Replace("%%", "").Contains('%'));
         }
 

@@ -5,7 +5,17 @@ namespace Ha.Agent.Tests.LoadBalancer;
 
 /// <param name="Client">The client's address.</param>
 /// <param name="Host">The SNI name and the Host header.</param>
-internal sealed record ClientRequest(string Client, int Port, string Host, string Path);
+internal sealed record ClientRequest(string Client, int Port, string Host, string Path)
+{
+    /// <summary>The password of the user <see cref="ServiceModel.User"/>.</summary>
+    public string? Password { get; init; }
+
+    /// <summary>The address in <c>X-Forwarded-For</c>.</summary>
+    public string? ForwardedFor { get; init; }
+
+    /// <summary>Whether the client has a certificate of the authority, and sends it when it is asked.</summary>
+    public bool HasCertificate { get; init; }
+}
 
 /// <summary>What a client gets.</summary>
 /// <param name="Certificate">The certificate's name; null without a completed handshake.</param>
@@ -18,6 +28,16 @@ internal sealed record Outcome(string? Certificate, int Status, string? Server =
 
     /// <summary>The <c>X-Test</c> that the server has received.</summary>
     public string? Header { get; init; }
+
+    /// <summary>The path that the server has received.</summary>
+    public string? Path { get; init; }
+
+    /// <summary>The first <c>X-Forwarded-For</c> that the server has received.</summary>
+    public string? Client { get; init; }
+
+    public bool UsesHttp2 { get; init; }
+
+    public bool HasHsts { get; init; }
 }
 
 internal sealed record ModelCertificate(string Name, string[] Names, bool IsRsa = false, bool IsPlaceholder = false);
@@ -34,6 +54,8 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
     /// <summary>The port of a server that is down.</summary>
     public const int DeadPort = 9099;
 
+    public const string User = "anna", Password = "secret";
+
     public bool UsesTls(int port) =>
         On(port) is [{ Mode: ServiceMode.Passthrough } or { Certificates.IsEmpty: false }, ..];
 
@@ -42,21 +64,33 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
     {
         var (listening, redirecting) = (On(request.Port), Redirecting(request.Port));
         if (listening.Count + redirecting.Count == 0) return [new(null, 0)];
-        var mode = listening.FirstOrDefault()?.Mode ?? ServiceMode.Http;
+        // On a port with both, the host name alone decides between passthrough and termination.
+        var isPassedThrough = listening.TrueForAll(IsPassthrough) ? listening.Count > 0
+            : listening.MaxBy(candidate => HostRank(candidate, request.Host)) is { } closest
+                && IsPassthrough(closest) && HostRank(closest, request.Host) > 0;
+        var terminating = listening.FindAll(static candidate => !IsPassthrough(candidate));
+        var mode = isPassedThrough ? ServiceMode.Passthrough : terminating.FirstOrDefault()?.Mode ?? ServiceMode.Http;
         var service = listening.Concat(redirecting)
             .Where(candidate => HostRank(candidate, request.Host) > 0 && PathRank(candidate, request.Path) >= 0)
             .MaxBy(candidate => (HostRank(candidate, request.Host), PathRank(candidate, request.Path)));
         var responses = service is null ? [new(null, mode == ServiceMode.Http ? 404 : 0)]
-            : redirecting.Contains(service) ? [Redirect(service, request)] : Responses(service, request);
+            : redirecting.Contains(service) ? [Redirect(service, request)]
+            : IsPassthrough(service) && !isPassedThrough ? [new(null, 421)]
+            : Responses(service, request).Select(response => response with { HasHsts = service.Hsts is not null });
         return responses.SelectMany(
             response => mode == ServiceMode.Passthrough ? [response.Status == 0 ? null : ServersCertificate]
-                : Certificates(listening, request.Host).Select(string? (certificate) => certificate.Name)
+                : Certificates(terminating, request.Host).Select(string? (certificate) => certificate.Name)
                     .DefaultIfEmpty(),
             static (response, certificate) => response with { Certificate = certificate });
     }
 
+    private static bool IsPassthrough(ServiceDefinition service) => service.Mode == ServiceMode.Passthrough;
+
     private static IEnumerable<int> Ports(IEnumerable<string> addresses) =>
-        addresses.Select(static address => IPEndPoint.Parse(address).Port);
+        from address in addresses
+        let bounds = Array.ConvertAll(address.Split(':')[1].Split('-'), int.Parse)
+        from port in Enumerable.Range(bounds[0], bounds[^1] - bounds[0] + 1)
+        select port;
 
     // Exact before wildcard before any; 0 for no match.
     private static int HostRank(ServiceDefinition service, string host) =>
@@ -79,18 +113,31 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
 
     private static IEnumerable<Outcome> Responses(ServiceDefinition service, ClientRequest request)
     {
-        bool Lists(IEnumerable<string> networks) =>
-            networks.Any(network => IPNetwork.Parse(network).Contains(IPAddress.Parse(request.Client)));
+        static bool Has(IEnumerable<string> networks, string address) =>
+            networks.Any(network => IPNetwork.Parse(network).Contains(IPAddress.Parse(address)));
+        var client = Has(service.TrustedProxies?.Networks ?? [], request.Client)
+            ? request.ForwardedFor ?? request.Client : request.Client;
+        bool Lists(IEnumerable<string> networks) => Has(networks, client);
         Outcome Error(int status) => new(null, service.Mode is null or ServiceMode.Http ? status : 0);
 
         if (Lists(service.Deny) || (!service.Allow.IsEmpty && !Lists(service.Allow))) return [Error(403)];
+        if (service.ClientAuthorities is not null && !request.HasCertificate) return [Error(403)];
+        if (service.BasicAuth is not null && request.Password != Password) return [Error(401)];
+        var path = service.StripPath == true ? request.Path[PathRank(service, request.Path)..] : request.Path;
+        path = service.AddPath + (path.Length == 0 ? "/" : path);
+        if (service is { RedirectTo: { } url, Maintenance: not true })
+            return [new(null, service.RedirectStatus ?? 308, url + path)];
         var usable = service.Servers.Where(static server => server.Weight != 0 && IsUp(server))
             .GroupBy(static server => server.Backup == true).MinBy(static servers => servers.Key);
         if (service.Maintenance == true || usable is null) return [Error(503)];
         var chosen = usable.Take(service.Balance == BalanceMethod.First ? 1 : int.MaxValue);
         var isHttp = service.Mode is null or ServiceMode.Http;
-        return Ports(chosen.Select(static server => server.Address)).Select(port => new Outcome(null, 200, $"{port}")
+        var keepsPort = service.Listen.Any(static address => address.Contains('-'));
+        var ports = keepsPort ? [request.Port] : Ports(chosen.Select(static server => server.Address));
+        return ports.Select(port => new Outcome(null, 200, $"{port}")
         {
+            Path = path, UsesHttp2 = service.ServerProtocol == ServerProtocol.Http2,
+            Client = service.TrustedProxies is not null ? client : request.ForwardedFor ?? (isHttp ? client : null),
             Protocol = !isHttp ? null : service.Certificates.IsEmpty ? "http" : "https",
             Header = service.RequestHeaders.FirstOrDefault()?.Value,
         });

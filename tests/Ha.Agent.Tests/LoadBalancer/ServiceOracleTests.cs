@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
@@ -16,9 +17,9 @@ namespace Ha.Agent.Tests.LoadBalancer;
 /// <summary>Compares a real HAProxy with the <see cref="ServiceModel"/>, after random changes of services.</summary>
 public sealed class ServiceOracleTests : IDisposable
 {
-    private const int Changes = 12, Requests = 30;
+    private const int Changes = 16, Requests = 30;
 
-    private static readonly int[] Ports = [80, 443, 444];
+    private static readonly int[] Ports = [80, 443, 444], RangePorts = [9004, 9005];
     private static readonly string[] Clients = ["127.0.1.1", "127.0.1.9", "127.0.2.1"];
     private static readonly string[] Networks = ["127.0.1.0/24", "127.0.1.9/32", "127.0.2.0/24", "fd00::/64"];
     private static readonly string[] Patterns =
@@ -41,6 +42,7 @@ public sealed class ServiceOracleTests : IDisposable
     private readonly ServiceCluster cluster = new();
     private readonly RunningServices haproxy;
     private readonly Dictionary<string, string> namesByFingerprint;
+    private readonly X509Certificate2 clientCertificate;
 
     public ServiceOracleTests()
     {
@@ -52,6 +54,9 @@ public sealed class ServiceOracleTests : IDisposable
             else cluster.AddCertificate(certificate.Name, certificate.Names, certificate.IsPlaceholder);
         }
 
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        clientCertificate = new CertificateRequest("CN=client.test", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         namesByFingerprint = Pool.Select(static certificate => certificate.Name)
             .Append(ServiceModel.ServersCertificate).ToDictionary(name =>
             {
@@ -62,6 +67,7 @@ public sealed class ServiceOracleTests : IDisposable
 
     public void Dispose()
     {
+        clientCertificate.Dispose();
         haproxy.Dispose();
         cluster.Dispose();
     }
@@ -75,7 +81,12 @@ public sealed class ServiceOracleTests : IDisposable
             var random = new Random(seed);
             var services = ApplyChanges(random);
             var requests = Enumerable.Range(0, Requests).Select(_ => new ClientRequest(
-                One(random, Clients), One(random, Ports), One(random, Hosts), One(random, Paths)));
+                One(random, Clients), One(random, random.Next(10) == 0 ? RangePorts : Ports), One(random, Hosts),
+                One(random, Paths))
+            {
+                Password = One(random, [null, "wrong", ServiceModel.Password, ServiceModel.Password]),
+                ForwardedFor = One(random, [null, .. Clients]), HasCertificate = random.Next(3) > 0,
+            });
             if (FindMismatch(services, requests) is not { } mismatch) continue;
 
             var (smallest, last) = Shrink(services, mismatch);
@@ -121,6 +132,43 @@ public sealed class ServiceOracleTests : IDisposable
         };
     }
 
+    private ServiceDefinition AddSettings(Random random, ServiceDefinition service)
+    {
+        bool Rarely() => random.Next(4) == 0;
+        var isTls = !service.Certificates.IsEmpty;
+        if (isTls && Rarely()) service = service with { ClientAuthorities = clientCertificate.ExportCertificatePem() };
+        if (service.Mode == ServiceMode.Tcp && !isTls && !Rarely())
+        {
+            return service with
+            {
+                Listen = [$"{Vip}:{RangePorts[0]}-{RangePorts[1]}"], Hosts = [],
+                Servers = [new() { Address = $"127.0.0.1:{One(random, RangePorts)}" }],
+            };
+        }
+
+        if (service.Mode != ServiceMode.Http) return service;
+        service = service with
+        {
+            StripPath = !service.Paths.IsEmpty && random.Next(2) == 0, Hsts = isTls && Rarely() ? HstsScope.Host : null,
+            BasicAuth = !Rarely() ? null
+                : new() { Users = [new() { Name = ServiceModel.User, Password = ServiceModel.Password }] },
+            TrustedProxies = Rarely() ? new() { Networks = Some(random, Networks, 1, 2) } : null,
+            RequestLog = One(random, Enum.GetValues<RequestLogMode>()),
+        };
+        return random.Next(6) == 0
+            ? service with
+            {
+                RedirectTo = "https://other.test/to", RedirectStatus = One<int?>(random, [null, 302]), Servers = [],
+                RequestHeaders = [],
+            }
+            : service with
+            {
+                AddPath = Rarely() ? "/app" : null,
+                ServerProtocol = Rarely() && service.Servers.All(static server => server.Tls is null)
+                    ? ServerProtocol.Http2 : null,
+            };
+    }
+
     private static IEnumerable<ImmutableArray<ServiceDefinition>> Simpler(ImmutableArray<ServiceDefinition> services) =>
         services.Select(service => services.Remove(service)).Concat(services.SelectMany(Simpler,
             (service, simpler) => services.Replace(service, simpler)));
@@ -129,7 +177,10 @@ public sealed class ServiceOracleTests : IDisposable
     [
         service with { Balance = null }, service with { Persistence = null }, service with { Maintenance = null },
         service with { RedirectToHttps = null }, service with { Allow = [] }, service with { Deny = [] },
-        service with { RateLimit = null }, service with { RequestHeaders = [] },
+        service with { RateLimit = null }, service with { RequestHeaders = [] }, service with { Hsts = null },
+        service with { StripPath = null }, service with { AddPath = null }, service with { ServerProtocol = null },
+        service with { BasicAuth = null }, service with { ClientAuthorities = null },
+        service with { TrustedProxies = null }, service with { RequestLog = null },
         .. Shorter(service.Listen).Select(rest => service with { Listen = rest }),
         .. Shorter(service.Hosts).Select(rest => service with { Hosts = rest }),
         .. Shorter(service.Paths).Select(rest => service with { Paths = rest }),
@@ -147,7 +198,7 @@ public sealed class ServiceOracleTests : IDisposable
         cluster.Adopt(cluster.Document with { Services = [] });
         for (var change = 0; change < Changes; change++)
         {
-            var service = Draw(random);
+            var service = AddSettings(random, Draw(random));
             cluster.Send(random.Next(8) == 0 ? new() { Action = ServiceAction.Remove, Id = service.Id }
                 : new() { Action = ServiceAction.Put, Service = service });
         }
@@ -192,18 +243,26 @@ public sealed class ServiceOracleTests : IDisposable
             tls?.AuthenticateAsClient(new SslClientAuthenticationOptions
             {
                 TargetHost = request.Host, AllowTlsResume = false,
+                ClientCertificateContext = !request.HasCertificate ? null
+                    : SslStreamCertificateContext.Create(clientCertificate, null, offline: true),
                 CertificateChainPolicy = new() { TrustMode = X509ChainTrustMode.CustomRootTrust },
                 RemoteCertificateValidationCallback = (_, presented, _, _) =>
                     namesByFingerprint.TryGetValue(presented!.GetCertHashString(), out certificate),
             });
             var stream = tls ?? (Stream)client.GetStream();
-            stream.Write(Encoding.ASCII.GetBytes(
-                $"GET {request.Path} HTTP/1.1\r\nHost: {request.Host}\r\nConnection: close\r\n\r\n"));
+            var user = Convert.ToBase64String(Encoding.ASCII.GetBytes($"{ServiceModel.User}:{request.Password}"));
+            stream.Write(Encoding.ASCII.GetBytes($"GET {request.Path} HTTP/1.1\r\nHost: {request.Host}\r\n"
+                + (request.Password is null ? "" : $"Authorization: Basic {user}\r\n")
+                + (request.ForwardedFor is null ? "" : $"X-Forwarded-For: {request.ForwardedFor}\r\n")
+                + "Connection: close\r\n\r\n"));
             using var reader = new StreamReader(stream);
             var response = Response.Parse(reader.ReadToEnd());
             return new(certificate, response.Status, response.Header("port") ?? response.Header("location"))
             {
                 Protocol = response.Header("proto"), Header = response.Header("test"),
+                Path = response.Header("target"), Client = response.Header("for"),
+                UsesHttp2 = response.Header("version") == "2.0",
+                HasHsts = response.Header("strict-transport-security") is not null,
             };
         }
         catch (Exception closed) when (closed is IOException or SocketException or AuthenticationException)
