@@ -22,6 +22,7 @@ using Ha.Api.Cluster.Takeovers;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.LoadBalancing.Haproxy;
+using Ha.Api.LoadBalancing.Requests;
 using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Monitoring.Health;
 using Ha.Api.Monitoring.Incidents;
@@ -60,6 +61,7 @@ internal static class Program
         LiveClients.AddTo(parts);
         DifferenceEndpoint.AddTo(parts);
         LoadBalancerRoutes.AddTo(parts);
+        RequestLogEndpoint.AddTo(parts);
         WebhookParts.AddTo(parts);
         AlertSetupParts.AddTo(parts);
 
@@ -97,6 +99,7 @@ internal static class Program
         api.MapResources();
         api.MapHaproxy();
         api.MapLoadBalancer();
+        api.MapRequestLog();
         api.MapConfiguration();
         api.MapSimulations();
         api.MapConfigurationCheck();

@@ -14,7 +14,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ap
         "Cluster.Operations", "Cluster.Backups", "Cluster.Takeovers", "Cluster.Status", "Cluster.Nodes",
         "Cluster.Configuration", "Cluster.Fencing", "Cluster.Resources", "Cluster.Simulations", "Cluster.History",
         "Cluster.Groups", "Cluster.Drills", "Cluster.Live",
-        "LoadBalancing.Haproxy", "LoadBalancing.Services",
+        "LoadBalancing.Haproxy", "LoadBalancing.Services", "LoadBalancing.Requests",
         "Monitoring.Incidents", "Monitoring.Metrics", "Monitoring.Statistics", "Monitoring.Health",
         "Alerts.Settings", "Alerts.Webhooks", "Alerts.CheckIns", "Alerts.Setup",
     ];

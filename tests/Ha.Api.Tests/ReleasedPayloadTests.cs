@@ -11,6 +11,7 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Api)
         new Dictionary<PeerTopic, JsonTypeInfo>
         {
             [PeerTopics.HaproxyFiles] = ApiJson.Shared.FilesMessage,
+            [PeerTopics.RequestSearch] = ApiJson.Readable.RequestLogMessage,
             [PeerTopics.LegacyUsers] = ApiJson.Shared.LegacyUsers,
             [PeerTopics.LegacyWebhooks] = ApiJson.Shared.LegacyWebhooks,
             [PeerTopics.UserRecords] = ApiJson.Shared.SyncMessageUserRecord,

@@ -18,7 +18,7 @@ internal static class MaskedFields
         + "preferredNode by from to on servedBy requester before after comparedWith backend server attribute address "
         + "interface label medium hardware version configurationVersion expectedVersion toVersion transitionId hash "
         + "path pointer actor for code status heartbeatStatus mode algorithm result traceId nextLink token session "
-        + "kind needs uid incident mergedIds otherNode set author drifted service services")
+        + "kind needs uid incident mergedIds otherNode set author drifted service services remedyCode")
         .Split(' ').ToFrozenSet(StringComparer.Ordinal);
 
     // Facts that name a part of the cluster, which any token can read elsewhere, or that introduce their own quotation.
@@ -33,13 +33,13 @@ internal static class MaskedFields
     // Clients edit a service and send it back, so a partly masked field would replace the real one.
     private static readonly FrozenSet<Type> ServiceTypes = FrozenSet.Create(
         typeof(ServiceDefinition), typeof(ServiceServer), typeof(ServerCheck), typeof(ServiceTimeouts),
-        typeof(ServiceHeader), typeof(ServiceRateLimit));
+        typeof(ServiceHeader), typeof(ServiceRateLimit), typeof(ServiceUser), typeof(TrustedProxies));
 
     // Free-form values, the output of programs, and a hash that would confirm a guess of a file's content.
     private static readonly FrozenSet<(Type, string)> HiddenFields = FrozenSet.Create(
         (typeof(FileSetDefinition), "validate"), (typeof(FileSetDefinition), "reload"),
         (typeof(AcmeSettings), "dnsCredentials"), (typeof(FileError), "message"), (typeof(FileSetNode), "problem"),
-        (typeof(ManagedCertificate), "problem"), (typeof(ManagedFile), "hash"));
+        (typeof(ManagedCertificate), "problem"), (typeof(ManagedFile), "hash"), (typeof(AcmeSettings), "eabMacKey"));
 
     public static void Modify(JsonTypeInfo type, SecretMask mask)
     {
@@ -92,6 +92,9 @@ internal static class MaskedFields
         _ when ServiceTypes.Contains(type) =>
             ServiceFields.IsPublic(field) ? static (_, text) => text : static (_, _) => SafeValues.Mask,
         _ when type == typeof(ServiceStatus) || type == typeof(ServiceTemplate) => static (_, text) => text,
+        // Clients choose these texts, so a mask in them would confirm a guess of a secret.
+        _ when type == typeof(LoggedRequest) => static (_, text) => text,
+        _ when type == typeof(DnsProvider) || type == typeof(DnsProviderField) => static (_, text) => text,
         "names" or "services" or "fingerprint" when type == typeof(ManagedCertificate) => static (_, name) => name,
         "output" when type == typeof(ResourceResult) => static (_, text) => text.Length == 0 ? "" : SafeValues.Mask,
         // With the rest of the configuration, its hash would confirm a guess of a masked value.

@@ -19,6 +19,12 @@ internal sealed class ApiOptions
     /// <summary>The retention of events and operations.</summary>
     public int HistoryDays { get; set; } = 400;
 
+    /// <summary>The size limit of this node's request log; the oldest requests are deleted first.</summary>
+    public int RequestLogMegabytes { get; set; } = 256;
+
+    /// <summary>The retention of the request log.</summary>
+    public int RequestLogDays { get; set; } = 7;
+
     /// <summary>The timeout of one event search.</summary>
     public int SearchSeconds { get; set; } = 10;
 
@@ -50,6 +56,8 @@ internal sealed class ApiOptions
         if (!Path.IsPathRooted(StateDirectory)) yield return "--state-dir must be an absolute path.";
         if (HistoryEvents is < 1000 or > 100_000_000) yield return "Api:HistoryEvents must be 1,000 to 100,000,000.";
         if (HistoryDays is < 1 or > 36_500) yield return "Api:HistoryDays must be 1 to 36,500.";
+        if (RequestLogMegabytes is < 8 or > 2048) yield return "Api:RequestLogMegabytes must be 8 to 2,048.";
+        if (RequestLogDays is < 1 or > 400) yield return "Api:RequestLogDays must be 1 to 400.";
         if (SearchSeconds is < 1 or > 3600) yield return "Api:SearchSeconds must be 1 to 3,600.";
         if (RequestsPerSecond is < 1 or > 100_000) yield return "Api:RequestsPerSecond must be 1 to 100,000.";
         if (RequestBurst is < 1 or > 100_000) yield return "Api:RequestBurst must be 1 to 100,000.";

@@ -46,6 +46,14 @@ internal static class CertificateEndpoints
             .WithSummary("Renew a certificate")
             .WithDescription("Requests an ACME order ahead of its schedule, or signs a self-signed certificate again.")
             .StartsRollout();
+        routes.MapGet("/dns-providers", ListProvidersAsync).WithName("listDnsProviders")
+            .WithSummary("List DNS providers")
+            .WithDescription("Returns the providers that this node can use for the DNS challenge, without 'fields'.")
+            .Need(Right.Configure).WithProblems(ProblemType.Conflict).Produces<Page<DnsProvider>>();
+        routes.MapGet("/dns-providers/{code}", GetProviderAsync).WithName("getDnsProvider")
+            .WithSummary("Get a DNS provider")
+            .WithDescription("Returns the variables that the provider takes in 'dnsCredentials'.")
+            .Need(Right.Configure).WithProblems(ProblemType.Conflict).Produces<DnsProvider>();
         routes.MapPut("/dashboard-certificate", SelectAsync).WithName("setDashboardCertificate")
             .WithSummary("Select the dashboard certificate")
             .WithDescription(
@@ -69,6 +77,23 @@ internal static class CertificateEndpoints
             : new ProblemResult(ProblemType.NotFound,
                 $"Certificate '{name}' does not exist. GET /api/v1/certificates lists the certificates.");
     }
+
+    private static async Task<IResult> ListProvidersAsync(AgentQueues agent, CancellationToken cancel)
+    {
+        var reply = await ReadProvidersAsync(agent, code: null, cancel);
+        return reply.ToPage(reply.DnsProviders);
+    }
+
+    private static async Task<IResult> GetProviderAsync(string code, AgentQueues agent, CancellationToken cancel)
+    {
+        var reply = await ReadProvidersAsync(agent, code, cancel);
+        return reply.DnsProviders is [var provider] ? TypedResults.Ok(provider) : AgentQueues.ProblemOf(reply);
+    }
+
+    private static Task<ControlReply> ReadProvidersAsync(AgentQueues agent, string? code, CancellationToken cancel) =>
+        agent.ReadAsync(
+            AgentQueues.Request(new CertificateRequestMessage { Action = CertificateAction.DnsProviders, Name = code }),
+            cancel);
 
     private static async Task<IResult> PutAsync(string name, CertificateSettings settings, string? preview,
         [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context)

@@ -8,7 +8,7 @@ namespace Ha.Api.LoadBalancing.Services;
 internal static class ChangeAudit
 {
     /// <summary>Public, but too long for the log.</summary>
-    private const string PageField = "maintenancePage";
+    private static readonly string[] LongFields = ["maintenancePage", "clientAuthorities"];
 
     public static void Describe(AuditNote note, FileRequest request)
     {
@@ -28,6 +28,7 @@ internal static class ChangeAudit
         if (!settings.Names.IsEmpty) note.Set("names", string.Join(", ", settings.Names));
         note.Set("challenge", AuditNote.Word(settings.Acme?.Challenge));
         if (settings.Acme is { DnsCredentials.IsEmpty: false }) note.Set("dnsCredentials", AuditNote.Changed);
+        if (settings.Acme?.EabMacKey is not null) note.Set("eabMacKey", AuditNote.Changed);
     }
 
     public static void Describe(AuditNote note, ServiceDefinition? current, ServiceDefinition? next)
@@ -36,7 +37,7 @@ internal static class ChangeAudit
         foreach (var name in after.Keys.Union(before.Keys))
         {
             var (old, @new) = (before.GetValueOrDefault(name), after.GetValueOrDefault(name));
-            if (name != PageField && !ServiceFields.WithSecrets.Contains(name)) note.Compare(name, old, @new);
+            if (!LongFields.Contains(name) && !ServiceFields.WithSecrets.Contains(name)) note.Compare(name, old, @new);
             else if (old != @new) note.Set(name, @new is null ? "removed" : AuditNote.Changed);
         }
     }

@@ -33,7 +33,7 @@ internal static class ServiceEndpoints
         services.MapGet("", ListAsync).WithName("listServices").WithSummary("List services")
             .WithDescription(
                 "Returns each definition with its health, and the names under which /haproxy reports it. Without " +
-                "the permission 'configure', header values and raw lines are masked as ***.")
+                "the permission 'configure', header values, password hashes and raw lines are masked as ***.")
             .Produces<Page<ServiceStatus>>();
         services.MapPost("", AddAsync).WithName("createService").WithSummary("Create a service")
             .WithDescription($"A listen address that is not a virtual IP becomes one. {Restrictions}")

@@ -14,6 +14,7 @@ internal static class SampleLoadBalancer
         RequestHeaders = [new() { Name = "X-Site", Value = "kanarRequest" }, new() { Name = "X-Debug" }],
         ResponseHeaders = [new() { Name = "X-Pool", Value = "kanarResponse" }],
         FrontendLines = ["acl ok urlp(sig) kanarFrontend"], BackendLines = ["# kanarBackend"],
+        BasicAuth = new() { Users = [new() { Name = "anna", PasswordHash = "$6$kanarSalt$kanarDigest" }] },
         MaintenancePage = "<style>p::before{}</style>Upgrading... See https://status.example.com/shop",
     };
 

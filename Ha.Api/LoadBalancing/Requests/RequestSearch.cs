@@ -1,0 +1,92 @@
+using Ha.Core.Contracts;
+
+namespace Ha.Api.LoadBalancing.Requests;
+
+/// <summary>One search in the lines of one node. It allocates only for matches.</summary>
+internal sealed class RequestSearch(RequestLogQuery query, string node)
+{
+    /// <summary>The JSON of a page must fit into one message between the nodes.</summary>
+    private const int MaxPageLength = PeerTopic.DefaultMaxLength - (16 << 10);
+
+    private readonly byte[] service = Encoding.UTF8.GetBytes(query.Service);
+    private readonly byte[] text = Encoding.UTF8.GetBytes(query.Text?.Trim().ToLowerInvariant() ?? "");
+    private readonly byte[] server = Encoding.UTF8.GetBytes(query.Server is null ? "" : $"{query.Server} ");
+    private readonly long to = query.To is { } end ? RequestLine.ToMicros(end) : long.MaxValue;
+    private readonly long from = query.From is { } start ? RequestLine.ToMicros(start) : 0;
+    private readonly List<LoggedRequest> found = [];
+    private byte[] lowerCase = [];
+    private long skipped;
+
+    public RequestLogPage Run(RequestFiles files, CancellationToken cancel)
+    {
+        files.ReadBackwards(to, Read, cancel);
+        return Cut(found, query.Limit) with { Skipped = skipped };
+    }
+
+    /// <summary>Combines the nodes' pages. It ends where the first of them does, so that the next misses nothing.
+    /// </summary>
+    public static RequestLogPage Merge(IReadOnlyList<RequestLogPage> pages, int limit)
+    {
+        var end = pages.Where(static page => page is { HasMore: true, Items.IsEmpty: false })
+            .Max(static page => (DateTimeOffset?)page.Items[^1].At);
+        var merged = Cut([.. pages.SelectMany(static page => page.Items).Where(request => !(request.At < end))
+            .OrderByDescending(static request => request.At)], limit);
+        return merged with
+        {
+            HasMore = merged.HasMore || end is not null, Skipped = pages.Sum(static page => page.Skipped),
+            Warnings = [.. pages.SelectMany(static page => page.Warnings)],
+        };
+    }
+
+    private static RequestLogPage Cut(List<LoggedRequest> newestFirst, int limit)
+    {
+        var length = 0;
+        ImmutableArray<LoggedRequest> items =
+            [.. newestFirst.Take(limit).TakeWhile(request => (length += MaxJsonLength(request)) <= MaxPageLength)];
+        return new() { Items = items, HasMore = items.Length < newestFirst.Count };
+    }
+
+    // Escaping doubles a character at most.
+    private static int MaxJsonLength(LoggedRequest request) => 200 + (2 * ((string?[])
+        [request.Node, request.Client, request.Method, request.Host, request.Path, request.Server, request.Outcome])
+        .Sum(static field => field?.Length ?? 0));
+
+    private bool Read(ReadOnlySpan<byte> lines)
+    {
+        var mayMatch = text.Length == 0 || LowerCase(lines).IndexOf(text) >= 0;
+        if (!mayMatch && lines.IndexOf(" ! "u8) < 0 && new RequestLine(lines).Micros >= from) return true;
+        while (!lines.IsEmpty)
+        {
+            var start = lines[..^1].LastIndexOf((byte)'\n') + 1;
+            var line = new RequestLine(lines[start..^1]);
+            lines = lines[..start];
+            var micros = line.Micros;
+            if (micros == 0 || micros >= to) continue;
+            if (micros < from) return false;
+            skipped += line.Skipped;
+            if (mayMatch && Matches(line) && line.Read(node, query.MasksQueries) is { } request) found.Add(request);
+            // One more shows that the page is not the last.
+            if (found.Count > query.Limit) return false;
+        }
+
+        return true;
+    }
+
+    private bool Matches(RequestLine line)
+    {
+        if (!line.Service.SequenceEqual(service) || !line.IsComplete
+            || (query.Status is { } range && (line.Status < range.First || line.Status > range.Last))
+            || (query.OnlyFailed && line.Status < 500 && line.HasEndedNormally)) return false;
+        if (server.Length + text.Length == 0) return true;
+        var fields = line.Searchable;
+        if (query.MasksQueries && fields.IndexOf((byte)'?') is >= 0 and var end) fields = fields[..end];
+        return fields.StartsWith(server) && LowerCase(fields).IndexOf(text) >= 0;
+    }
+
+    private ReadOnlySpan<byte> LowerCase(ReadOnlySpan<byte> bytes)
+    {
+        if (lowerCase.Length < bytes.Length) lowerCase = new byte[bytes.Length * 2];
+        Ascii.ToLower(bytes, lowerCase, out var length);
+        return lowerCase.AsSpan(0, length);
+    }
+}
