@@ -26,6 +26,15 @@ public static class CertificatePlan
         },
     };
 
+    /// <summary>Validates the settings, and opens the review unless they are rejected.</summary>
+    public static async Task<ChangeOutcome> ReviewAsync(
+        ChangePlan plan, ApiReader reader, Func<ChangePlan, Task<ChangeOutcome>> review)
+    {
+        var preview = await reader.SendAsync<CertificatePreview>(plan.Request.AsPreview(), CancellationToken.None);
+        return preview.Value is null ? new(null, preview.Fault)
+            : await review(plan with { Warnings = preview.Value.Warnings });
+    }
+
     public static ChangePlan Renew(ManagedCertificate certificate)
     {
         var (name, isAcme) = (certificate.Name, certificate.Source == CertificateSource.Acme);

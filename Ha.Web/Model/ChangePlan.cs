@@ -7,6 +7,9 @@ namespace Ha.Web.Model;
 /// <param name="Request">The request, without the reason.</param>
 public sealed record ChangePlan(string Title, string Confirm, string Done, ChangeRequest Request)
 {
+    /// <summary>The result in one plain line, with which the review opens.</summary>
+    public string? Summary { get; init; }
+
     public ImmutableArray<string> Effects { get; init; } = [];
 
     public ImmutableArray<string> Warnings { get; init; } = [];

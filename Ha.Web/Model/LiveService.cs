@@ -24,6 +24,7 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         { Service.Maintenance: true } => new(Tone.Neutral, Shape.Cross, "Maintenance", "Its servers get no traffic."),
         { Health.State: ServiceState.Down } => new(Tone.Bad, Shape.Square, "Down", "Its clients get errors."),
         { Backend: null } => Unknown,
+        { Service.RedirectTo: not null } => new(Tone.Good, Shape.Disc, "Online", "It redirects its clients."),
         { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
         _ when !Backend.Servers.All(IsHealthy) =>
             new(Tone.Warning, Shape.Triangle, "Degraded", "Some servers accept no new clients."),

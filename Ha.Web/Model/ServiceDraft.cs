@@ -8,6 +8,7 @@ namespace Ha.Web.Model;
 /// </summary>
 public sealed class ServiceDraft(ServiceDefinition service)
 {
+    private const int DefaultRedirectStatus = 308;
     private const string HttpPort = "80";
     private const string HttpsPort = "443";
 
@@ -55,11 +56,27 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public string? MaintenancePage { get; set; } = service.MaintenancePage;
     public string? FrontendLines { get; set; } = string.Join('\n', service.FrontendLines);
     public string? BackendLines { get; set; } = string.Join('\n', service.BackendLines);
+    public bool Redirects { get; set; } = service.RedirectTo is not null;
+    public string? RedirectTo { get; set; } = service.RedirectTo;
+    public int RedirectStatus { get; set; } = service.RedirectStatus ?? DefaultRedirectStatus;
+    public bool StripPath { get; set; } = service.StripPath ?? false;
+    public string? AddPath { get; set; } = service.AddPath;
+    public ServerProtocol ServerProtocol { get; set; } = service.ServerProtocol ?? ServerProtocol.Http1;
+    public List<UserDraft> Users { get; } =
+        [.. (service.BasicAuth?.Users ?? []).Select(static user => new UserDraft(user))];
+    public string? ClientAuthorities { get; set; } = service.ClientAuthorities;
+    public string? TrustedProxies { get; set; } = string.Join('\n', service.TrustedProxies?.Networks ?? []);
+    public string? ProxyHeader { get; set; } = service.TrustedProxies?.Header;
+    public HstsScope? Hsts { get; set; } = service.Hsts;
+    public RequestLogMode RequestLog { get; set; } = service.RequestLog ?? RequestLogMode.On;
 
     public bool IsHttp => Mode == ServiceMode.Http;
     public bool HasHosts => Mode != ServiceMode.Tcp || Certificates.Count > 0;
     public bool CanTerminateTls => Mode != ServiceMode.Passthrough;
+    public bool TerminatesTls => CanTerminateTls && Certificates.Count > 0;
     public bool CanRedirect => IsHttp && Certificates.Count > 0;
+    public bool HasServers => !(IsHttp && Redirects);
+    public bool ForwardsHttp => IsHttp && !Redirects;
 
     private ServiceTimeouts Timeouts => (service.Timeouts ?? new()) with
     {
@@ -74,6 +91,7 @@ public sealed class ServiceDraft(ServiceDefinition service)
     {
         var preset = new ServiceDraft(template.Service);
         (Mode, Balance, Persistence, Check) = (preset.Mode, preset.Balance, preset.Persistence, preset.Check);
+        ServerProtocol = preset.ServerProtocol;
         (ConnectTimeout, ClientTimeout) = (preset.ConnectTimeout, preset.ClientTimeout);
         (ServerTimeout, TunnelTimeout) = (preset.ServerTimeout, preset.TunnelTimeout);
         SuggestPort(suggestedPort, IsHttp && Certificates.Count > 0 ? HttpsPort : template.Port?.ToString());
@@ -101,15 +119,15 @@ public sealed class ServiceDraft(ServiceDefinition service)
         Paths = IsHttp ? PathItems() : [],
         Certificates = CanTerminateTls ? [.. Certificates] : [],
         RedirectToHttps = CanRedirect && RedirectToHttps ? true : null,
-        Servers = [.. Servers.Select((server, index) => server.ToServer($"/servers/{index}", errors))],
-        Balance = Balance == BalanceMethod.RoundRobin ? null : Balance,
-        Persistence = Persistence == SessionPersistence.None ? null : Persistence,
-        Check = Check.ToCheck(errors),
+        Servers = HasServers ? [.. Servers.Select((row, index) => row.ToServer($"/servers/{index}", errors))] : [],
+        Balance = HasServers && Balance != BalanceMethod.RoundRobin ? Balance : null,
+        Persistence = HasServers && Persistence != SessionPersistence.None ? Persistence : null,
+        Check = HasServers ? Check.ToCheck(errors) : null,
         Timeouts = HasTimeouts ? Timeouts : null,
         RequestHeaders = Headers(RequestHeaders, "/requestHeaders", errors),
         ResponseHeaders = Headers(ResponseHeaders, "/responseHeaders", errors),
         AcceptProxy = AcceptProxy ? true : null,
-        SendProxy = SendProxy,
+        SendProxy = HasServers ? SendProxy : null,
         Allow = Items(Allow),
         Deny = Items(Deny),
         RateLimit = Number(RateLimit, "/rateLimit/limit", errors) is { } limit
@@ -119,13 +137,28 @@ public sealed class ServiceDraft(ServiceDefinition service)
         MaintenancePage = IsHttp && !string.IsNullOrWhiteSpace(MaintenancePage) ? MaintenancePage : null,
         FrontendLines = Lines(FrontendLines),
         BackendLines = Lines(BackendLines),
+        RedirectTo = HasServers ? null : Required(RedirectTo, "/redirectTo", errors),
+        RedirectStatus = HasServers || RedirectStatus == DefaultRedirectStatus ? null : RedirectStatus,
+        StripPath = IsHttp && StripPath ? true : null,
+        AddPath = ForwardsHttp ? Optional(AddPath) : null,
+        ServerProtocol = ForwardsHttp && ServerProtocol != ServerProtocol.Http1 ? ServerProtocol : null,
+        BasicAuth = !IsHttp || Users.Count == 0 ? null : (service.BasicAuth ?? new()) with
+        {
+            Users = [.. Users.Select((row, index) => row.ToUser($"/basicAuth/users/{index}", errors))],
+        },
+        // Even without a certificate, which is then an error: omitting it would open the service to everyone.
+        ClientAuthorities = string.IsNullOrWhiteSpace(ClientAuthorities) ? null : ClientAuthorities,
+        TrustedProxies = !IsHttp || Items(TrustedProxies) is not [_, ..] networks ? null
+            : (service.TrustedProxies ?? new()) with { Networks = networks, Header = Optional(ProxyHeader) },
+        Hsts = CanRedirect ? Hsts : null,
+        RequestLog = RequestLog == RequestLogMode.On ? null : RequestLog,
     };
 
     // A comma inside a path is part of it.
     private ImmutableArray<string> PathItems() => Lines(Paths?.Replace(", ", "\n"));
 
     private ImmutableArray<ServiceHeader> Headers(List<HeaderDraft> rows, string pointer, List<ProblemError> errors) =>
-        IsHttp ? [.. rows.Select((row, index) => row.ToHeader($"{pointer}/{index}", errors))] : [];
+        ForwardsHttp ? [.. rows.Select((row, index) => row.ToHeader($"{pointer}/{index}", errors))] : [];
 
     private void SuggestPort(string? previous, string? port)
     {

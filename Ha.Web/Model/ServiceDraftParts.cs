@@ -19,7 +19,8 @@ public sealed class ListenDraft
     public string ToEndpoint(string pointer, List<ProblemError> errors)
     {
         var address = VirtualIp == New ? Required(NewAddress, $"{pointer}/address", errors).Trim('[', ']') : VirtualIp;
-        var port = Number(Required(Port, $"{pointer}/port", errors), $"{pointer}/port", errors);
+        var port = string.Join('-', Required(Port, $"{pointer}/port", errors).Split('-', 2)
+            .Select(bound => Number(bound, $"{pointer}/port", errors)));
         return address.Contains(':') ? $"[{address}]:{port}" : $"{address}:{port}";
     }
 }
@@ -56,6 +57,23 @@ public sealed class HeaderDraft(ServiceHeader? header = null)
     {
         Name = Required(Name, $"{pointer}/name", errors), Value = IsRemoved ? null : Value ?? "",
     };
+}
+
+/// <summary>A user of a password-protected service. Without a new password, the stored hash stays.</summary>
+public sealed class UserDraft(ServiceUser? user = null)
+{
+    public string? Name { get; set; } = user?.Name;
+    public string? Password { get; set; } = user?.Password;
+
+    public bool HasPassword => user?.PasswordHash is not null;
+
+    public ServiceUser ToUser(string pointer, List<ProblemError> errors)
+    {
+        var named = (user ?? new() { Name = "" }) with { Name = Required(Name, $"{pointer}/name", errors) };
+        if (!string.IsNullOrEmpty(Password)) return named with { Password = Password, PasswordHash = null };
+        if (!HasPassword) Required(null, $"{pointer}/password", errors);
+        return named;
+    }
 }
 
 /// <summary>The health check in the service form.</summary>

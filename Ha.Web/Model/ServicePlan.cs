@@ -6,13 +6,18 @@ public static class ServicePlan
 
     public static ChangePlan Add(ServiceDefinition service) => new(
         $"Add the service {service.Id}?", "Add service", $"The service {service.Id} is live",
-        new(HttpMethod.Post, "api/v1/services", service)) { HasForm = true, Evidence = EvidenceOf(service) };
+        new(HttpMethod.Post, "api/v1/services", service))
+    {
+        HasForm = true, Evidence = EvidenceOf(service),
+        Summary = ServiceSummary.Of(service), Effects = [.. ServiceSummary.Access(service)],
+    };
 
     public static ChangePlan Save(ServiceDefinition service, string tag) => new(
         $"Change the service {service.Id}?", "Apply changes", $"The changes to {service.Id} are live",
         new(HttpMethod.Put, UrlOf(service.Id), service) { IfMatch = tag })
     {
         HasForm = true, Evidence = EvidenceOf(service),
+        Summary = ServiceSummary.Of(service), Effects = [.. ServiceSummary.Access(service)],
     };
 
     public static ChangePlan Remove(string id) => new(

@@ -12,11 +12,15 @@ public sealed class CertificatesPageTests(Browser browser, DashboardSite site) :
         await Page.FillAsync("#certificate-names", "example.com, *.example.com");
         await Page.FillAsync("#certificate-acme-email", "ops@example.com");
         await Page.SelectOptionAsync("#certificate-acme-challenge", "dns");
-        await Page.FillAsync("#certificate-acme-dnsProvider", "rfc2136");
+        await Page.SelectOptionAsync("#certificate-acme-dnsProvider", "rfc2136");
+        await Page.FillAsync("#certificate-acme-variables-TOKEN", "t");
+        await Page.ClickAsync("#section-dns summary");
         await Page.FillAsync("#certificate-acme-dnsCredentials", "A=1\nB=x, y\n");
         await Page.ClickAsync("#section-authority summary");
         await Page.FillAsync("#certificate-acme-directory", "https://ca.test/dir");
         await Page.FillAsync("#certificate-acme-directoryCa", "root");
+        await Page.FillAsync("#certificate-acme-eabKeyId", "team");
+        await Page.FillAsync("#certificate-acme-eabMacKey", "key");
         await Page.ClickAsync("#certificate-save");
         await AssertUsableAsync("certificate acme", "#certificate-acme-acceptTerms-error");
 
@@ -27,7 +31,8 @@ public sealed class CertificatesPageTests(Browser browser, DashboardSite site) :
         var acme = change.As<CertificateSettings>().Acme!;
         Assert.Equal(("PUT /api/v1/certificates/all", "*"), (change.Request, change.Precondition));
         Assert.Equal(("https://ca.test/dir", "root"), (acme.Directory, acme.DirectoryCa));
-        Assert.Equal(["A=1", "B=x, y"], acme.DnsCredentials.ToList());
+        Assert.Equal(("team", "key"), (acme.EabKeyId, acme.EabMacKey));
+        Assert.Equal(["TOKEN=t", "A=1", "B=x, y"], acme.DnsCredentials.ToList());
     }
 
     [Fact]

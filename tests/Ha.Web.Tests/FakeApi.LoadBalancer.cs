@@ -19,6 +19,12 @@ internal sealed partial class FakeApi
         api.MapGet("services/{id}", (string id) =>
             Balancer.Services.FirstOrDefault(status => status.Service.Id == id) is { } found
                 ? Json(found) : HttpResults.NotFound());
+        api.MapGet("services/{id}/requests", (HttpRequest request) => Json(Balancer.Search(request.Query)));
+        api.MapGet("dns-providers", () => PageOf<DnsProvider>([new("cloudflare"), new("rfc2136")]));
+        api.MapGet("dns-providers/{code}", (string code) => Json(new DnsProvider(code)
+        {
+            Fields = [new("TOKEN", "An API token", IsCredential: true), new("TTL", "Seconds", IsCredential: false)],
+        }));
         api.MapGet("service-templates", () => PageOf(ServiceTemplates.All));
         api.MapGet("certificates", () => PageOf(Balancer.Certificates));
         api.MapGet("files", () => PageOf(Balancer.Sets));

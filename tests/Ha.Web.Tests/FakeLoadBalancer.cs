@@ -23,6 +23,8 @@ internal sealed class FakeLoadBalancer
 
     public ConcurrentQueue<Change> Changes { get; } = new();
 
+    public Func<IQueryCollection, RequestLogPage> Search { get; set; } = static _ => new();
+
     public static IResult Json(object value) => Results.Json(value, ApiSession.Json);
 
     public async Task<IResult> ChangeAsync(HttpRequest request)

@@ -26,13 +26,22 @@ public sealed class ServiceDraftTests
         ResponseHeaders = [new() { Name = "Server" }, new() { Name = "B", Value = "b" }],
         Allow = ["10.0.0.0/8"], Deny = ["10.0.0.1"], RateLimit = new() { Limit = 9, Period = "1min" },
         Maintenance = true, MaintenancePage = " <p>\n", FrontendLines = ["***", "***"], BackendLines = ["retries 2"],
-        Haproxy = "haproxy",
+        Haproxy = "haproxy", StripPath = true, AddPath = "/app", ServerProtocol = ServerProtocol.Http2,
+        BasicAuth = new() { Users = [new() { Name = "anna", PasswordHash = "$6$a$b" }] }, ClientAuthorities = "PEM\n",
+        TrustedProxies = new() { Networks = ["10.0.0.0/8"], Header = "X-Client" }, Hsts = HstsScope.Host,
+        RequestLog = RequestLogMode.Off,
     };
 
     private static readonly ServiceDefinition[] Samples =
     [
         Full,
         new() { Id = "db", Mode = ServiceMode.Tcp, Check = new() { Type = ServerCheckType.Postgresql, User = "ha" } },
+        new() { Id = "game", Mode = ServiceMode.Tcp, Listen = ["192.168.1.100:5000-5010"] },
+        new()
+        {
+            Id = "www", RedirectTo = "https://a.test", RedirectStatus = 302,
+            BasicAuth = new() { Users = [new() { Name = "ben", Password = " new " }] },
+        },
     ];
 
     [Fact]
@@ -57,9 +66,13 @@ public sealed class ServiceDraftTests
         var service = Full with { FrontendLines = ["one", "two"] };
         var masked = ServiceMasks.Hide(service);
 
-        Assert.Equal(["/requestHeaders/value", "/responseHeaders/value", "/frontendLines", "/backendLines"],
+        Assert.Equal(
+            [
+                "/requestHeaders/value", "/responseHeaders/value", "/frontendLines", "/backendLines",
+                "/basicAuth/users/password", "/basicAuth/users/passwordHash",
+            ],
             Fields(typeof(ServiceDefinition), "").Where(static path => !ServiceFields.IsPublic(path.Split('/')[^1])));
-        Assert.Equal(Enumerable.Repeat("***", 5), ServiceMasks.Secrets(masked));
+        Assert.Equal(Enumerable.Repeat("***", 6), ServiceMasks.Secrets(masked));
         Assert.Equal(Json(service), Json(ServiceMasks.Restore(new ServiceDraft(masked).ToDefinition([]), service)));
     }
 
@@ -98,6 +111,16 @@ public sealed class ServiceDraftTests
 
         Assert.Equal(["6443", "8081"], draft.Listen.Select(listen => listen.Port));
     }
+
+    [Theory]
+    [InlineData("192.168.1.100:443", "shop.test", true, "https://shop.test")]
+    [InlineData("192.168.1.100:8443", "*.test", true, "https://*.test:8443")]
+    [InlineData("[fd00::1]:80", null, false, "http://[fd00::1]")]
+    public void SiteUrl_OmitsTheUsualPort(string listen, string? host, bool isTls, string url) =>
+        Assert.Equal(url, ServiceSummary.SiteUrl(new()
+        {
+            Id = "a", Listen = [listen], Hosts = host is null ? [] : [host], Certificates = isTls ? ["a"] : [],
+        }));
 
     private static string Json(ServiceDefinition service) => JsonSerializer.Serialize(service, ApiSession.Json);
 

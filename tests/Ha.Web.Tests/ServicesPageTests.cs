@@ -93,6 +93,71 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
     }
 
     [Fact]
+    public async Task Duplicate_GetsItsCertificateAndPassword_WithoutLeavingTheForm()
+    {
+        await StartAsync("/services");
+        await Page.ClickAsync("#duplicate-wiki");
+        await Expect("#service-id").ToHaveValueAsync("wiki-copy");
+        await Page.FillAsync("#service-hosts", "docs.example.com");
+        await Page.ClickAsync("#order-certificate");
+        await Page.FillAsync("#service-acme-email", "ops@example.com");
+        await Page.SelectOptionAsync("#service-acme-challenge", "http");
+        await Page.CheckAsync("#service-acme-acceptTerms");
+        await AssertUsableAsync("service order", "#order-review");
+        await Page.ClickAsync("#order-review");
+        var order = await ApplyAsync();
+        Assert.Equal(("PUT /api/v1/certificates/wiki-copy", "docs.example.com"),
+            (order.Request, order.As<CertificateSettings>().Names.Single()));
+
+        await Expect("#service-certificate-wiki-copy").ToBeCheckedAsync();
+        await Page.ClickAsync("#section-users summary");
+        await Page.ClickAsync("#add-user");
+        await Page.FillAsync("#service-basicAuth-users-0-name", "anna");
+        await Page.FillAsync("#service-basicAuth-users-0-password", "secret");
+        await Page.SelectOptionAsync("#service-target", "True");
+        await Page.FillAsync("#service-redirectTo", "https://example.com");
+        await AssertUsableAsync("service redirect", "#service-redirectStatus");
+        await Page.ClickAsync("#service-review");
+        await Expect("#change-summary").ToContainTextAsync("https://docs.example.com");
+
+        var service = (await ApplyAsync()).As<ServiceDefinition>();
+        Assert.True(service is { RedirectTo: "https://example.com", Servers: [] });
+        Assert.Equal("secret", service.BasicAuth?.Users.Single().Password);
+    }
+
+    [Fact]
+    public async Task RequestLog_FollowsNewRequests_AndIsSearchedAndPaged()
+    {
+        var request = new LoggedRequest
+        {
+            At = DateTimeOffset.UtcNow, Node = "s1", Client = "203.0.113.7", Method = "GET", Host = "shop.example.com",
+            Path = "/<b>cart</b>?***", Status = 200, Server = "10.0.0.11:80", Bytes = 5120, ConnectMs = 0,
+            ResponseMs = 12, TotalMs = 14,
+        };
+        var failed = request with
+        {
+            At = request.At.AddSeconds(1), Node = "s2", Client = "2001:db8:85a3::8a2e:370:7334", Status = 502,
+            Path = "/" + new string('x', 200), ResponseMs = null, Termination = "SH", Outcome = "the server closed",
+        };
+        await StartAsync("/services");
+        await Page.ClickAsync("#log-shop");
+        await AssertUsableAsync("request log empty", ".list-empty");
+
+        Balancer.Search = query => query.ContainsKey("to") ? new() { Items = [request with { Status = 304 }] }
+            : query["text"] == "cart" ? new() { Items = [request], NextLink = "next" }
+            : new() { Items = [failed, request], Skipped = 12 };
+        await AssertUsableAsync("request log", "[data-status='502']");
+        await Expect("#log-sampled").ToBeVisibleAsync();
+        await Page.FillAsync("#log-text", "cart");
+        await Page.Keyboard.PressAsync("Enter");
+        await Expect("[data-status='502']").ToHaveCountAsync(0);
+        await Page.ClickAsync("#log-older");
+
+        await Expect("[data-status='304']").ToContainTextAsync("/<b>cart</b>");
+        await Expect("#log-live").Not.ToBeCheckedAsync();
+    }
+
+    [Fact]
     public async Task FiveHundredServices_ArePagedAndSearchable()
     {
         Balancer.Services = [.. Enumerable.Range(1, 500).Select(number => Status(Service($"site{number}", 80, 10)))];

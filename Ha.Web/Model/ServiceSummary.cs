@@ -1,0 +1,47 @@
+namespace Ha.Web.Model;
+
+/// <summary>A service in plain words.</summary>
+public static class ServiceSummary
+{
+    /// <summary>The URL at which a browser reaches it; null unless it is an HTTP service.</summary>
+    public static string? SiteUrl(ServiceDefinition service)
+    {
+        if (service is not { Mode: null or ServiceMode.Http, Listen: [var first, ..] }) return null;
+        var (scheme, usual) = service.Certificates.IsEmpty ? ("http", ":80") : ("https", ":443");
+        var listen = service.Listen.FirstOrDefault(address => address.EndsWith(usual, StringComparison.Ordinal), first);
+        var port = listen[listen.LastIndexOf(':')..];
+        var host = service.Hosts.FirstOrDefault(static name => name[0] != '*')
+            ?? service.Hosts.FirstOrDefault(listen[..^port.Length]);
+        return $"{scheme}://{host}{(port == usual ? "" : port)}{service.Paths.FirstOrDefault()}";
+    }
+
+    /// <summary>For example <c>https://shop.example.test to 2 servers</c>.</summary>
+    public static string Of(ServiceDefinition service)
+    {
+        var entrance = SiteUrl(service) ?? (service.Hosts is [var host, ..]
+            ? $"{host} on {FormText.Join(service.Listen)}" : FormText.Join(service.Listen));
+        var others = service.Hosts.Length switch
+        {
+            < 2 => "",
+            2 => " and 1 more name",
+            var names => $" and {names - 1} more names",
+        };
+        return entrance + others + service switch
+        {
+            { Maintenance: true } => " is in maintenance",
+            { RedirectTo: { } url } => $" redirects to {url}",
+            { Servers: [var only] } => $" to {only.Address}",
+            _ => $" to {service.Servers.Length} servers",
+        };
+    }
+
+    /// <summary>A sentence for each setting that decides who may use it.</summary>
+    public static IEnumerable<string> Access(ServiceDefinition service)
+    {
+        if (service.RedirectToHttps == true) yield return "HTTP on port 80 redirects to HTTPS.";
+        if (!service.Allow.IsEmpty) yield return "Only the clients on the allow list can use it.";
+        if (service.ClientAuthorities is not null) yield return "Clients need a certificate.";
+        if (service.BasicAuth is not null) yield return "Clients need a password.";
+        if (service.Hsts is not null) yield return "Browsers will refuse plain HTTP for these names for one year.";
+    }
+}
