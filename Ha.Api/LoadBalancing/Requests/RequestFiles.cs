@@ -45,7 +45,7 @@ internal sealed class RequestFiles(string directory, long maxBytes, TimeSpan max
     /// <summary>Deletes the files that are too old, and the oldest ones beyond the size limit.</summary>
     public void Prune()
     {
-        var (kept, oldest) = (maxBytes / Segments, clock.GetUtcNow() - maxAge);
+        var (kept, oldest) = (maxBytes / Segments, clock.GetUtcNow().UtcDateTime - maxAge);
         foreach (var file in NewestFirst())
         {
             if ((kept += file.Length) > maxBytes || file.LastWriteTimeUtc < oldest) file.Delete();

@@ -9,6 +9,9 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
     private const int MaxPageLength = PeerTopic.DefaultMaxLength - (16 << 10);
 
     private readonly byte[] service = Encoding.UTF8.GetBytes(query.Service);
+    private readonly byte[] serviceAndClass = Encoding.UTF8.GetBytes($" {query.Service} "
+        + (query.Status is { } range && range.First / 100 == range.Last / 100 ? $"{range.First / 100}" : ""));
+
     private readonly byte[] text = Encoding.UTF8.GetBytes(query.Text?.Trim().ToLowerInvariant() ?? "");
     private readonly byte[] server = Encoding.UTF8.GetBytes(query.Server is null ? "" : $"{query.Server} ");
     private readonly long to = query.To is { } end ? RequestLine.ToMicros(end) : long.MaxValue;
@@ -53,7 +56,9 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
 
     private bool Read(ReadOnlySpan<byte> lines)
     {
-        var mayMatch = text.Length == 0 || LowerCase(lines).IndexOf(text) >= 0;
+        // Searching a whole block is several times faster than reading its lines.
+        var mayMatch = lines.IndexOf(serviceAndClass) >= 0 && lines.IndexOf(server) >= 0
+            && (text.Length == 0 || LowerCase(lines).IndexOf(text) >= 0);
         if (!mayMatch && lines.IndexOf(" ! "u8) < 0 && new RequestLine(lines).Micros >= from) return true;
         while (!lines.IsEmpty)
         {
