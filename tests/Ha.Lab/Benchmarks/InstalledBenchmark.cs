@@ -69,16 +69,26 @@ internal static class InstalledBenchmark
     /// <summary><c>bench loss</c>: the switch drops 5 % of all packets, those of the clients too.</summary>
     internal static void RunWithLoss(TimeSpan time, Results results)
     {
+        const int Connections = 200;
         var product = new InstalledHaAppliance();
         using var ours = new Contestant(product, TimerProfile.Setup);
         LabClock.WaitUntil(() => product.IsSettled(ours.Lab), WarmUp * 2, () => "the cluster did not stabilize");
-        using var clients = new ConnectedClients(ours.Lab, Contestant.KeptAlive);
+        // Debian's timeouts. With the lab's 1 s, four lost SYNs to the server make HAProxy close a client with 503.
+        foreach (var node in ours.Lab.Nodes.Select(product.On))
+        {
+            node.Run("sed", "-Ei", "s/(timeout connect) .*/\\1 5s/; s/(timeout (client|server)) .*/\\1 50s/",
+                "/etc/haproxy/haproxy.cfg");
+            node.Run("systemctl", "reload", "haproxy");
+        }
+
+        LabClock.Pause(WarmUp / 9);
+        using var clients = new ConnectedClients(ours.Lab, Connections);
         using var probe = new Probe(ours.Lab, Pace * 10, time + WarmUp);
         var from = DateTimeOffset.UtcNow;
         var heal = ours.Lab.Switch.Disturb("numgen random mod 100 < 5 drop");
         LabClock.Pause(time);
         heal();
-        results.Add($"connections cut, of {Contestant.KeptAlive}", product.Name, clients.Cut);
+        results.Add($"connections cut, of {Connections}", product.Name, clients.Cut);
         results.Add("responses on each of them, at least", product.Name, clients.Answers);
         results.Add("new connections", product.Name, probe.Count);
         var events = ours.Lab.Nodes.SelectMany(node => product.On(node)
@@ -88,7 +98,8 @@ internal static class InstalledBenchmark
             .Where(one => one.At >= from).DistinctBy(static one => one.Id).ToList();
         foreach (var kind in (EventKind[])[EventKind.EarlyTakeover, EventKind.NodeDead, EventKind.TransitionStarted])
             results.Add($"events {kind}", product.Name, events.Count(one => one.Kind == kind));
-        foreach (var one in events) Console.Error.WriteLine($"{one.At:T} {one.Node}: {one.Sentence}");
+        foreach (var one in events.Where(static one => one.Kind != EventKind.PacketsLost))
+            Console.Error.WriteLine($"{one.At:T} {one.Node}: {one.Sentence}");
         Console.Error.WriteLine(clients.Problem);
     }
 

@@ -66,6 +66,9 @@ public sealed class ConnectedClients : IDisposable
         foreach (var client in clients) client.Socket.Dispose();
     }
 
+    private static string After(byte[] response, int length) =>
+        length == 0 ? "" : $" after {Encoding.ASCII.GetString(response, 0, length).Split('\r')[0]}";
+
     private void Ask(Client client)
     {
         var buffer = new byte[4096];
@@ -82,7 +85,7 @@ public sealed class ConnectedClients : IDisposable
                 while (got == 0 || buffer.AsSpan(0, got).IndexOf("hello\n"u8) < 0)
                 {
                     var more = client.Socket.Receive(buffer, got, buffer.Length - got, SocketFlags.None);
-                    if (more == 0) throw new IOException("the connection was closed");
+                    if (more == 0) throw new IOException($"the connection was closed{After(buffer, got)}");
                     got += more;
                 }
 
