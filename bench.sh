@@ -7,11 +7,12 @@
 #   installed   --runs 11 --minutes 1   the package with setup's defaults against Debian's keepalived, on systemd
 #                                       hosts: power loss, pause, stall, HAProxy killed, switchover, memory, CPU, starts
 #   loss        --minutes 60            the package under 5 % packet loss: cut connections and takeovers
-#   load-balancer                       the next four in one table
+#   load-balancer                       the next five in one table
 #   change      --runs 11               time until a change of a service is live on both nodes
 #   throughput  --runs 11               a generated service against a hand-written haproxy.cfg, with wrk
 #   reloads                             failed requests during 100 changes and 20 ACME renewals, with wrk
 #   scale       --runs 5                500 services, 5,000 servers, 1,000 certificates: one change, heartbeat delay
+#   request-log --runs 11               the package: throughput with and without the log, a search in a million requests
 #   usual       --runs 11               keepalive of 100 ms: switchover, HAProxy killed, node failure
 #   fast        --runs 11               node failure with the shortest timers
 #   failover    --runs 11               node failure, standby, graceful stop, cold start
@@ -60,12 +61,12 @@ if [ "${1:-}" = components ]; then
     exit
 fi
 case "${1:-}" in
-load-balancer | change | throughput | reloads | scale) tools=(curl lego openssl pebble wrk) ;;
+load-balancer | change | throughput | reloads | scale | request-log) tools=(curl lego openssl pebble wrk) ;;
 *) tools=(cluster-glue fence-agents heartbeat ipmitool keepalived openipmi psmisc python3 resource-agents rt-tests) ;;
 esac
 need_packages haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux "${tools[@]}"
 use_native_lab
-if [ "${1:-}" = installed ] || [ "${1:-}" = loss ]; then
+if [[ "${1:-}" =~ ^(installed|loss|load-balancer|request-log)$ ]]; then
     need_packages ca-certificates chromium-headless-shell curl systemd
     PACKAGE_COMPRESSION=none step "building the package" "$root/package.sh" --deb
 fi

@@ -12,7 +12,7 @@ namespace Ha.Packages.Tests;
 /// cluster. If
 /// <c>HA_SCREENSHOTS</c> names a directory, the page's screenshots are saved there.
 /// </summary>
-public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScenario
+public sealed partial class GettingStartedTests(ITestOutputHelper output) : PackageScenario
 {
     private const string Name = "shop.example.test";
     private const string Site = $"https://{Name}/";
@@ -87,6 +87,7 @@ public sealed class GettingStartedTests(ITestOutputHelper output) : PackageScena
         await page.GetByLabel("API token").FillAsync(token);
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
         await Expect(page.Locator("#first-service")).ToBeVisibleAsync();
+        await Expect(page.Locator(".verdict.tone-good")).ToBeVisibleAsync();
     }
 
     private static async Task OrderCertificateAsync(IPage page, AcmeAuthority authority)

@@ -87,7 +87,11 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
             ha-agent config show >/run/cluster.json; ha-agent config check /run/cluster.json
             ha-agent backup /run/backup.tar.gz
             api GET haproxy/differences
+            ha-agent service drain shop 192.168.1.2:80 --force --wait
+            ha-agent service enable shop 192.168.1.2:80 --wait
             """);
+        Lab.Client.Run("curl", "-sk", "--resolve", "shop.example.test:443:192.168.1.100", "https://shop.example.test/");
+        Run(S1, "ha-agent service log shop");
     }
 
     private void CauseIncidents()

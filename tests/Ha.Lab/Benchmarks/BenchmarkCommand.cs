@@ -19,6 +19,7 @@ internal static class BenchmarkCommand
         ["throughput"] = (size, results) => LoadBalancerBenchmark.RunThroughput(size.Runs(), results),
         ["reloads"] = (_, results) => LoadBalancerBenchmark.RunUnderLoad(results),
         ["scale"] = (size, results) => LoadBalancerBenchmark.RunScale(size.Runs(ScaleBenchmark.DefaultRuns), results),
+        ["request-log"] = (size, results) => RequestLogBenchmark.Run(size.Runs(), results),
         ["usual"] = (size, results) => CompareBenchmark.RunUsualTimes(size.Runs(), results),
         ["fast"] = (size, results) => CompareBenchmark.RunShortestTimes(size.Runs(), results),
         ["idle"] = (size, results) => CompareBenchmark.RunAtRest(size.Runs(), size.Minutes(1), results),

@@ -1,3 +1,4 @@
+using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
@@ -20,6 +21,7 @@ internal static class LoadBalancerBenchmark
         RunThroughput(runs, results);
         RunUnderLoad(results);
         RunScale(Math.Min(runs, ScaleBenchmark.DefaultRuns), results);
+        RequestLogBenchmark.Run(runs, results);
     }
 
     internal static void RunChange(int runs, Results results) => OnCluster(cluster =>
@@ -35,7 +37,7 @@ internal static class LoadBalancerBenchmark
         const string Generated = $"http://{Vip}:8081/", HandWritten = $"http://{Vip}:8082/";
         const string File = "/run/hand-written.cfg";
         var lab = cluster.Lab;
-        cluster.S1.Put(WebServers.Service("shop", 8081));
+        cluster.S1.Put(WebServers.Service("shop", 8081) with { RequestLog = RequestLogMode.Off });
         lab.S1.Write(File, LoadBalancerCluster.GlobalSection + $"""
             defaults
                 mode http
