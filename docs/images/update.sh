@@ -16,4 +16,4 @@ dotnet test artifacts/bin/Ha.EndToEnd.Tests/release/Ha.EndToEnd.Tests.dll --nolo
 step "building the package tests" compile build tests/Ha.Packages.Tests -c Release
 PACKAGE_COMPRESSION=none step "building the package" ./package.sh --deb
 HA_SCREENSHOTS=$root/docs/images dotnet test artifacts/bin/Ha.Packages.Tests/release/Ha.Packages.Tests.dll --nologo \
-    --filter GettingStartedTests
+    --filter GettingStartedTests.FreshCluster
