@@ -16,7 +16,10 @@ public sealed partial class DraftMarkupTests
 
     [Fact]
     public async Task CertificateForm_WithholdsKeysAndCredentials() => Assert.Equal(
-        ["certificate-pkcs12", "certificate-pem", "certificate-password", "certificate-acme-dnsCredentials"],
+        [
+            "certificate-pkcs12", "certificate-pem", "certificate-password", "certificate-acme-dnsCredentials",
+            "certificate-acme-eabMacKey",
+        ],
         Ids(await SecretFieldsAsync<CertificateForm>()));
 
     [Fact]
