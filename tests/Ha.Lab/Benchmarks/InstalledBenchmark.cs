@@ -73,7 +73,7 @@ internal static class InstalledBenchmark
         var product = new InstalledHaAppliance();
         using var ours = new Contestant(product, TimerProfile.Setup);
         LabClock.WaitUntil(() => product.IsSettled(ours.Lab), WarmUp * 2, () => "the cluster did not stabilize");
-        // Debian's timeouts. With the lab's 1 s, four lost SYNs to the server make HAProxy close a client with 503.
+        // Debian's timeouts. With the lab's short ones, HAProxy itself would give up on retransmissions.
         foreach (var node in ours.Lab.Nodes.Select(product.On))
         {
             node.Run("sed", "-Ei", "s/(timeout connect) .*/\\1 5s/; s/(timeout (client|server)) .*/\\1 50s/",

@@ -22,8 +22,8 @@ internal static class HelloServer
 
     private static readonly ConcurrentDictionary<string, TaskCompletionSource> Releases = new();
 
-    /// <summary>On a busy machine HAProxy may come to send its request long after it has connected.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
+    /// <summary>The wait for a request, as in nginx. Under packet loss, retransmissions take many seconds.</summary>
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     private const int MaxWaiting = 1024;
     private const int DownloadedLines = 300;
