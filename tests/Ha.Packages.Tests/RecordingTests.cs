@@ -92,6 +92,10 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
             """);
         Lab.Client.Run("curl", "-sk", "--resolve", "shop.example.test:443:192.168.1.100", "https://shop.example.test/");
         Run(S1, "ha-agent service log shop");
+        // A certificate that does not cover the host name is a finding.
+        Run(S1, "ha-agent service set shop --host other.example.test --wait");
+        Eventually(() => !S1.Snapshot()!.ServiceFindings.IsEmpty, S1.StatusText);
+        Run(S1, "ha-agent service set shop --host shop.example.test --wait");
     }
 
     private void CauseIncidents()
