@@ -29,7 +29,7 @@ internal sealed class CloudflareApi : IDisposable
 
     public string Url { get; } = $"http://127.0.0.1:{LoopbackPort.Free()}/client/v4";
 
-    /// <summary>The TXT records by id. One belongs to somebody else.</summary>
+    /// <summary>The TXT records by id. One belongs to another application.</summary>
     public ConcurrentDictionary<string, (string Name, string Content)> Txt { get; } =
         new() { ["foreign"] = ("_acme-challenge.shop.example.test", "\"foreign\"") };
 
