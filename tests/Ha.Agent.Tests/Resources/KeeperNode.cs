@@ -32,6 +32,9 @@ internal sealed class KeeperNode : IDisposable
     private readonly Socket service;
     private int opened;
 
+    // The keeper's thread reads the cluster before its constructor has returned.
+    private volatile bool hasKeeper;
+
     public KeeperNode(TestHost bridge, int number)
     {
         name = $"{number}";
@@ -49,6 +52,7 @@ internal sealed class KeeperNode : IDisposable
             Peers = new(Cluster),
             FindObstacle = _ => Obstacle, Changed = clients.Changed, AbandonClients = clients.Abandon,
         }));
+        hasKeeper = true;
         Host.Run(() => clients.Start(() => keeper.Managed));
         addresses = KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper);
     }
@@ -121,8 +125,9 @@ internal sealed class KeeperNode : IDisposable
     }
 
     // Every node that has had an address still drains its connections.
-    private ClusterSnapshot Cluster()
+    private ClusterSnapshot? Cluster()
     {
+        if (!hasKeeper) return null;
         var (cluster, names) = (ExampleCluster.Snapshot(), (string[])["1", "2", "3"]);
         var draining = names.Select(static node =>
             new ResourceOnNode(node, ResourceState.Stopped, "") { Drain = new(1, DateTimeOffset.MaxValue) });
