@@ -3,6 +3,9 @@ namespace Ha.Core.Contracts;
 /// <summary>Password protection with HTTP's Basic scheme.</summary>
 public sealed record BasicAuthentication
 {
+    /// <summary>The most users of one service.</summary>
+    public const int MaxUsers = 200;
+
     /// <summary>The users; at least one.</summary>
     public ImmutableArray<ServiceUser> Users { get; init => field = value.IsDefault ? [] : value; } = [];
 }

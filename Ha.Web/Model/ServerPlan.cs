@@ -1,3 +1,5 @@
+using Ha.Core.Configuration.LoadBalancer;
+
 namespace Ha.Web.Model;
 
 /// <summary>The commands for backend servers, with their effect on clients.</summary>
@@ -7,9 +9,9 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
     private const int MaxNames = 8;
     private const string Persists = "Without a duration, the change persists across restarts and failovers.";
 
-    private string Name => Servers is [var only] ? only.Id : $"{Servers.Length} servers";
+    private string Name => Servers is [var only] ? NameOf(only) : $"{Servers.Length} servers";
 
-    private string Names => List([.. Servers.Select(server => server.Id)]);
+    private string Names => List([.. Servers.Select(NameOf)]);
 
     public CommandPlan Drain() => TakeOut(
         "Drain", $"No new sessions go to {Names}. Existing sessions finish.", "Drained", HaproxyServerAdmin.Drain);
@@ -32,6 +34,11 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
         : Plan($"Reset the weight of {Name}", [$"The weight in haproxy.cfg applies to {Names} again."],
             $"Weight of {Name} reset.", new() { ConfiguredWeight = true });
 
+    // Users know a generated backend by the name of its service.
+    private static string NameOf(string backend) => ProxyNames.ServiceOf(backend) ?? backend;
+
+    private static string NameOf(ServerLine server) => $"{NameOf(server.Backend)}/{server.Name}";
+
     private static string List(List<string> names) => names.Count > MaxNames
         ? $"{string.Join(", ", names.Take(MaxNames))} and {names.Count - MaxNames} more"
         : names.Count > 1 ? $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}" : names[0];
@@ -49,7 +56,7 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
     /// <summary>For each affected backend, the other servers that get sessions.</summary>
     private List<(string Name, List<string> Left)> Remaining() =>
     [
-        .. Servers.GroupBy(server => server.Backend).Select(changed => (changed.Key, Haproxy.Servers
+        .. Servers.GroupBy(server => server.Backend).Select(changed => (NameOf(changed.Key), Haproxy.Servers
             .Where(other => other.Backend == changed.Key && other.IsServing)
             .Where(other => !changed.Any(line => line.Id == other.Id)).Select(other => other.Name).ToList())),
     ];

@@ -1,5 +1,6 @@
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -21,7 +22,8 @@ internal sealed class ServerStateResponder(HaproxyInstances haproxies, Func<Peer
     {
         try
         {
-            if (JsonSerializer.Deserialize(received.Text, HaJson.Default.ServerStateRequest) is not { } request) return;
+            var text = Encoding.UTF8.GetBytes(received.Text);
+            if (HaJson.Default.ServerStateRequest.ParseOrDefault(text) is not { } request) return;
             send(PeerTopics.ServerStateResponse.Message(JsonSerializer.Serialize(
                 request.Respond(haproxies.Status()), HaJson.Default.ServerStateResponse), received.Peer));
         }

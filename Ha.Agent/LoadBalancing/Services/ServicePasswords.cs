@@ -10,8 +10,6 @@ internal static class ServicePasswords
     /// <summary>The time for a hash grows with the password's length.</summary>
     private const int MaxBytes = 128;
 
-    private const int MaxUsers = 200;
-
     /// <summary>SHA-512, which every distribution's crypt(3) supports.</summary>
     private const string Method = "$6$";
 
@@ -19,7 +17,8 @@ internal static class ServicePasswords
 
     public static IEnumerable<ProblemError> FindErrors(ServiceDefinition service) =>
         service.BasicAuth?.Users is not { } users ? []
-        : users.Length > MaxUsers ? [new("/basicAuth/users", $"the service has more than {MaxUsers} users")]
+        : users.Length > BasicAuthentication.MaxUsers
+            ? [new("/basicAuth/users", $"the service has more than {BasicAuthentication.MaxUsers} users")]
         : users.Index().Where(static entry => entry.Item.Password is { } password && !IsValid(password))
             .Select(static entry => new ProblemError($"/basicAuth/users/{entry.Index}/password",
                 $"the password is invalid; use 1 to {MaxBytes} bytes without control characters"));

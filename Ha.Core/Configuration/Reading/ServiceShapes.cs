@@ -110,7 +110,7 @@ internal static class ServiceShapes
     ]);
 
     private static readonly ObjectShape BasicAuth = new("basicAuthentication", "The password protection of a service",
-        [new("users", new ListShape(User, 0, 200), "Users; at least one")]);
+        [new("users", new ListShape(User, 0, BasicAuthentication.MaxUsers), "Users; at least one")]);
 
     private static readonly ObjectShape Proxies = new("trustedProxies", "The proxies in front of a service",
     [
