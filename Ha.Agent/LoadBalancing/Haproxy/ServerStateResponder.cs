@@ -22,8 +22,7 @@ internal sealed class ServerStateResponder(HaproxyInstances haproxies, Func<Peer
     {
         try
         {
-            var text = Encoding.UTF8.GetBytes(received.Text);
-            if (HaJson.Default.ServerStateRequest.ParseOrDefault(text) is not { } request) return;
+            if (HaJson.Default.ServerStateRequest.ParseOrDefault(received.Text) is not { } request) return;
             send(PeerTopics.ServerStateResponse.Message(JsonSerializer.Serialize(
                 request.Respond(haproxies.Status()), HaJson.Default.ServerStateResponse), received.Peer));
         }
