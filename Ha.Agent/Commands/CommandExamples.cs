@@ -10,6 +10,9 @@ internal static class CommandExamples
     [
         "import --keepalived s1.conf --keepalived s2.conf --nodes s1,s2 --output cluster.json",
         "import --cib cib.xml --output cluster.json",
+        "witness add 192.168.1.9",
+        "witness remove",
+        "witness remove s1+s2",
         "service add shop --listen 192.168.1.100:8081 --server 192.168.1.2:80 --wait",
         "service add www --template web --listen 192.168.1.100:443 --certificate www --server 10.0.0.1:80",
         "service add db --file db.json --dry-run",

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using Ha.Agent.Administration.Validation;
+using Ha.Agent.Commands.Witness;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Safety.Arbiter;
 using static Ha.Agent.Commands.Symbols;
@@ -33,8 +34,8 @@ internal static class CommandLine
         Command[] commands =
         [
             .. SetupVerbs.Build(), .. Running(), .. ReportVerbs.Build(), .. PlacementVerbs.Build(),
-            .. FencingVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(), ServiceVerbs.Build(),
-            CertificateVerbs.Build(), FileVerbs.Build(), .. BackupVerbs.Build(),
+            .. FencingVerbs.Build(), WitnessVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(),
+            ServiceVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(), .. BackupVerbs.Build(),
         ];
         foreach (var command in commands) root.Add(command);
         return root;

@@ -1,3 +1,4 @@
+using Ha.Agent.Commands.Witness;
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
@@ -32,7 +33,8 @@ internal static class StatusText
         Work(text, cluster, now);
         text.AppendLine().AppendLine($"Guarantee: {cluster.Promise}");
         if (cluster.EarlyTakeover is { } early) text.AppendLine($"Early takeover: {early.Summary}");
-        if (cluster.Arbiter is { Problem: null, AnsweredAt: not null } arbiter)
+        if (cluster.Arbiter is { Witness: not null } witness) text.AppendLine(WitnessListing.Describe(witness));
+        else if (cluster.Arbiter is { Problem: null, AnsweredAt: not null } arbiter)
             text.AppendLine($"Arbiter: {arbiter.Holder ?? "no node"} holds the grant");
         foreach (var warning in cluster.Warnings) text.AppendLine($"Configuration: {warning}");
         if (warnings.Count > 0) text.AppendLine().AppendLine("Active warnings and errors");

@@ -13,5 +13,15 @@ public static class ArbiterMessages
 
     public static Message ArbiterStaleResponse(long epoch, long revision, Message repeats) =>
         Message.Of($"Ignored a stale response from the arbiter (epoch {epoch}, revision {revision}). Likely cause: "
-            + $"etcd lost its data or was restored from a backup.{repeats}");
+            + $"it lost its data or was restored from a backup.{repeats}");
+
+    /// <summary>The cluster still serves, but cannot fail over unless it has fence devices.</summary>
+    public static Message HealthArbiterUnreachable(string arbiter, IReadOnlyList<string> nodes, bool hasFencing) =>
+        hasFencing ? Message.Of($"the {arbiter} is not responding to {nodes:and}")
+            : Message.Of($"the {arbiter} is not responding to {nodes:and}, so a node failure can stop the service");
+
+    public static Message RemedyCheckWitness(string address) =>
+        Message.Of($"check that ha-witness is running at {address}, and that no firewall blocks this UDP port");
+
+    public static Message RemedyCheckEtcd() => Message.Of($"check etcd; 'ha-agent status --verbose' shows the error");
 }

@@ -12,7 +12,7 @@ internal static class FencingCompiler
         var preset = new SafetySettings();
         if (fencing is null) return preset;
         var enabled = IsEnabled(fencing);
-        return new SafetySettings
+        var safety = new SafetySettings
         {
             // Configured devices are not used while fencing is disabled.
             Devices = enabled ? [.. fencing.Devices.Select(Device)] : [],
@@ -23,7 +23,7 @@ internal static class FencingCompiler
             Watchdog = fencing.Watchdog is { } watchdog
                 ? new WatchdogSettings(watchdog.Timeout, watchdog.ResetLatency ?? TimeSpan.FromSeconds(1)) : null,
             // With three or more nodes, the majority decides.
-            HasArbiter = fencing.Arbiter is not null && nodes == 2,
+            HasArbiter = fencing is not { Arbiter: null, Witness: null } && nodes == 2,
             ArbiterEndpoints = fencing.Arbiter?.Endpoints ?? [],
             ArbiterAccess = fencing.Arbiter is { } arbiter ? Access(arbiter) : preset.ArbiterAccess,
             ArbiterLease = fencing.Arbiter?.Lease ?? preset.ArbiterLease,
@@ -32,6 +32,12 @@ internal static class FencingCompiler
             // Two nodes that fence each other at boot would do so for ever (docs/concepts/split-brain-protection.md).
             WaitForAll = fencing.WaitForAll ?? (enabled && nodes == 2),
             Unprotected = fencing.UnprotectedTakeover ?? preset.Unprotected,
+        };
+        return fencing.Witness is not { } witness ? safety : safety with
+        {
+            ArbiterEndpoints = [$"{WitnessSetup.ParseAddress(witness.Address)}"],
+            ArbiterAccess = new() { WitnessKey = witness.SharedKey },
+            ArbiterLease = witness.Lease ?? SelfFencing.WitnessLease(safety.Watchdog),
         };
     }
 

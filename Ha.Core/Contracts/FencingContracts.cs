@@ -26,7 +26,14 @@ public sealed record FencingSnapshot(
 /// <param name="Holder">The node that holds the arbiter's grant; null if none or unknown.</param>
 /// <param name="AnsweredAt">When the arbiter last responded; null if not since the agent started.</param>
 /// <param name="Problem">Why the arbiter is not responding; null if it responds.</param>
-public sealed record ArbiterSnapshot(string? Holder, DateTimeOffset? AnsweredAt, string? Problem);
+public sealed record ArbiterSnapshot(string? Holder, DateTimeOffset? AnsweredAt, string? Problem)
+{
+    /// <summary>The host and port of the witness; null if the arbiter is etcd.</summary>
+    public string? Witness { get; init; }
+
+    /// <summary>The members to which the arbiter has not responded for a whole lease.</summary>
+    public ImmutableArray<string> UnreachableFrom { get; init => field = value.IsDefault ? [] : value; } = [];
+}
 
 /// <summary>Body of a request to fence a node.</summary>
 /// <param name="Action">Whether to reboot the node or power it off.</param>

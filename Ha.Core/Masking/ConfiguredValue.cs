@@ -5,7 +5,7 @@ namespace Ha.Core.Masking;
 
 /// <summary>
 /// A free-form value of a cluster configuration: a parameter, an argument, an arbiter endpoint, or a secret field
-/// of a service.
+/// such as the key of the witness.
 /// </summary>
 /// <param name="Node">The value in its JSON tree.</param>
 /// <param name="Container">The member that holds it: one of <see cref="Containers"/>.</param>
@@ -17,7 +17,7 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     public const int MinPart = 4;
 
     public static readonly IReadOnlyList<string> Containers =
-        [Parameters, Arguments, Endpoints, .. ServiceFields.WithSecrets, Command, "password"];
+        [Parameters, Arguments, Endpoints, .. ServiceFields.WithSecrets, Command, "password", "sharedKey"];
     private const int MinValue = 3;
     private const int MinServicePart = 6;
     private const int MinPathWord = 12;

@@ -16,6 +16,8 @@ make_users() {
         --shell /usr/sbin/nologin --comment 'HaAppliance API' ha-api
     getent passwd ha-web >/dev/null || useradd --system --user-group --home-dir /var/lib/ha-web --no-create-home \
         --shell /usr/sbin/nologin --comment 'HaAppliance dashboard' ha-web
+    getent passwd ha-witness >/dev/null || useradd --system --user-group --home-dir /var/lib/ha-witness \
+        --no-create-home --shell /usr/sbin/nologin --comment 'HaAppliance witness' ha-witness
 }
 
 # No service is started here: only an operator may decide that this host takes a virtual IP.
@@ -60,7 +62,7 @@ after_upgrade() {
     if needs_restart ha-agent.service; then
         TERM=dumb ha-agent restart || echo "ha-appliance: the old agent keeps running; fix the error above, then run: ha-agent restart"
     fi
-    for unit in ha-api.service ha-web.service; do
+    for unit in ha-api.service ha-web.service ha-witness.service; do
         if needs_restart "$unit"; then
             systemctl restart "$unit" || true
         fi
@@ -70,6 +72,7 @@ after_upgrade() {
 before_removal() {
     has_systemd || return 0
     systemctl disable --now ha-drill.timer 2>/dev/null || true
+    systemctl stop ha-witness.service || true
     # The agent hands its services over before it ends.
     systemctl stop ha-web.service ha-api.service || true
     systemctl stop ha-agent.service || true

@@ -15,7 +15,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
         "LoadBalancing.Haproxy", "LoadBalancing.Certificates", "LoadBalancing.Services", "LoadBalancing.LocalInstall",
         "LoadBalancing.Ipvs", "LoadBalancing",
         "Addresses.Vips", "Addresses.Clients", "Addresses.Vrrp", "Addresses",
-        "Safety.Arbiter", "Safety.Fencing", "Safety",
+        "Safety.Witness", "Safety.Arbiter", "Safety.Fencing", "Safety",
         "Resources.Respawn", "Resources.Ocf", "Resources.Agents", "Resources",
         "Monitoring.Connectivity", "Monitoring.Incidents", "Monitoring.Probes", "Monitoring.Drills", "Monitoring",
         "Administration.Validation", "Administration.Provisioning", "Administration.Backups", "Administration",

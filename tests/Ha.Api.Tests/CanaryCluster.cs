@@ -54,7 +54,8 @@ internal static class CanaryCluster
         {"version":{"epoch":1,"update":0},
          "resources":[{"id":"db","type":"ocf:heartbeat:pgsql","parameters":{"port":"6432","pwd":"kanarOld"}},
           {"id":"app","type":"heartbeat:app","arguments":["kanarOldArgument"]}],
-         "fencing":{"arbiter":{"endpoints":["https://etcd:kanarEtcd@10.0.0.5:2379"]}}}
+         "fencing":{"arbiter":{"endpoints":["https://etcd:kanarEtcd@10.0.0.5:2379"]},
+          "witness":{"address":"w1","sharedKey":"kanarWitness"}}}
         """;
 
     private const string CheckUrl = "http://127.0.0.1:8080/kanarPath?token=kanarQuery";

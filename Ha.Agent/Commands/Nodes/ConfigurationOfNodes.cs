@@ -21,8 +21,9 @@ internal static class ConfigurationOfNodes
     public static void LetMajorityDecide(AgentPaths paths, int nodes, TextWriter output)
     {
         var document = Present(paths);
+        // A witness or etcd protects only a pair, so the majority has to replace it.
         if (nodes < 3 || document.Options?.NoQuorumPolicy != NoQuorumPolicy.Ignore
-            || document.Fencing is { Enabled: not false }) return;
+            || document.Fencing is { Enabled: true } or { Enabled: null, Devices.IsEmpty: false }) return;
         Change(paths, document with { Options = document.Options with { NoQuorumPolicy = NoQuorumPolicy.Stop } },
             "quorum applies with three or more nodes", output);
     }

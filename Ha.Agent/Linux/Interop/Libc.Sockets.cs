@@ -68,6 +68,9 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "recvmsg", SetLastError = true)]
     public static partial nint ReceiveMessage(int descriptor, MessageHeader* message, int flags);
 
+    [LibraryImport(Library, EntryPoint = "sendmsg", SetLastError = true)]
+    public static partial nint SendMessage(int descriptor, MessageHeader* message, int flags);
+
     /// <summary>Receives from a packet socket without waiting. Returns the length, or -1.</summary>
     public static int ReceiveFrame(int descriptor, Span<byte> frame, out int interfaceIndex, out bool isOutgoing)
     {

@@ -46,7 +46,7 @@ internal sealed class ArbiterCalls : IDisposable
     private MonotonicTime deadline = MonotonicTime.Never;
     private MonotonicTime startAt;
     private TimeSpan pause = FirstPause;
-    private string problem = "the etcd client is starting";
+    private string problem = "the arbiter client is starting";
     private (long Epoch, long Revision) seen;
     private int missed;
 
@@ -124,7 +124,7 @@ internal sealed class ArbiterCalls : IDisposable
         client?.End();
         client = null;
         seen = default;
-        (startAt, pause, problem) = (default, FirstPause, "the etcd client is starting");
+        (startAt, pause, problem) = (default, FirstPause, "the arbiter client is starting");
         Respond(Unknown(problem));
     }
 
@@ -180,7 +180,7 @@ internal sealed class ArbiterCalls : IDisposable
     private void Miss()
     {
         missed++;
-        Respond(Unknown("the etcd client is not responding"));
+        Respond(Unknown("the arbiter client is not responding"));
         if (missed >= MaxMissed) Restart("it stopped responding and was killed");
     }
 
@@ -189,7 +189,7 @@ internal sealed class ArbiterCalls : IDisposable
     {
         var output = client?.End() ?? "";
         client = null;
-        problem = "the etcd client is not running: "
+        problem = "the arbiter client is not running: "
             + (output.Length > 0 ? output : why.Length > 0 ? why : "it exited");
         startAt = LoopClocks.Monotonic + pause;
         pause = pause + pause < MaxPause ? pause + pause : MaxPause;

@@ -1,13 +1,14 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Loop;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;
 
 /// <summary>
-/// The etcd client, a separate process so that TLS, foreign JSON and their memory stay out of the agent. It reads its
-/// settings from standard input and exchanges messages over the socket on its standard output.
+/// The client of etcd or the witness, a separate process so that TLS, foreign JSON and their memory stay out of the
+/// agent. It reads its settings from standard input and exchanges messages over the socket on its standard output.
 /// </summary>
 internal static class ArbiterClient
 {
@@ -30,21 +31,23 @@ internal static class ArbiterClient
         }
 
         using var gateway = new EtcdGateway(settings);
-        var grant = new EtcdGrant(gateway, settings.Place);
+        using var witness = settings.WitnessKey is not { } key ? null
+            : new WitnessClient(HostPort.Parse(settings.Endpoints[0]), Convert.FromHexString(key), settings.IsProbe);
+        IGrantStore grant = witness is null ? new EtcdGrant(gateway, settings.Place) : new WitnessGrant(witness);
         var register = new GrantRegister(settings, Guid.NewGuid().ToString("N"));
         using var dialog = new ArbiterChannel(ArbiterChannel.ClientEnd);
         while (dialog.Receive(ArbiterJson.Default.ArbiterRequest) is { } request)
         {
             var until = LoopClocks.Monotonic + TimeSpan.FromMilliseconds(request.WithinMs);
             if (!dialog.Send(Respond(request, grant, register, until), ArbiterJson.Default.ArbiterReply)) break;
-            if (request.Verb == ArbiterVerb.Take) Compact(grant, until);
+            if (request.Verb == ArbiterVerb.Take && grant is EtcdGrant etcd) Compact(etcd, until);
         }
 
         return ExitCode.Done;
     }
 
     internal static ArbiterReply Respond(
-        ArbiterRequest request, EtcdGrant grant, GrantRegister register, MonotonicTime until)
+        ArbiterRequest request, IGrantStore grant, GrantRegister register, MonotonicTime until)
     {
         try
         {
@@ -74,7 +77,7 @@ internal static class ArbiterClient
 
             return new(request.Number, ArbiterGrant.Unknown) { Problem = "too many concurrent writes to the grant" };
         }
-        catch (EtcdException e)
+        catch (ArbiterException e)
         {
             grant.Forget();
             return new(request.Number, ArbiterGrant.Unknown) { Problem = e.Message, CannotRun = e.CannotRun };
@@ -93,7 +96,7 @@ internal static class ArbiterClient
         {
             grant.CompactWhenDue(until);
         }
-        catch (EtcdException)
+        catch (ArbiterException)
         {
             // If this etcd user may not compact, an administrator does. Retried in an hour.
         }

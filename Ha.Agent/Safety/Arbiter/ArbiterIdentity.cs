@@ -16,6 +16,7 @@ internal sealed record ArbiterIdentity(string Node, string Machine, IReadOnlyLis
         Authority = safety.ArbiterAccess.Authority,
         Certificate = safety.ArbiterAccess.Certificate,
         Key = safety.ArbiterAccess.Key,
+        WitnessKey = safety.ArbiterAccess.WitnessKey,
         TimeoutMs = (long?)safety.ArbiterAccess.Timeout?.TotalMilliseconds,
     };
 }

@@ -2,7 +2,7 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Safety.Arbiter;
 
-/// <summary>Passed to the arbiter client at its start. Contains file names but no secrets.</summary>
+/// <summary>Passed to the arbiter client at its start, on its standard input.</summary>
 internal sealed record ArbiterSettings
 {
     public required string Node { get; init; }
@@ -27,6 +27,12 @@ internal sealed record ArbiterSettings
 
     /// <summary>The timeout per endpoint; null for a share of the remaining time.</summary>
     public long? TimeoutMs { get; init; }
+
+    /// <summary>The key for the witness at the only endpoint, in hexadecimal; null for etcd.</summary>
+    public string? WitnessKey { get; init; }
+
+    /// <summary>Whether the client validates new settings, which is its first contact with a witness.</summary>
+    public bool IsProbe { get; init; }
 
     /// <summary>The greatest epoch of the grant that an earlier client of this agent has seen.</summary>
     public long SeenEpoch { get; init; }
@@ -58,10 +64,10 @@ internal sealed record ArbiterReply(long Number, ArbiterGrant Grant)
     /// <summary>Null if the grant is free or its holder is unknown.</summary>
     public string? Holder { get; init; }
 
-    /// <summary>Why etcd did not respond.</summary>
+    /// <summary>Why the arbiter did not respond.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>Whether the settings are unusable, regardless of etcd's state.</summary>
+    /// <summary>Whether the settings are unusable, regardless of the arbiter's state.</summary>
     public bool CannotRun { get; init; }
 }
 

@@ -17,7 +17,9 @@ internal sealed unsafe class ArbiterProcess : IDisposable
 
     private const int MaxComplaintLength = 500;
 
-    private static readonly string[] Variables = ["PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C", "HOME=/root"];
+    // The agent's own allocation budget of 32 MB would stay resident in the client too.
+    private static readonly string[] Variables =
+        ["PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C", "HOME=/root", "DOTNET_GCgen0size=100000"];
 
     private readonly int process;
     private int errors;

@@ -25,7 +25,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
 
     /// <summary>Tries the endpoints in turn until one responds.</summary>
     /// <param name="until">The deadline for all attempts.</param>
-    /// <exception cref="EtcdException">No endpoint responded.</exception>
+    /// <exception cref="ArbiterException">No endpoint responded.</exception>
     public TResponse Request<TRequest, TResponse>(string path, TRequest request, JsonTypeInfo<TRequest> shape,
         JsonTypeInfo<TResponse> response, MonotonicTime until)
     {
@@ -45,7 +45,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
                 return JsonSerializer.Deserialize(text, response) ?? throw new JsonException("the response is empty");
             }
             catch (Exception e) when (e is HttpRequestException or OperationCanceledException or IOException
-                or JsonException or EtcdException { CannotRun: false })
+                or JsonException or ArbiterException { CannotRun: false })
             {
                 problems.Add($"{settings.Endpoints[number]}: {Describe(e)}");
             }
@@ -54,7 +54,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
         // The next request starts with another endpoint.
         first = (first + 1) % settings.Endpoints.Length;
         var all = string.Join("; ", problems);
-        throw new EtcdException(all.Length > MaxProblemLength ? all[..MaxProblemLength] + "…"
+        throw new ArbiterException(all.Length > MaxProblemLength ? all[..MaxProblemLength] + "…"
             : all.Length > 0 ? all : "timed out before the request was sent");
     }
 
@@ -70,7 +70,7 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
         using var response = Client().SendAsync(request, timeout.Token).GetAwaiter().GetResult();
         var text = response.Content.ReadAsByteArrayAsync(timeout.Token).GetAwaiter().GetResult();
         return response.IsSuccessStatusCode ? text
-            : throw new EtcdException(EtcdRefusal.Describe((int)response.StatusCode, text));
+            : throw new ArbiterException(EtcdRefusal.Describe((int)response.StatusCode, text));
     }
 
     private string Describe(Exception e) => e switch
@@ -152,9 +152,9 @@ internal sealed class EtcdGateway(ArbiterSettings settings) : IDisposable
             or CryptographicException or ArgumentException)
         {
             if (refused is CryptographicException or ArgumentException)
-                throw new EtcdException($"{file} cannot be used: {refused.Message}", cannotRun: true);
+                throw new ArbiterException($"{file} cannot be used: {refused.Message}", cannotRun: true);
             // The file may be readable only by the agent's user.
-            throw new EtcdException(Environment.IsPrivilegedProcess
+            throw new ArbiterException(Environment.IsPrivilegedProcess
                 ? $"{refused.Message} (the file must be owned by root)"
                 : $"{refused.Message} (run this as root)", cannotRun: Environment.IsPrivilegedProcess);
         }

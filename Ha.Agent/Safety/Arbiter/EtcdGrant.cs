@@ -3,12 +3,9 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;
 
-/// <summary>
-/// The grant record in etcd. Every write is a compare-and-swap, so concurrent or delayed writes cannot overwrite each
-/// other.
-/// </summary>
+/// <summary>The grant record in etcd.</summary>
 /// <param name="place">Key of the record.</param>
-internal sealed class EtcdGrant(EtcdGateway gateway, string place)
+internal sealed class EtcdGrant(EtcdGateway gateway, string place) : IGrantStore
 {
     /// <summary>The key prefix for all clusters.</summary>
     public const string Folder = "/ha-appliance/";
@@ -19,7 +16,6 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
     private MonotonicTime nextCompaction = LoopClocks.Monotonic + BetweenCompactions;
     private byte[]? text;
 
-    /// <summary>The record as last read or written.</summary>
     public GrantRecord? Known { get; private set; }
 
     public GrantRecord? Read(MonotonicTime until)
@@ -29,13 +25,8 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
         return Take(response.Kvs is [{ Value: { } value }, ..] ? value : null);
     }
 
-    /// <summary>Discards the cached record, which may be stale.</summary>
     public void Forget() => Known = null;
 
-    /// <summary>
-    /// Swaps <see cref="Known"/> for a new record. On a conflict, caches the stored one and returns false.
-    /// </summary>
-    /// <exception cref="EtcdException">etcd did not respond; the write may have succeeded.</exception>
     public bool Replace(GrantRecord next, MonotonicTime until)
     {
         var value = JsonSerializer.SerializeToUtf8Bytes(next, ArbiterJson.Default.GrantRecord);
@@ -59,7 +50,7 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
     /// etcd keeps every renewal until it is compacted, and stops when it is full. Compacts it hourly, but only if it
     /// contains nothing but HaAppliance records, so that other users keep their history.
     /// </summary>
-    /// <exception cref="EtcdException">etcd did not respond, or rejected the request.</exception>
+    /// <exception cref="ArbiterException">etcd did not respond, or rejected the request.</exception>
     public void CompactWhenDue(MonotonicTime until)
     {
         if (LoopClocks.Monotonic < nextCompaction) return;
@@ -94,7 +85,7 @@ internal sealed class EtcdGrant(EtcdGateway gateway, string place)
         }
         catch (JsonException)
         {
-            throw new EtcdException($"etcd key {place} does not contain a grant: remove it "
+            throw new ArbiterException($"etcd key {place} does not contain a grant: remove it "
                 + $"(`etcdctl del {place}`), or give this cluster another /fencing/arbiter/name");
         }
     }

@@ -3,10 +3,10 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;
 
-/// <summary>A cluster's record in etcd. Each write has a unique mark, so no two records are equal.</summary>
+/// <summary>A cluster's record at the arbiter. Each write has a unique mark, so no two records are equal.</summary>
 internal sealed record GrantRecord
 {
-    /// <summary>Increases when etcd has lost the record.</summary>
+    /// <summary>Increases when the arbiter has lost the record.</summary>
     public required long Epoch { get; init; }
 
     /// <summary>Grows with each change of holder.</summary>
@@ -31,9 +31,9 @@ internal sealed record GrantRecord
 internal readonly record struct GrantStep(ArbiterGrant Grant, GrantRecord? Write, MonotonicTime FreeAt);
 
 /// <summary>
-/// The rules of the grant. etcd only stores the record and serializes writes. Time is measured locally: the holder
-/// counts from before it sent its last renewal, other nodes from when they saw it, so the lease expires for the holder
-/// first. A stall, leader change or wrong clock in etcd cannot shorten a lease.
+/// The rules of the grant. The arbiter only stores the record and serializes writes. Time is measured locally: the
+/// holder counts from before it sent its last renewal, other nodes from when they saw it, so the lease expires for the
+/// holder first. A stall, leader change or wrong clock at the arbiter cannot shorten a lease.
 /// </summary>
 /// <param name="generation">A unique id of this process, used in marks.</param>
 internal sealed class GrantRegister(ArbiterSettings settings, string generation)

@@ -19,6 +19,8 @@ public sealed record ConfiguredFencing
 
     public ConfiguredArbiter? Arbiter { get; init; }
 
+    public ConfiguredWitness? Witness { get; init; }
+
     public TimeSpan? AuthorityValidity { get; init; }
 
     public TimeSpan? TakeoverDelay { get; init; }
@@ -88,4 +90,14 @@ public sealed record ConfiguredArbiter
     public TimeSpan? Timeout { get; init; }
 
     public string? Name { get; init; }
+}
+
+/// <summary>A third machine with this package that acts as the arbiter.</summary>
+public sealed record ConfiguredWitness
+{
+    public required string Address { get; init; }
+
+    public required string SharedKey { get; init; }
+
+    public TimeSpan? Lease { get; init; }
 }

@@ -15,6 +15,7 @@ internal static class FencingChecks
         Levels(fencing, names);
         if (names.FencingEnabled) Coverage(fencing, names);
         if (fencing.Arbiter is { } arbiter) Arbiter(arbiter, names);
+        if (fencing.Witness is not null) Witness(fencing, names);
         if (fencing.TakeoverDelay is not null && fencing.Watchdog is null)
         {
             names.Findings.Error(At + "/takeoverDelay", "`takeoverDelay` requires a watchdog for self-fencing",
@@ -121,17 +122,27 @@ internal static class FencingChecks
         }
     }
 
+    private static void Witness(ConfiguredFencing fencing, DocumentNames names)
+    {
+        RequirePair("witness", names);
+        if (fencing.Arbiter is null) return;
+        names.Findings.Error(WitnessSetup.Field, "a cluster cannot use both a witness and etcd as its arbiter",
+            $"remove {At}/arbiter or {WitnessSetup.Field}");
+    }
+
+    private static void RequirePair(string field, DocumentNames names)
+    {
+        if (names.Nodes.Length == 2) return;
+        names.Findings.Warning($"{At}/{field}",
+            $"the {field} is not used: it requires exactly two nodes, and this cluster has {names.Nodes.Length}",
+            "remove it (clusters of three or more nodes use majority quorum)");
+    }
+
     private static void Arbiter(ConfiguredArbiter arbiter, DocumentNames names)
     {
         const string here = At + "/arbiter";
         Endpoints(arbiter, names.Findings);
-        if (names.Nodes.Length != 2)
-        {
-            names.Findings.Warning(here,
-                $"the arbiter is not used: it requires exactly two nodes, and this cluster has {names.Nodes.Length}",
-                "remove it (clusters of three or more nodes use majority quorum)");
-        }
-
+        RequirePair("arbiter", names);
         if (arbiter.Certificate is null != arbiter.Key is null)
         {
             names.Findings.Error(here + (arbiter.Key is null ? "/certificate" : "/key"),

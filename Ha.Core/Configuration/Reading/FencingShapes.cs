@@ -49,6 +49,18 @@ internal static class FencingShapes
         new("name", Texts.ArbiterName, "Name of this cluster in etcd", "the node names, as in `s1+s2`"),
     ]);
 
+    private static readonly ObjectShape Witness = new("witness",
+        "A third machine that acts as a tie-breaker, as `ha-agent witness add` writes it. It is used only in two-node "
+            + "clusters",
+    [
+        new("address", Texts.WitnessAddress, $"Host of the witness, with its UDP port unless it is {WitnessSetup.Port}",
+            Required: true),
+        new("sharedKey", Texts.WitnessKey, "Secret that authenticates this cluster and the witness to each other",
+            Required: true),
+        new("lease", Between(TimeSpan.FromSeconds(1), TimeSpan.FromHours(1)), "Lifetime of a grant",
+            "`2s`, plus the times of `watchdog`"),
+    ]);
+
     public static ObjectShape Fencing { get; } = new("fencing",
         "Split-brain protection. If fencing is enabled without a watchdog, every node needs a plug on a device",
     [
@@ -60,7 +72,8 @@ internal static class FencingShapes
         new("levels", new ListShape(Level, 0, 9 * MembershipView.MaxNodes),
             "Fencing levels, which set the order in which devices are tried"),
         new("watchdog", Watchdog, "Watchdog timing, the same for all nodes"),
-        new("arbiter", Arbiter, "Tie-breaker for two nodes"),
+        new("arbiter", Arbiter, "etcd as the tie-breaker for two nodes"),
+        new("witness", Witness, "A witness as the tie-breaker for two nodes. Excludes `arbiter`"),
         new("authorityValidity", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromMinutes(10)),
             "Time for which a node may act on its last proof of authority, such as its peer's acknowledgment", "`1s`"),
         new("takeoverDelay", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)),

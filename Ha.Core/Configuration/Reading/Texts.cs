@@ -50,6 +50,14 @@ internal static class Texts
         "use only letters, digits, `_`, `-`, `.` and `+`",
         "^[A-Za-z0-9_.+-]+$", 255, text => IsMadeOf(text, "_.+-"));
 
+    public static readonly TextShape WitnessAddress = new("a valid witness address",
+        "use an IP address or a host name, such as `192.168.1.9` or `w1.example.com:8694`", @"^[A-Za-z0-9.:\[\]_-]+$",
+        255, text => WitnessSetup.ParseAddress(text) is not null);
+
+    public static readonly TextShape WitnessKey = new("a valid key", "let `ha-agent witness add` create it",
+        "^[0-9a-f]{64}$", 2 * WitnessSetup.KeyLength,
+        text => text.Length == 2 * WitnessSetup.KeyLength && text.All(char.IsAsciiHexDigitLower));
+
     public static readonly TextShape CalendarRange = new("a valid range", "use `N`, `N-M` or `N-`, for example `8-17`",
         "^[0-9]{1,4}(-([0-9]{1,4})?)?$", 9, IsRange);
 

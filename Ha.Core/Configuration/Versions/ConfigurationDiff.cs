@@ -129,7 +129,7 @@ public static class ConfigurationDiff
 
     private static bool IsSecret(string name, bool isParameter, bool inService) => inService
         ? ServiceFields.IsSecret(name)
-        : (isParameter || name == "password") && SecretParameters.IsSecret(name);
+        : (isParameter || name is "password" or "sharedKey") && SecretParameters.IsSecret(name);
 
     private static void Hide(JsonNode? value, bool isParameters, bool inService)
     {

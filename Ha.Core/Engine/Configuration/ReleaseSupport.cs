@@ -43,6 +43,7 @@ internal static class ReleaseSupport
             .Select(static check => $"health check {check.Id}"))
         .Concat(configuration.StallTolerance.Configured > TimeSpan.Zero ? ["stallTolerance"] : [])
         .Concat(configuration.EarlyTakeover.Delay > TimeSpan.Zero ? ["earlyTakeover"] : [])
+        .Concat(configuration.Safety.Witness is null ? [] : ["the witness"])
         .FirstOrDefault() ?? configuration.LaterServiceSetting;
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch

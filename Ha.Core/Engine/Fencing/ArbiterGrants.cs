@@ -14,7 +14,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     private long request;
     private MonotonicTime requestedAt = MonotonicTime.Never;
     private MonotonicTime nextQuery;
-    private MonotonicTime responseValidUntil;
+    private MonotonicTime confirmedAt;
     private ArbiterGrant grant;
     private (long Epoch, long Revision) seen;
     private string? holder;
@@ -30,6 +30,13 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
 
     /// <summary>What keeps the arbiter from answering, once it has lasted; null when nothing does.</summary>
     public string? Problem => running.Safety.HasArbiter && isMissed ? lastProblem : null;
+
+    /// <summary>
+    /// Whether the peer has renewed its grant after its last heartbeat. A failed holder keeps the grant for one lease
+    /// from when this node saw the last renewal, which takes less than another lease.
+    /// </summary>
+    public bool ShowsPeerRunning => Evidence() == ArbiterEvidence.Others
+        && confirmedAt - nodes.Peers[0].Heartbeats.Last > 2 * running.Safety.ArbiterLease;
 
     // A long watchdog leaves only a small part of the lease to act on: by that part the questions follow each other.
     private TimeSpan QueryTimeout
@@ -50,7 +57,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     {
         if (!running.Safety.HasArbiter) return ArbiterEvidence.NotConfigured;
         if (step.At < GrantUntil) return ArbiterEvidence.Mine;
-        return grant == ArbiterGrant.Others && step.At < responseValidUntil
+        return grant == ArbiterGrant.Others && step.At < confirmedAt + running.Safety.ArbiterLease
             ? ArbiterEvidence.Others : ArbiterEvidence.Unknown;
     }
 
@@ -58,9 +65,11 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     {
         NextDeadline = MonotonicTime.Never;
         if (!running.Safety.HasArbiter || nodes.View is null) return;
+        // While a request is open, its response causes the next step. A deadline that is already due would spin.
+        var isOpen = requestedAt != MonotonicTime.Never;
         NextDeadline = MonotonicTime.Min(GrantUntil > step.At ? GrantUntil : MonotonicTime.Never,
-            MonotonicTime.Max(nextQuery, step.At));
-        if (requestedAt != MonotonicTime.Never || step.At < nextQuery) return;
+            isOpen ? MonotonicTime.Never : MonotonicTime.Max(nextQuery, step.At));
+        if (isOpen || step.At < nextQuery) return;
         nextQuery = step.At + QueryInterval;
         requestedAt = step.At;
         // The grant is returned, so the peer may get it from now on.
@@ -93,26 +102,31 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
 
         seen = (response.Epoch, response.Revision);
         grant = response.Grant;
-        responseValidUntil = asked + running.Safety.ArbiterLease;
+        confirmedAt = asked;
         var lease = response.Lease < running.Safety.ArbiterLease ? response.Lease : running.Safety.ArbiterLease;
         GrantUntil = response.Grant == ArbiterGrant.Mine
             ? asked + SelfFencing.LeaseValidity(lease, running.Safety.Watchdog) : default;
         step.RequestPlan();
     }
 
-    public IEnumerable<string> Warnings()
-    {
-        if (!running.Safety.HasArbiter) yield break;
-        if (Problem is { } own) yield return Describe(nodes.LocalName, own).Text;
-        foreach (var peer in nodes.Peers)
-        {
-            if (nodes.IsMember(peer) && peer.Report?.ArbiterProblem is { } problem)
-                yield return Describe(peer.Name, problem).Text;
-        }
-    }
+    public IEnumerable<string> Warnings() => Problems().Select(found => Describe(found.Node, found.Problem).Text);
 
     public ArbiterSnapshot? Read() => !running.Safety.HasArbiter ? null
-        : new(lastProblem is null ? holder : null, respondedAt, lastProblem);
+        : new(lastProblem is null ? holder : null, respondedAt, lastProblem)
+        {
+            Witness = running.Safety.Witness,
+            UnreachableFrom = [.. Problems().Select(static found => found.Node).OrderBy(nodes.IndexOf)],
+        };
+
+    private IEnumerable<(string Node, string Problem)> Problems()
+    {
+        if (!running.Safety.HasArbiter) yield break;
+        if (Problem is { } own) yield return (nodes.LocalName, own);
+        foreach (var peer in nodes.Peers)
+        {
+            if (nodes.IsMember(peer) && peer.Report?.ArbiterProblem is { } problem) yield return (peer.Name, problem);
+        }
+    }
 
     // Reported while the nodes still reach each other, so that the arbiter can be repaired before it is needed.
     private void Miss(string problem, MonotonicTime asked)

@@ -152,7 +152,7 @@ internal sealed class ClusterFencing
     public Message? EvaluateAuthority()
     {
         gate.AdvanceTime();
-        Connectivity.ClassifyLosses(arbiter.Evidence());
+        Connectivity.ClassifyLosses(arbiter.ShowsPeerRunning);
         Quorum.Evaluate();
         if (nodes.IsPair && nodes.View is not null) pair.Evaluate(nodes.Peers[0], Quorum.Current.SeenFullView);
         return authority.FindLoss();

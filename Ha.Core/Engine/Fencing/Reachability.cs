@@ -117,7 +117,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         return null;
     }
 
-    public void ClassifyLosses(ArbiterEvidence arbiter)
+    public void ClassifyLosses(bool peerRenewsGrant)
     {
         if (!ReferenceEquals(nodes.View, seenTogether))
         {
@@ -132,7 +132,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
             reachesAny |= peer.IsAlive;
             lost |= peer.State == NodeState.Dead;
             if (peer.State != NodeState.Dead) partitioned &= ~NodeTable.Bit(peer.Index);
-            else if (nodes.IsPair && arbiter == ArbiterEvidence.Others && MarkPartitioned(peer))
+            else if (peerRenewsGrant && MarkPartitioned(peer))
                 ReportPartition(peer, ConnectivityMessages.PartitionSeenByArbiter(peer.Name, nodes.LocalName));
         }
 

@@ -56,8 +56,10 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
     // (docs/internals/partition-handling.md).
     private Message? WaitForOthersEnd()
     {
+        // With slow heartbeats, this node's last echo gives its peer authority for longer than a short lease does.
+        var (lease, proof) = (running.Safety.ArbiterLease, authority.ProofLasts);
         var wait = running.Safety.Watchdog is not null ? SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime)
-            : SelfFencing.LeaseWait(running.Safety.ArbiterLease);
+            : SelfFencing.LeaseWait(lease > proof ? lease : proof);
         if (membership.ConfirmedSince() is not { } confirmed) return AwaitsMembers;
         foreach (var peer in nodes.Peers)
         {

@@ -16,7 +16,10 @@ public sealed record SafetySettings
 
     public bool IsProtected => !Devices.IsEmpty || Watchdog is not null || HasArbiter;
 
-    /// <summary>Addresses of the arbiter (etcd); empty without one.</summary>
+    /// <summary>The host and port of the witness; null if the arbiter is etcd, or there is none.</summary>
+    public string? Witness => ArbiterAccess.WitnessKey is null ? null : ArbiterEndpoints[0];
+
+    /// <summary>The URLs of etcd, or the address of the witness; empty without an arbiter.</summary>
     public ImmutableArray<string> ArbiterEndpoints { get; init; } = [];
 
     public ArbiterAccess ArbiterAccess { get; init; } = new();
@@ -59,6 +62,9 @@ public sealed record ArbiterAccess
 
     /// <summary>Timeout per endpoint before the next is tried; null to derive it from the lease.</summary>
     public TimeSpan? Timeout { get; init; }
+
+    /// <summary>The key that the cluster shares with its witness, in hexadecimal; null for etcd.</summary>
+    public string? WitnessKey { get; init; }
 }
 
 /// <param name="Index">1 to 9, tried in ascending order.</param>

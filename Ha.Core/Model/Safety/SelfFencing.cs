@@ -149,7 +149,7 @@ public static class SelfFencing
     {
         var validity = LeaseValidity(safety.ArbiterLease, safety.Watchdog);
         if (validity >= MinLeaseValidity) return;
-        findings.Add(new("/fencing/arbiter/lease",
+        findings.Add(new(safety.Witness is null ? "/fencing/arbiter/lease" : "/fencing/witness/lease",
             $"a lease of {Exact(safety.ArbiterLease)} leaves its holder only {Exact(validity)} to serve, because the "
                 + "holder must have stopped or been reset before the lease expires",
             $"set it to at least {Exact(MinLease(safety.Watchdog))}"));
@@ -164,6 +164,11 @@ public static class SelfFencing
         return FromMicros(DivideUp(
             ((Int128)used * (Million + DriftPpm)) + ((Int128)Micros(Margin) * Million), Million - DriftPpm));
     }
+
+    /// <summary>The default lease with a witness: the shortest in whole seconds that leaves some reserve.</summary>
+    /// <param name="watchdog">W and epsilon; null when nodes do not fence themselves.</param>
+    public static TimeSpan WitnessLease(WatchdogSettings? watchdog) =>
+        TimeSpan.FromSeconds(Math.Ceiling((MinLease(watchdog) + (MinLeaseValidity / 4)).TotalSeconds));
 
     /// <summary>D: the takeover delay that is set, at least deadtime.</summary>
     public static TimeSpan TakeoverDelayOf(SafetySettings safety, TimeSpan deadtime) =>

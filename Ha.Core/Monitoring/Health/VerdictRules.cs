@@ -47,6 +47,7 @@ public static class VerdictRules
         problems.AddRange(cluster.Nodes.Where(static node =>
             node is { State: NodeState.Online, SilentSince: not null }).Select(Silence));
         Devices(problems, cluster);
+        if (cluster.Arbiter is { UnreachableFrom.IsEmpty: false } arbiter) problems.Add(Arbiter(cluster, arbiter));
         problems.AddRange(AlertProblems.Of(cluster));
         if (cluster.Groups.IsEmpty && problems.Count == 0)
         {
@@ -87,6 +88,12 @@ public static class VerdictRules
 
     private static VerdictProblem Silence(NodeSnapshot peer) =>
         Problems.Warning(peer.Name, EarlyTakeoverMessages.HealthTakenOverEarly(peer.Name)).On(peer.Name);
+
+    private static VerdictProblem Arbiter(ClusterSnapshot cluster, ArbiterSnapshot arbiter) => Problems.Warning(
+        "arbiter", ArbiterMessages.HealthArbiterUnreachable(
+            arbiter.Witness is null ? "arbiter" : "witness", arbiter.UnreachableFrom, cluster.Fencing is not null),
+        arbiter.Witness is { } host ? ArbiterMessages.RemedyCheckWitness(host) : ArbiterMessages.RemedyCheckEtcd())
+        with { Topic = "arbiter" };
 
     // Both nodes have the same problem id, because neither knows which clock is wrong.
     private static VerdictProblem Clock(ClusterSnapshot cluster, NodeSnapshot peer) => Problems.Warning("cluster",

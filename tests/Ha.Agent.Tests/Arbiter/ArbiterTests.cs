@@ -87,7 +87,7 @@ public sealed class ArbiterTests
         using var gateway = etcd.Open();
         var until = LoopClocks.Monotonic + TimeSpan.FromSeconds(60);
         s1.TakeUntilGranted();
-        var full = Assert.Throws<EtcdException>(() =>
+        var full = Assert.Throws<ArbiterException>(() =>
         {
             for (var i = 0; i < 100; i++)
             {

@@ -17,6 +17,12 @@ public class SchemaTests
             { "id": "proxy", "type": "builtin:haproxy" }
           ],
           "groups": [ { "id": "web", "members": [ "vip", "proxy" ] } ],
+          "fencing": {
+            "witness": {
+              "address": "w1:8694", "lease": "3s",
+              "sharedKey": "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
+            }
+          },
           "services": [
             {
               "id": "shop", "mode": "http", "haproxy": "proxy", "listen": [ "192.168.1.100:443" ],
@@ -81,7 +87,7 @@ public class SchemaTests
     {
         var compared = new HashSet<Type>();
         Compare(ConfigurationText.TypeInfo, Schema, compared);
-        Assert.Equal(40, compared.Count);
+        Assert.Equal(41, compared.Count);
     }
 
     [Fact]

@@ -2,6 +2,8 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Model.Safety;
+using Ha.Core.Monitoring.Health;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 
 namespace Ha.Core.Tests.Engine;
@@ -34,6 +36,12 @@ public sealed class ArbiterScenarios
         var warning = ArbiterMessages.ArbiterUnreachable("s2", hasFencing: false, Error).Text;
         Assert.Equal(warning, Assert.Single(cluster["s2"].Events, one => one.Kind == EventKind.ArbiterSilent).Sentence);
         Assert.All(cluster.Names, node => Assert.Contains(warning, cluster[node].Snapshot.Warnings));
+        Assert.All(cluster.Names.Select(node => cluster[node].Snapshot), static seen =>
+        {
+            Assert.Equal("s2", Assert.Single(seen.Arbiter!.UnreachableFrom));
+            Assert.Contains(VerdictRules.Of(seen, seen.TakenAt).Problems,
+                static problem => problem is { Level: VerdictLevel.Warning, Topic: "arbiter" });
+        });
 
         Assert.Equal(["s1"], cluster.HoldersOf(Proxy));
         cluster.ArbiterProblem = _ => null;
@@ -55,6 +63,44 @@ public sealed class ArbiterScenarios
             cluster.Run(Second / 10);
             Assert.Equal(["s1"], cluster.HoldersOf(Proxy));
         }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void UnreachableHolder_IsPartitionedOnlyIfItRenewsItsGrant(bool isRunning)
+    {
+        var cluster = Serving(new ScenarioCluster(AutoFailback.Off) { Reconfigure = With(new()) });
+        var expiry = isRunning ? MonotonicTime.Never : cluster.Now + new SafetySettings().ArbiterLease + Second;
+        cluster.Arbiter = (name, _) => name == "s1" || cluster.Now > expiry ? ArbiterGrant.Mine : ArbiterGrant.Others;
+
+        if (isRunning) cluster.CutBoth("s1", "s2");
+        else cluster["s1"].PowerOff();
+        cluster.Run(30 * Second);
+
+        Assert.Equal(isRunning, cluster["s2"].Events.Any(static seen => seen.Kind == EventKind.NodePartitioned));
+        Assert.Equal([isRunning ? "s1" : "s2"], cluster.HoldersOf(Proxy));
+    }
+
+    // An echo gives authority for three heartbeats, which here outlasts both the deadtime and the lease.
+    [Theory]
+    [InlineData(0)]
+    [InlineData(700)]
+    [InlineData(1400)]
+    public void SlowHeartbeatsAndAShortLease_TheTakeoverWaitsForTheIsolatedOwner(int phaseMs)
+    {
+        var cluster = new ScenarioCluster(AutoFailback.Off)
+        {
+            Reconfigure = With(new() { ArbiterLease = SelfFencing.WitnessLease(null) }), Keepalive = 2 * Second,
+        };
+        cluster["s1"].Deadtime = cluster["s2"].Deadtime = 4.1 * Second;
+        Serving(cluster).Run((10 * Second) + TimeSpan.FromMilliseconds(phaseMs));
+        cluster.Arbiter = (name, wanted) => name == "s2" && wanted ? ArbiterGrant.Mine : ArbiterGrant.Unknown;
+
+        cluster.CutBoth("s1", "s2");
+        cluster.RunUntil(() => cluster.HoldersOf(Group).Contains("s2"), 30 * Second);
+
+        Assert.Equal(["s2"], cluster.HoldersOf(Group));
     }
 
     // Of the shortest lease that is accepted a holder may use one second.

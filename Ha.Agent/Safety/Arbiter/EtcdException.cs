@@ -1,6 +1,0 @@
-namespace Ha.Agent.Safety.Arbiter;
-
-internal sealed class EtcdException(string message, bool cannotRun = false) : Exception(message)
-{
-    public bool CannotRun { get; } = cannotRun;
-}
