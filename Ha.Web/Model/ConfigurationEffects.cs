@@ -14,7 +14,9 @@ public sealed record ConfigurationEffects(
         .GroupBy(static step => step.Resource).SelectMany(static steps => ResourceEffect.Of(steps.Key, [.. steps]))];
 
     public bool IsDisruptive => Resources.Exists(static effect => effect.Action != ResourceAction.Start)
-        || (Before.IsFencingEnabled && !After.IsFencingEnabled);
+        || (Before.IsFencingEnabled && !After.IsFencingEnabled) || RemovesWitness;
+
+    private bool RemovesWitness => Before.Witness is not null && After.Witness is null;
 
     private ImmutableArray<SimulatedFate> Fates => Check.Simulation?.Groups ?? [];
 
@@ -42,6 +44,8 @@ public sealed record ConfigurationEffects(
         if (lines.Count == 0 && Check.Simulation is not null) lines.Add("No resource starts, stops or moves.");
         if (After.IsFencingEnabled && !Before.IsFencingEnabled)
             lines.Insert(0, "Enable fencing: an unreachable node is fenced before its resources fail over.");
+        if (Before.Witness is null && After.Witness is not null)
+            lines.Insert(0, "In a network partition, only one node serves. Early takeover does not apply.");
 
         var moving = Fates.Where(Moves).Select(static fate => fate.Group).ToHashSet();
         lines.AddRange(SwitchoverImpact.Describe(Cluster, Cluster.Groups.Where(group => moving.Contains(group.Id))));
@@ -59,6 +63,10 @@ public sealed record ConfigurationEffects(
             lines.Insert(0, "Fencing is disabled by this change, so it no longer prevents split-brain.");
         else if (!After.IsFencingEnabled && After.Items(Devices).Count > Before.Items(Devices).Count)
             lines.Insert(0, "Fencing stays disabled, so the cluster does not use this device yet.");
+        if (RemovesWitness) lines.Insert(0, "The witness no longer prevents split-brain.");
+        if (!JsonNode.DeepEquals(Before.Witness, After.Witness)
+            && Cluster.Nodes.FirstOrDefault(static node => node.State != NodeState.Online) is { } absent)
+            lines.Insert(0, $"{absent.Name} is not online. If it is running, this change can cause a split-brain.");
         lines.AddRange(Check.Remarks.Select(static remark => $"{remark.Pointer}: {remark.Problem}; {remark.Advice}."));
         return Shorten(lines);
     }

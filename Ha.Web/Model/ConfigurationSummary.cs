@@ -24,6 +24,8 @@ public sealed class ConfigurationSummary
             IdOf(check), IdOf(check), check.TextAt("/type") ?? "", Parameters(check), Effect(check)))];
         FenceDevices = [.. tree.Items(Devices).Select(static device => new ConfigurationRow(IdOf(device), IdOf(device),
             device.TextAt("/agent") ?? "", Parameters(device), FormText.Join(device.NamesAt("/plugs"))))];
+        Witnesses = tree.Witness?.TextAt("/address") is not { } address ? []
+            : [new("witness", address, "", tree.Witness.TextAt("/lease") ?? "Default", "In a network partition")];
         Placements = [.. units.Where(static unit => !unit.IsClone).Select(unit => new ConfigurationRow(
             unit.Id, unit.Title, unit.Id == unit.Title ? "" : unit.Id, unit.PreferredNode ?? "", Place(unit)))];
 
@@ -44,6 +46,8 @@ public sealed class ConfigurationSummary
     public List<ConfigurationRow> HealthChecks { get; }
 
     public List<ConfigurationRow> FenceDevices { get; }
+
+    public List<ConfigurationRow> Witnesses { get; }
 
     public List<ConfigurationRow> Placements { get; }
 

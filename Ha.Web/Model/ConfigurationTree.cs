@@ -1,3 +1,4 @@
+using Ha.Core.Configuration;
 using Ha.Core.Model;
 
 namespace Ha.Web.Model;
@@ -22,6 +23,8 @@ public sealed class ConfigurationTree(JsonObject root)
 
     public bool IsFencingEnabled => root.TextAt("/fencing/enabled") is { } enabled
         ? enabled == "true" : Items(Devices).Count > 0;
+
+    public JsonObject? Witness => root.At(WitnessSetup.Field) as JsonObject;
 
     /// <summary>Null if the stickiness decides.</summary>
     public bool? Failback => root.TextAt("/options/failback") is { } failback ? failback == "true" : null;

@@ -58,6 +58,7 @@ public sealed record DashboardRemedy(string Text, (string Name, string Link) Pag
             new("if this persists, stop the resources on all nodes but one, then clear the failure", Nodes),
         nameof(RemedyMessages.RemedyReviewFencing) or nameof(RemedyMessages.RemedyQueryFenceDevice) =>
             new("check the fence device, and test it", Configuration),
+        nameof(ArbiterMessages.RemedyCheckEtcd) => new("check etcd; the configuration warnings show the error", Nodes),
         _ => null,
     };
 

@@ -37,6 +37,15 @@ public static class NodeAppearance
         LinkState.OneWay => new(Tone.Warning, Shape.Triangle, "One-way", "The peer receives nothing on this link."),
     };
 
+    public static Appearance Of(ArbiterSnapshot arbiter) => arbiter switch
+    {
+        { UnreachableFrom: [_, ..] nodes } =>
+            new(Tone.Warning, Shape.Triangle, "Unreachable", $"Not responding to {FormText.Join(nodes)}"),
+        { Problem: not null } or { AnsweredAt: null } =>
+            new(Tone.Unknown, Shape.Diamond, "Unknown", "Waiting for a response"),
+        _ => new(Tone.Good, Shape.Disc, "Online", $"{arbiter.Holder ?? "No node"} holds the grant"),
+    };
+
     public static string Product(NodeProduct product) => product switch
     {
         NodeProduct.Unknown => "unknown",

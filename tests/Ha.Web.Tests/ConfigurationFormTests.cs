@@ -1,3 +1,4 @@
+using Ha.Core.Configuration;
 using Ha.Tests;
 using Ha.Web.Model;
 using static Ha.Web.Model.ConfigurationTree;
@@ -113,6 +114,31 @@ public sealed class ConfigurationFormTests(Browser browser, DashboardSite site) 
 
         Assert.True(Valid(await ConfirmAsync()).Fencing is { Enabled: false, Devices: [{ Id: "bmc-s1" }] });
         Assert.Equal("configure \"2.0\" true", Assert.Single(Commands).What);
+    }
+
+    [Fact]
+    public async Task Witness_GetsTheKeyOfTheShownCommand_AndIsRemovedWithItsSection()
+    {
+        Configure("2.0", Setup);
+        await StartAsync("/configuration");
+        await Page.ClickAsync("#open-witness");
+        await Page.FillAsync("#item-address", "https://w1");
+        await Page.ClickAsync("#item-review");
+        await AssertUsableAsync("witness form", "#item-address-error");
+        await Page.FillAsync("#item-address", "w1");
+        var command = await Page.InnerTextAsync("#witness-command");
+        await Page.ClickAsync("#item-review");
+
+        var added = await ConfirmAsync();
+
+        var key = Convert.FromHexString(Valid(added).Fencing!.Witness!.SharedKey);
+        Assert.Equal(WitnessSetup.JoinCommand(Nodes, key), command);
+        await Expect("#open-witness").ToBeVisibleAsync();
+        Configure("3.0", added.Root.ToJsonString());
+        await Page.ReloadAsync();
+        await Page.ClickAsync("[data-item=witness] a");
+        await Page.ClickAsync("#item-remove");
+        Assert.Null(Valid(await ConfirmAsync()).Fencing);
     }
 
     [Fact]
