@@ -7,6 +7,7 @@
 #   installed   --runs 11 --minutes 1   the package with setup's defaults against Debian's keepalived, on systemd
 #                                       hosts: power loss, pause, stall, HAProxy killed, switchover, memory, CPU, starts
 #   loss        --minutes 60            the package under 5 % packet loss: cut connections and takeovers
+#   witness     --runs 5                the package with a witness: power loss, partitions, loss of the witness
 #   load-balancer                       the next five in one table
 #   change      --runs 11               time until a change of a service is live on both nodes
 #   throughput  --runs 11               a generated service against a hand-written haproxy.cfg, with wrk
@@ -66,7 +67,7 @@ load-balancer | change | throughput | reloads | scale | request-log) tools=(curl
 esac
 need_packages haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux "${tools[@]}"
 use_native_lab
-if [[ "${1:-}" =~ ^(installed|loss|load-balancer|request-log)$ ]]; then
+if [[ "${1:-}" =~ ^(installed|loss|witness|load-balancer|request-log)$ ]]; then
     need_packages ca-certificates chromium-headless-shell curl systemd
     PACKAGE_COMPRESSION=none step "building the package" "$root/package.sh" --deb
 fi

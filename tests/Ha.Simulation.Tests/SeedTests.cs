@@ -42,6 +42,7 @@ public sealed class SeedTests
     [InlineData(ClusterMix.Troubles, false)]
     [InlineData(ClusterMix.Warm, false)]
     [InlineData(ClusterMix.Stalls, false)]
+    [InlineData(ClusterMix.Witness, false)]
     [InlineData(ClusterMix.Drawn, true)]
     public void OneSeedOfEachProfile_KeepsEveryPromiseAndRepeatsItself(ClusterMix mix, bool large)
     {
@@ -104,8 +105,9 @@ public sealed class SeedTests
     [Theory]
     [InlineData(ClusterMix.All, true)]
     [InlineData(ClusterMix.Warm, false)]
+    [InlineData(ClusterMix.Witness, false)]
     [Trait(Category.Name, Category.Extended)]
-    public void EnginesThatRationPlansAndReports_AndWarmHaproxies_KeepEveryPromise(ClusterMix mix, bool large)
+    public void LargeClusters_WarmHaproxies_AndWitnesses_KeepEveryPromise(ClusterMix mix, bool large)
     {
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
         var batch = new SeedBatch();

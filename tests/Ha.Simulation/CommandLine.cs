@@ -63,6 +63,7 @@ public sealed record CommandLine
                           all: by turns drawn, ties, checks and troubles
                           warm: addresses before an HAProxy that runs on every node
                           stalls: a pair without protection that tolerates stalls, and takes over early
+                          witness: the pair of setup with a witness, which may fail or lose its state
           --mode NAME     classic, fencing, quorum or arbiter: what all clusters have against two owners (drawn)
           --large         engines ration plans and reports as with 400 resources
           --jobs N        seeds that run side by side (all processors)

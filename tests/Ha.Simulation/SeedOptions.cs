@@ -34,6 +34,9 @@ public enum ClusterMix
 
     /// <summary>An unprotected pair with a stall tolerance and early takeover, and the groups of any profile.</summary>
     Stalls = 7,
+
+    /// <summary>The pair of setup with a witness and no watchdogs, and the faults that its guarantee covers.</summary>
+    Witness = 8,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

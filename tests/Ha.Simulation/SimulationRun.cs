@@ -54,6 +54,7 @@ public static class SimulationRun
     {
         options = options.Of(seed);
         if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
+        if (options.Mix == ClusterMix.Witness) options = options with { Nodes = 2, Mode = SafetyMode.Arbiter };
         // Streams of their own: more draws in one do not change the other.
         var root = new SplitMix64(seed ^ 0x5EED);
         var profile = SimulationProfile.Draw(root.Split(), options) with { Large = options.Large };
@@ -62,7 +63,9 @@ public static class SimulationRun
         if (options.Mix == ClusterMix.Troubles) profile = Trouble(new SplitMix64(seed ^ 0x7B0B), profile);
         if (options.Mix == ClusterMix.Warm) profile = TieDraw.Warm(new SplitMix64(seed ^ 0x3A53), profile);
         if (options.Mix == ClusterMix.Stalls) profile = Tolerate(new SplitMix64(seed ^ 0x57A1), profile);
+        if (options.Mix == ClusterMix.Witness) profile = WitnessDraw.Pair(new SplitMix64(seed ^ 0x817E), profile);
         var plan = FaultPlan.Draw(root.Split(), profile, options.Length);
+        if (options.Mix == ClusterMix.Witness) return (profile, WitnessDraw.WithinGuarantee(plan));
         if (profile.EarlyTakeover is not null) plan = AddPauses(new SplitMix64(seed ^ 0xEA21), profile, plan);
         plan = AdministrationDraw.Change(root.Split(), profile, plan);
         return (profile, AdministrationDraw.Confirm(root.Split(), profile, plan));

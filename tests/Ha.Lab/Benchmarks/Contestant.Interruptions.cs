@@ -32,7 +32,9 @@ internal sealed partial class Contestant
     internal Interruption DaemonStall(TimeSpan time) =>
         Suspend(time, () => ((InstalledSoftware)Software).Stall(Lab.S1));
 
-    private Interruption Suspend(TimeSpan time, Func<Action> begin)
+    /// <param name="time">How long the fault lasts.</param>
+    /// <param name="begin">Begins it; the result ends it.</param>
+    internal Interruption Suspend(TimeSpan time, Func<Action> begin)
     {
         using var probe = Ready();
         var seen = Interrupt(probe, () =>
@@ -55,7 +57,8 @@ internal sealed partial class Contestant
         var over = LabClock.Now;
         LabClock.WaitUntil(() => clients.HaveEndedWaiting(over) && probe.LastAnswer > over, WaitTimeout,
             () => "the clients still wait");
-        return new(probe.Recording.LongestOutage(from)?.Milliseconds, clients.Cut, clients.LongestWaitMs);
+        return new(probe.Recording.LongestOutage(from)?.Milliseconds, clients.Cut, clients.LongestWaitMs,
+            Lab.Vip.Ownership.WithSeveralOwners(from, over).Sum(static stretch => stretch.Milliseconds));
     }
 }
 
@@ -63,4 +66,5 @@ internal sealed partial class Contestant
 /// <param name="OutageMs">The longest time without a response on a new connection.</param>
 /// <param name="Cut">The kept-alive connections that broke.</param>
 /// <param name="KeptAliveWaitMs">The longest wait on one of them, for a response or for its end.</param>
-internal sealed record Interruption(double? OutageMs, int Cut, double KeptAliveWaitMs);
+/// <param name="TwoOwnersMs">How long both nodes had the virtual IP.</param>
+internal sealed record Interruption(double? OutageMs, int Cut, double KeptAliveWaitMs, double TwoOwnersMs);

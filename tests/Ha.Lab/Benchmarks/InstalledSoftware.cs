@@ -27,7 +27,11 @@ internal abstract class InstalledSoftware : IClusterSoftware
         Install(server);
     }
 
-    public void Start(LabNode node) => On(node).StartSystemd();
+    public void Start(LabNode node)
+    {
+        if (On(node).HasSystemd) On(node).Run("systemctl", "start", Process);
+        else On(node).StartSystemd();
+    }
 
     public void Stop(LabNode node) => On(node).Run("systemctl", "stop", Process);
 

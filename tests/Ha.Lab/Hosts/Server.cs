@@ -23,6 +23,9 @@ public sealed class Server(LabNode node)
         ["boot"] = Path.Combine(Programs.RepositoryRoot, "tests", "Ha.Lab", "boot"),
     };
 
+    /// <summary>Whether systemd runs on it.</summary>
+    public bool HasSystemd => systemd is { HasEnded: false } && node.Processes("unshare").Count > 0;
+
     /// <summary>Switches it on, and waits until systemd has started everything.</summary>
     public void Boot()
     {

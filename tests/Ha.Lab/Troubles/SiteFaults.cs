@@ -29,10 +29,21 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
         new("power-all", "all nodes lose power, and boot", static on => on.Reboot(isClean: false)),
         new("reboot-in-turn", "each node reboots cleanly in turn", static on => on.RebootInTurn())
             { IsHarmless = true },
+        Witnessed("witness-down", "the witness stops, and returns without its state", static on => on.Outage()),
+        Witnessed("witness-partition", "with a witness, the heartbeats are dropped", static on => on.Partition()),
+        Witnessed("witness-isolated", "with a witness, the active node is cut off", static on => on.Isolation()),
+        Witnessed("witness-amnesia", "the same, just after the witness lost its state", static on => on.Amnesia()),
+        Witnessed("witness-frozen", "with a witness, the active agent receives SIGSTOP", static on => on.Freeze()),
+        Witnessed("witness-failover", "with a witness, the active node loses power", static on => on.PowerLoss()),
     ];
 
     /// <summary>The services that the fault may take down for long.</summary>
     internal HashSet<string> Struck { get; } = [];
+
+    private static SiteFault Witnessed(string name, string what, Action<WitnessFaults> fault) =>
+        new(name, what, on => on.WithWitness(fault));
+
+    private void WithWitness(Action<WitnessFaults> fault) => WitnessFaults.Inject(at, random, fault);
 
     private void SiteDown()
     {

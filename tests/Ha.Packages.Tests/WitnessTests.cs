@@ -1,0 +1,131 @@
+using System.Text.Json.Nodes;
+using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
+using Ha.Lab.Probing;
+using Microsoft.Playwright;
+using Xunit.Abstractions;
+using static Microsoft.Playwright.Assertions;
+
+namespace Ha.Packages.Tests;
+
+/// <summary>Follows docs/operating/witness.md on the README's pair and a third host with the package.</summary>
+public sealed class WitnessTests : PackageScenario
+{
+    private const int MaxResidentKilobytes = 25 * 1024;
+
+    private readonly ITestOutputHelper output;
+    private readonly Server s3;
+
+    public WitnessTests(ITestOutputHelper output) : base(nodes: 3)
+    {
+        this.output = output;
+        s3 = new Server(Lab.Nodes[2]);
+    }
+
+    [Fact]
+    public async Task Manual_GivesOneOwnerInAPartition_AndNoClientNoticesTheWitness()
+    {
+        BootCluster();
+        s3.Boot();
+        s3.Install();
+        WaitUntilReadyForFailover(S2);
+        var began = LabClock.Now;
+        using (var clients = new ConnectedClients(Lab, 20))
+        {
+            Assert.Equal(1, S1.Try("ha-agent", "witness", "add", s3.Host.Address, "--timeout", "1").ExitCode);
+            Follow("Add a witness");
+            AwaitHolder("s1");
+            AssertSmallAndUnprivileged();
+            Follow("Test it");
+            AwaitHolder("s1");
+            S1.Run("ha-agent", "restart");
+            AwaitHolder("s1");
+            s3.Install();
+            s3.Reboot();
+            AwaitHolder("s1");
+            Assert.Equal("", clients.Problem);
+        }
+
+        Assert.DoesNotContain(Lab.Vip.Ownership.Changes, change => change.At >= began);
+        Lab.Switch.Cut(S1.Host);
+        WaitUntilServedBy(S2);
+        Assert.Equal(4, S2.Try("ha-agent", "witness", "remove").ExitCode);
+        Lab.Switch.Heal();
+        AwaitHolder("s2");
+        Assert.Empty(Lab.Vip.Ownership.WithSeveralOwners(began, LabClock.Now));
+
+        var key = (string)JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!["fencing"]!["witness"]!["sharedKey"]!;
+        S1.Run("ha-agent", "support-bundle", "/root/support.tar.gz");
+        Assert.DoesNotContain(key, S1.Shell("tar -xzOf /root/support.tar.gz; journalctl"), StringComparison.Ordinal);
+        Follow("Remove the witness");
+        Assert.Empty(List(s3)["clusters"]!.AsArray());
+        await AddInTheBrowserAsync();
+    }
+
+    private static JsonNode List(Server server) => JsonNode.Parse(server.Run("ha-agent", "witness", "list", "--json"))!;
+
+    private static async Task PictureAsync(IPage page, string name)
+    {
+        if (Environment.GetEnvironmentVariable("HA_SCREENSHOTS") is not { Length: > 0 } folder) return;
+        foreach (var width in (int[])[390, 1440])
+        {
+            await page.SetViewportSizeAsync(width, 900);
+            await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}.png"), FullPage = true });
+        }
+    }
+
+    private void Follow(string title) => new RecipeRunner(
+        (node, line) => Both.Append(s3).Single(server => server.Host.Name == node).Start("bash", "-c", line),
+        static _ => Assert.Fail("no reboot is needed"), output.WriteLine).Run(Recipe.Read(
+            File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/operating/witness.md")), title));
+
+    private void AwaitHolder(string node)
+    {
+        foreach (var server in Both)
+        {
+            Eventually(() => ControlClient.Snapshot(server.Host) is
+                { View.Members.Length: 2, Transition: null, Arbiter: { UnreachableFrom: [] } witness }
+                && witness.Holder == node, server.Diagnostics);
+        }
+    }
+
+    private void AssertSmallAndUnprivileged()
+    {
+        var process = s3.Shell("ps -o user:20=,rss= -p $(systemctl show --value -p MainPID ha-witness)")
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        output.WriteLine($"the witness has {process[1]} kB");
+        Assert.Equal("ha-witness", process[0]);
+        Assert.InRange(int.Parse(process[1]), 1, MaxResidentKilobytes);
+    }
+
+    private async Task AddInTheBrowserAsync()
+    {
+        await using var browser = await ClientBrowser.StartAsync(Lab);
+        var page = await browser.NewWindowAsync();
+        await page.GotoAsync($"https://{S1.Host.Address}:8080/");
+        await page.GetByLabel("API token").FillAsync(S1.Run("cat", "/etc/ha-appliance/api-token").Trim());
+        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        await page.ClickAsync("nav.pages a[href=configuration]");
+        await page.ClickAsync("#open-witness");
+        await page.FillAsync("#item-address", s3.Host.Address);
+        await page.ClickAsync("#item-review");
+        await Expect(page.Locator("#item-address-error")).ToBeVisibleAsync();
+        await PictureAsync(page, "witness-form");
+
+        s3.Shell(await page.InnerTextAsync("#witness-command"));
+        await page.ClickAsync("#item-review");
+        await page.ClickAsync("#change-apply");
+        await Expect(page.Locator("#change-operation")).ToHaveAttributeAsync("data-state", "succeeded");
+        await page.ClickAsync("#change-close");
+        await Expect(page.Locator("[data-item=witness] .chip.tone-good")).ToBeVisibleAsync();
+        AwaitHolder("s2");
+        await PictureAsync(page, "witness-configuration");
+
+        s3.Host.Die();
+        await page.GotoAsync($"https://{S1.Host.Address}:8080/");
+        await Expect(page.Locator("#arbiter.tone-warning")).ToBeVisibleAsync();
+        await PictureAsync(page, "witness-overview");
+        Assert.Equal("s2", ServedBy());
+    }
+}
