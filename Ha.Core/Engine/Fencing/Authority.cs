@@ -67,7 +67,7 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
             return local.AnyToRelease ? row.Reason : null;
         if (!IsProven || !local.AnyToRelease || !quorum.Current.SeenFullView) return null;
 
-        var end = MonotonicTime.Max(renewal.Until, ProvenUntil());
+        var end = MonotonicTime.Max(MonotonicTime.Max(renewal.Until, ProvenUntil()), AdoptedUntil());
         if (end <= step.At) return local.AllProbed ? Expired : null;
         NextDeadline = end;
         return null;
@@ -128,6 +128,12 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         && (nodes.IsPair ? pair.Row is null or { MayKeep: true } or { MayTakeOver: true } or { MayFence: true }
             : quorum.Current.HaveQuorum || running.Active.Model.Options.NoQuorumPolicy
                 is NoQuorumPolicy.Ignore or NoQuorumPolicy.Freeze);
+
+    // A restarted agent gets its first proof just after its view, when its peer has announced that view too. It keeps
+    // what it has adopted meanwhile: a peer that echoes its heartbeats begins no takeover.
+    private MonotonicTime AdoptedUntil() =>
+        renewal.Until == default && nodes.Peers is [{ Echo.Exists: true } peer] && nodes.IsMember(peer)
+            ? peer.Echo.SentAt + ProofLasts : default;
 
     // Only a member of the same view counts: the echo of a node that continued without this one proves nothing.
     private bool Proves(Peer peer) =>

@@ -82,6 +82,30 @@ public sealed class ArbiterScenarios
         Assert.Equal([isRunning ? "s1" : "s2"], cluster.HoldersOf(Proxy));
     }
 
+    [Theory]
+    [InlineData("s1")]
+    [InlineData("s2")]
+    public void AgentRestartsWithinTheDeadtime_NothingIsReleased(string node)
+    {
+        var cluster = Serving(new ScenarioCluster(AutoFailback.Off)
+        {
+            Reconfigure = With(new() { ArbiterLease = SelfFencing.WitnessLease(null) }),
+            Keepalive = Second / 2,
+            Arbiter = static (name, _) => name == "s1" ? ArbiterGrant.Mine : ArbiterGrant.Others,
+        });
+        for (var round = 0; round < 5; round++)
+        {
+            cluster[node].KillAgent();
+            cluster.Run(Second / 10);
+            cluster[node].Start();
+            for (var step = 0; step < 5130; step++)
+            {
+                cluster.Run(Second / 1000);
+                if (cluster.HoldersOf(Group).ToArray() is not ["s1"]) Assert.Fail(cluster.Transcript.ToString());
+            }
+        }
+    }
+
     // An echo gives authority for three heartbeats, which here outlasts both the deadtime and the lease.
     [Theory]
     [InlineData(0)]
