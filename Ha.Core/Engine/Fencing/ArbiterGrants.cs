@@ -49,9 +49,12 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         }
     }
 
-    // After its peer has left, a node needs the grant soon, and the peer is just returning it.
-    private TimeSpan QueryInterval => nodes.Peers is [{ State: NodeState.Left }] && GrantUntil <= step.At
+    private TimeSpan QueryInterval => IsAboutToBeFree && GrantUntil <= step.At
         ? TimeSpan.FromTicks(running.Safety.ArbiterLease.Ticks / 40) : QueryTimeout;
+
+    // A peer that has left is just returning the grant, and that of a failed peer is just expiring.
+    private bool IsAboutToBeFree => nodes.Peers is [var peer] && (peer.State == NodeState.Left
+        || (peer.State == NodeState.Dead && step.At - peer.Heartbeats.Last < 2 * running.Safety.ArbiterLease));
 
     public ArbiterEvidence Evidence()
     {
