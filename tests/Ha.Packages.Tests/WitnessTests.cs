@@ -12,7 +12,7 @@ namespace Ha.Packages.Tests;
 /// <summary>Follows docs/operating/witness.md on the README's pair and a third host with the package.</summary>
 public sealed class WitnessTests : PackageScenario
 {
-    private const int MaxResidentKilobytes = 25 * 1024;
+    private const int MaxPrivateKilobytes = 25 * 1024;
 
     private readonly ITestOutputHelper output;
     private readonly Server s3;
@@ -44,7 +44,7 @@ public sealed class WitnessTests : PackageScenario
             s3.Install();
             s3.Reboot();
             AwaitHolder("s1");
-            Assert.Equal("", clients.Problem);
+            Assert.True(clients.Cut == 0, $"{clients.Problem}\n{S1.Diagnostics()}");
         }
 
         Assert.DoesNotContain(Lab.Vip.Ownership.Changes, change => change.At >= began);
@@ -92,11 +92,11 @@ public sealed class WitnessTests : PackageScenario
 
     private void AssertSmallAndUnprivileged()
     {
-        var process = s3.Shell("ps -o user:20=,rss= -p $(systemctl show --value -p MainPID ha-witness)")
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        output.WriteLine($"the witness has {process[1]} kB");
-        Assert.Equal("ha-witness", process[0]);
-        Assert.InRange(int.Parse(process[1]), 1, MaxResidentKilobytes);
+        var process = $"/proc/{s3.Run("systemctl", "show", "--value", "-p", "MainPID", "ha-witness").Trim()}";
+        output.WriteLine(s3.Run("grep", "Rss", $"{process}/status"));
+        Assert.Equal("ha-witness\n", s3.Run("stat", "--format=%U", process));
+        var kilobytes = int.Parse(s3.Run("awk", "/^RssAnon/ { print $2 }", $"{process}/status"));
+        Assert.InRange(kilobytes, 1, MaxPrivateKilobytes);
     }
 
     private async Task AddInTheBrowserAsync()

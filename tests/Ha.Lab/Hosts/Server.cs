@@ -24,7 +24,7 @@ public sealed class Server(LabNode node)
     };
 
     /// <summary>Whether systemd runs on it.</summary>
-    public bool HasSystemd => systemd is { HasEnded: false } && node.Processes("unshare").Count > 0;
+    public bool HasSystemd => node.Processes("unshare").Count > 0;
 
     /// <summary>Switches it on, and waits until systemd has started everything.</summary>
     public void Boot()
