@@ -110,6 +110,7 @@ public sealed class WitnessTests : PackageScenario
         await page.ClickAsync("#open-witness");
         await page.FillAsync("#item-address", s3.Host.Address);
         await page.ClickAsync("#item-review");
+        await page.ClickAsync("#change-apply");
         await Expect(page.Locator("#item-address-error")).ToBeVisibleAsync();
         await PictureAsync(page, "witness-form");
 
