@@ -19,14 +19,13 @@ public sealed class ProgramImageTests
             .. Mapping("200000-900000 r--p", "/usr/lib/libc.so.6", modified: 0),
         ];
 
-        Assert.Equal((0x90000u, 0x10000u), ProgramImage.Find(mappings, Program, ProgramImage.Constants));
-        Assert.Equal((0x2000u, 0x8E000u), ProgramImage.Find(mappings, Program, ProgramImage.Code));
-        Assert.Null(ProgramImage.Find(mappings, "/usr/bin/other", ProgramImage.Constants));
+        Assert.Equal((0x90000u, 0x10000u), ProgramImage.FindConstants(mappings, Program));
+        Assert.Null(ProgramImage.FindConstants(mappings, "/usr/bin/other"));
     }
 
     [Fact]
-    public void ThisKernelsFormat_IsUnderstood() => Assert.NotNull(
-        ProgramImage.Find(File.ReadAllLines("/proc/self/smaps"), Environment.ProcessPath!, ProgramImage.Constants));
+    public void ThisKernelsFormat_IsUnderstood() =>
+        Assert.NotNull(ProgramImage.FindConstants(File.ReadAllLines("/proc/self/smaps"), Environment.ProcessPath!));
 
     private static string[] Mapping(string range, string path, int modified) =>
         [$"{range} 00000000 00:50 11829876           {path}", "Rss:       276 kB", $"Anonymous:    {modified} kB"];

@@ -55,12 +55,33 @@ public sealed class WitnessTests : PackageScenario
         AwaitHolder("s2");
         Assert.Empty(Lab.Vip.Ownership.WithSeveralOwners(began, LabClock.Now));
 
-        var key = (string)JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!["fencing"]!["witness"]!["sharedKey"]!;
+        var key = (string)Configuration()["fencing"]!["witness"]!["sharedKey"]!;
         S1.Run("ha-agent", "support-bundle", "/root/support.tar.gz");
         Assert.DoesNotContain(key, S1.Shell("tar -xzOf /root/support.tar.gz; journalctl"), StringComparison.Ordinal);
         Follow("Remove the witness");
         Assert.Empty(List(s3)["clusters"]!.AsArray());
+        Assert.Null(Configuration()["fencing"]);
         await AddInTheBrowserAsync();
+
+        S2.Host.Die();
+        Eventually(() => S1.Try("ha-agent", "witness", "remove", "--force").ExitCode == 0, S1.Diagnostics);
+        WaitUntilServedBy(S1);
+    }
+
+    [Fact]
+    public void ThirdNode_ReplacesTheWitnessByQuorum()
+    {
+        BootCluster();
+        s3.Boot();
+        s3.Run("systemctl", "enable", "--now", "--quiet", "haproxy");
+        s3.Install();
+        WaitUntilReadyForFailover(S2);
+        Follow("Add a witness");
+
+        Follow("Add a node", "routine-tasks.md");
+
+        Assert.Equal("stop", (string?)Configuration()["options"]!["noQuorumPolicy"]);
+        WaitUntilServedBy(S1);
     }
 
     private static JsonNode List(Server server) => JsonNode.Parse(server.Run("ha-agent", "witness", "list", "--json"))!;
@@ -75,10 +96,12 @@ public sealed class WitnessTests : PackageScenario
         }
     }
 
-    private void Follow(string title) => new RecipeRunner(
+    private JsonNode Configuration() => JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!;
+
+    private void Follow(string title, string page = "witness.md") => new RecipeRunner(
         (node, line) => Both.Append(s3).Single(server => server.Host.Name == node).Start("bash", "-c", line),
         static _ => Assert.Fail("no reboot is needed"), output.WriteLine).Run(Recipe.Read(
-            File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/operating/witness.md")), title));
+            File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/operating", page)), title));
 
     private void AwaitHolder(string node)
     {
