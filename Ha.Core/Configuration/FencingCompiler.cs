@@ -2,7 +2,7 @@ using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration;
 
-internal static class FencingCompiler
+public static class FencingCompiler
 {
     public static bool IsEnabled(ConfiguredFencing? fencing) =>
         fencing is not null && (fencing.Enabled ?? !fencing.Devices.IsEmpty);

@@ -15,16 +15,15 @@ public sealed record TypedCode
     private const int Length = 25;
     private const int GroupLength = 5;
 
-    private TypedCode(string letters) => Letters = letters;
+    private readonly string letters;
 
-    /// <summary>The code without its hyphens.</summary>
-    public string Letters { get; }
+    private TypedCode(string letters) => this.letters = letters;
 
     /// <param name="random">At least <see cref="RandomLength"/> unpredictable bytes.</param>
     public static TypedCode Of(ReadOnlySpan<byte> random)
     {
-        var letters = Spell(random[..RandomLength]);
-        return new(letters + Check(letters));
+        var spelled = Spell(random[..RandomLength]);
+        return new(spelled + Check(spelled));
     }
 
     /// <summary>Null if the text has a typo. Case, hyphens and similar-looking letters do not matter.</summary>
@@ -36,10 +35,10 @@ public sealed record TypedCode
     }
 
     /// <summary>An HMAC-SHA256 with the code as its key.</summary>
-    public byte[] Sign(ReadOnlySpan<byte> content) => HMACSHA256.HashData(Encoding.ASCII.GetBytes(Letters), content);
+    public byte[] Sign(ReadOnlySpan<byte> content) => HMACSHA256.HashData(Encoding.ASCII.GetBytes(letters), content);
 
     public override string ToString() =>
-        string.Join('-', Letters.Chunk(GroupLength).Select(static group => new string(group)));
+        string.Join('-', letters.Chunk(GroupLength).Select(static group => new string(group)));
 
     private static char Alike(char letter) => letter switch
     {

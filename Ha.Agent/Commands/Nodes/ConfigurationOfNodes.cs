@@ -1,6 +1,7 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.State;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Policy.Model;
 
@@ -23,7 +24,7 @@ internal static class ConfigurationOfNodes
         var document = Present(paths);
         // A witness or etcd protects only a pair, so the majority has to replace it.
         if (nodes < 3 || document.Options?.NoQuorumPolicy != NoQuorumPolicy.Ignore
-            || document.Fencing is { Enabled: true } or { Enabled: null, Devices.IsEmpty: false }) return;
+            || FencingCompiler.IsEnabled(document.Fencing)) return;
         Change(paths, document with { Options = document.Options with { NoQuorumPolicy = NoQuorumPolicy.Stop } },
             "quorum applies with three or more nodes", output);
     }

@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Safety.Arbiter;
@@ -34,7 +35,7 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
         var code = Submit(With(present, witness with { Lease = present.Fencing?.Witness?.Lease }));
         if (code != ExitCode.Done) return code;
         Console.Out.WriteLine($"{host} is the witness. In a network partition, only one node serves.");
-        if (present.Options is { EarlyTakeover: not null } or { StallTolerance: not null })
+        if (EarlyTakeoverDefaults.AreUsed(present))
             Console.Out.WriteLine("Early takeover and the stall tolerance do not apply while there is a witness.");
         AdviseRemoval(present.Fencing?.Witness);
         return ExitCode.Done;

@@ -29,7 +29,7 @@ internal sealed class WitnessHost(string path)
         records.Scan(LoopClocks.Monotonic);
         log.WriteLine($"The witness listens on UDP port {socket.Port}.");
         if (SystemdNotice.Send("READY=1") is { } problem) log.WriteLine(problem);
-        ProgramImage.ReleaseAll();
+        ProgramImage.ReleaseConstants();
         var buffer = new byte[WitnessPacket.Length + 1];
         Func<Span<byte>, bool> respond = datagram => records.Handle(datagram, LoopClocks.Monotonic);
         while (true) socket.Serve(buffer, respond);
