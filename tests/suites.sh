@@ -59,7 +59,7 @@ install_tools() {
         names+=(cpio e2fsprogs iproute2 mmdebstrap openipmi qemu-system-x86 qemu-utils systemd util-linux xz-utils)
     fi
     if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
-    if selected agent end-to-end packages; then names+=(dnsmasq-base lego pebble); fi
+    if selected agent end-to-end packages; then names+=(bird2 dnsmasq-base frr lego pebble); fi
     if selected end-to-end && is_long; then
         names+=(mariadb-client-core mariadb-server-core patroni postgresql python3-etcd python3-psycopg2)
     fi

@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Addresses.Routing;
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Addresses.Vrrp;
 using Ha.Agent.Linux.Interop;
@@ -6,12 +7,13 @@ using Ha.Agent.Linux.Netlink;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
+using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 
 namespace Ha.Agent.Addresses;
 
-/// <summary>This node's virtual IPs, the connections of their clients, and the VRRP bridge.</summary>
+/// <summary>This node's virtual IPs, their routes, the connections of their clients, and the VRRP bridge.</summary>
 internal sealed class AddressFeature : Feature
 {
     private readonly AgentContext agent;
@@ -19,6 +21,7 @@ internal sealed class AddressFeature : Feature
     private readonly ArpAnnouncer announcer;
     private readonly ClientWatch clients;
     private readonly VrrpBridge bridge;
+    private readonly RouteWatch routing;
 
     /// <param name="switchOffBridge">Turns the bridge off in the cluster configuration. Must not block.</param>
     public AddressFeature(AgentContext agent, HaproxyInstances haproxies, Action switchOffBridge)
@@ -39,9 +42,10 @@ internal sealed class AddressFeature : Feature
             }, PrepareKeeper);
         clients.Start(() => Keeper.Managed);
         bridge = new(agent.View, Keeper, agent.Execute, switchOffBridge);
+        routing = new(agent.View, Keeper);
         Operations = new(new VirtualIpResource(agent.Routes, announcer), Keeper)
         {
-            Node = agent.Node, IsShared = bridge.Shares, HandOver = bridge.HandOver,
+            Node = agent.Node, IsShared = bridge.Shares, HandOver = bridge.HandOver, AwaitRoute = routing.AwaitRoute,
         };
     }
 
@@ -65,6 +69,10 @@ internal sealed class AddressFeature : Feature
         });
     }
 
+    public override void Start() => routing.Start();
+
+    public override void Configure(ActiveConfiguration configuration) => routing.Configure(configuration);
+
     public override void Observe(ClusterSnapshot snapshot) => bridge.Observe();
 
     public override void Observe(ClusterEvent happened)
@@ -72,17 +80,19 @@ internal sealed class AddressFeature : Feature
         if (happened.Kind == EventKind.PartitionHealed) Keeper.NoteHeal();
     }
 
-    public override IEnumerable<ServiceFinding> FindProblems() => bridge.Findings;
+    public override IEnumerable<ServiceFinding> FindProblems() => bridge.Findings.Concat(routing.Findings);
 
     // Addresses that were deliberately left up outlive the agent.
     public override void Leave()
     {
+        routing.Dispose();
         bridge.Dispose();
         Keeper.LeaveHeld();
     }
 
     public override void Dispose()
     {
+        routing.Dispose();
         bridge.Dispose();
         Keeper.Dispose();
         clients.Dispose();

@@ -8,6 +8,8 @@ internal static class CommandExamples
     /// <summary>The arguments of each example.</summary>
     public static readonly ImmutableArray<string> All =
     [
+        "setup --address 192.168.1.100/24 --service haproxy --peer s2",
+        "setup --address 203.0.113.10/32 --peer s2 --bgp-neighbor 10.1.0.1 --bgp-as 65010 --bgp-neighbor-as 65000",
         "import --keepalived s1.conf --keepalived s2.conf --nodes s1,s2 --output cluster.json",
         "import --cib cib.xml --output cluster.json",
         "witness add 192.168.1.9",

@@ -31,6 +31,9 @@ internal static class SetupVerbs
         var toKeepalived = Flag("--to-keepalived", "Return this node to the keepalived that it took over from");
         var force = Flag("--force", "With --from-keepalived or --to-keepalived: proceed despite the reported risks");
         var keepFiles = Flag("--keep-files", "With --join: list the HAProxy files that differ, and copy none");
+        var neighbor = Many("--bgp-neighbor", "[NODE=]ADDRESS", "Announce the addresses to this router; repeatable");
+        var localAs = Valued<uint>("--bgp-as", "N", "With --bgp-neighbor: use this AS number for the nodes");
+        var neighborAs = Valued<uint>("--bgp-neighbor-as", "N", "With --bgp-neighbor: expect this AS number there");
         var setup = Verb("setup", "Create or join a cluster; prompt for missing settings",
             (paths, line) => SetupCommand.Run(paths, new SetupRequest
             {
@@ -41,9 +44,11 @@ internal static class SetupVerbs
                 CheckPort = line.GetValue(checkPort), Print = line.GetValue(print), Convert = line.GetValue(convert),
                 DryRun = line.GetValue(dryRun), KeepFiles = line.GetValue(keepFiles), Force = line.GetValue(force),
                 FromKeepalived = line.GetValue(fromKeepalived), ToKeepalived = line.GetValue(toKeepalived),
+                BgpNeighbors = [.. line.GetValue(neighbor)!], BgpAs = line.GetValue(localAs),
+                BgpNeighborAs = line.GetValue(neighborAs),
             }),
-            address, service, allNodes, oneNode, checkPort, peer, fast, print, join, code, keepFiles, invite, port,
-            convert, fromKeepalived, toKeepalived, force, dryRun);
+            address, service, allNodes, oneNode, checkPort, peer, fast, neighbor, localAs, neighborAs, print,
+            join, code, keepFiles, invite, port, convert, fromKeepalived, toKeepalived, force, dryRun);
         checkPort.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !ushort.TryParse(token.Value, CultureInfo.InvariantCulture, out _))
@@ -63,8 +68,17 @@ internal static class SetupVerbs
             Requires(result, dryRun, convert, fromKeepalived, toKeepalived);
             Requires(result, force, fromKeepalived, toKeepalived);
             Requires(result, keepFiles, join);
+            Excludes(result, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
+            foreach (var number in new[] { localAs, neighborAs })
+            {
+                Requires(result, neighbor, number);
+                Requires(result, number, neighbor);
+            }
         });
         yield return setup;
+        var lines = Flag("--lines", "Print only the lines that an existing BIRD or FRR configuration needs");
+        yield return Verb("bgp", "Show this node's BGP sessions and routes; exit with 1 if it cannot announce",
+            (paths, line) => BgpCommand.Run(paths, line.GetValue(lines)), lines);
         yield return Verb("restart", "Restart the agent with the installed version and ha.cf; resources keep running",
             static (paths, _) => RestartCommand.Run(paths));
         yield return Verb("reload", "Reload ha.cf, authkeys and haresources; same as restart",

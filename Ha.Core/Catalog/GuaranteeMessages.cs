@@ -94,6 +94,9 @@ public static class GuaranteeMessages
     public static Message GuaranteeStallToleranceWithVrrp() =>
         Message.Of($"`stallTolerance` has no effect while the VRRP bridge is on.");
 
+    public static Message GuaranteeStallToleranceWithRoutedAddress() =>
+        Message.Of($"`stallTolerance` has no effect, because a virtual IP is routed.");
+
     public static Message GuaranteeLimitEarlyTakeover() =>
         Message.Of($"one owner of a virtual IP between an early takeover and the return of the silent node");
 

@@ -40,6 +40,13 @@ public static class WaitMessages
             ? Message.Of($"the host with MAC address {hardware} to release {address}")
             : Message.Of($"node {peer} (MAC address {hardware}) to release {address}"));
 
+    public static WaitCondition WaitForBgpSession(IReadOnlyList<string> neighbors) =>
+        new(WaitKind.Network, "bgp", neighbors.Count == 0 ? Message.Of($"a BGP neighbor in the cluster configuration")
+            : Message.Of($"a BGP session with {neighbors:or}"));
+
+    public static WaitCondition WaitForRoutingDaemon(string daemon) =>
+        new(WaitKind.Service, daemon, Message.Of($"the routing daemon {daemon} to run and respond"));
+
     public static WaitCondition WaitForNetlink() =>
         new(WaitKind.Service, "netlink", Message.Of($"the kernel to respond to netlink requests"));
 

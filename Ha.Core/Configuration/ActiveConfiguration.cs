@@ -60,6 +60,8 @@ public sealed record ActiveConfiguration
     /// <summary>The virtual routers of both nodes; empty while the VRRP bridge is off.</summary>
     public ImmutableArray<VrrpInstance> Vrrp { get; init; } = [];
 
+    public ConfiguredBgp? Bgp { get; init; }
+
     /// <summary>Votes of the nodes, in the order of ha.cf; empty: one each.</summary>
     public ImmutableArray<int> Votes { get; init; } = [];
 

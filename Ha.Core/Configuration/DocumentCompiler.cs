@@ -43,6 +43,7 @@ public static class DocumentCompiler
             VirtualServers = document.VirtualServers,
             RoleHooks = document.RoleHooks,
             Vrrp = document.Vrrp is { Enabled: true } bridge ? bridge.Instances : [],
+            Bgp = document.Bgp,
             Votes = document.Nodes.Any(node => node.Votes is not null)
                 ? [.. nodes.Select(name => document.Nodes.FirstOrDefault(other => other.Name == name)?.Votes ?? 1)]
                 : [],
@@ -54,7 +55,8 @@ public static class DocumentCompiler
         return active with
         {
             StallTolerance = StallTolerance.Of(options.StallTolerance, nodes.Length,
-                isProtected: active.Safety.IsProtected || !active.Votes.IsEmpty, hasVrrpBridge: !active.Vrrp.IsEmpty),
+                isProtected: active.Safety.IsProtected || !active.Votes.IsEmpty, hasVrrpBridge: !active.Vrrp.IsEmpty,
+                isRouted: definitions.Values.Any(static resource => resource.Vip is { IsRouted: true })),
             EarlyTakeover = EarlyTakeoverScope.Of(options.EarlyTakeover, active),
         };
     }

@@ -43,7 +43,7 @@ public sealed record EarlyTakeoverScope(TimeSpan Delay, EarlyObstacle Obstacle,
     private static EarlyObstacle ObstacleOf(ResourceGroup group, ActiveConfiguration active) =>
         !group.Resources.All(static resource => resource.IsVip) ? EarlyObstacle.OtherResources
         : active.RoleHooks.Any(hook => active.GroupNamed(hook.Group)?.Id == group.Id) ? EarlyObstacle.RoleHooks
-        : group.Resources.Any(vip => VirtualIpNumbers.DrainOf(vip.Parameters) == 0 || IsRepeated(vip, active))
+        : group.Resources.Any(vip => vip.DrainSeconds == 0 || IsRepeated(vip, active))
             ? EarlyObstacle.NoDrain : EarlyObstacle.None;
 
     // A link-local address may be configured once per interface, and is then not drained.

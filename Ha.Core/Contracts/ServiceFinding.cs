@@ -8,8 +8,8 @@ namespace Ha.Core.Contracts;
 /// <c>certificateExpiry</c>, <c>fileDrift</c>, <c>filesOutdated</c>, <c>fileConflict</c>, <c>servicesNotApplied</c>,
 /// <c>certificateOrder</c>, <c>managedCertificateExpiry</c>, <c>acmeClientMissing</c>, <c>realServersDown</c>,
 /// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c>,
-/// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c> or <c>conntrackFull</c>. Later versions may add
-/// kinds.
+/// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
+/// <c>staleRoute</c>, <c>bgpSessionDown</c> or <c>birdNotConfigured</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -77,6 +77,18 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>The kernel's table of tracked connections is at its limit, or close to it.</summary>
     public const string ConntrackFull = "conntrackFull";
+
+    /// <summary>The owner of a routed virtual IP announces no route for it.</summary>
+    public const string RouteNotAnnounced = "routeNotAnnounced";
+
+    /// <summary>A node announces a route for a virtual IP that it does not have.</summary>
+    public const string StaleRoute = "staleRoute";
+
+    /// <summary>A node lacks some of its BGP sessions.</summary>
+    public const string BgpSessionDown = "bgpSessionDown";
+
+    /// <summary>BIRD's generated file cannot be written, or BIRD rejects its configuration.</summary>
+    public const string BirdNotConfigured = "birdNotConfigured";
 
     /// <summary>The key in <see cref="ClusterEvent.Data"/> that pairs a warning with the event that ends it.</summary>
     public const string EventKey = "finding";

@@ -74,6 +74,9 @@ public sealed record ResourceDefinition
 
     public bool IsVip => Vip is not null;
 
+    /// <summary>How long its connections may drain. Those of a routed address follow the route at once.</summary>
+    public int DrainSeconds => Vip is { IsRouted: false } ? VirtualIpNumbers.DrainOf(Parameters) : 0;
+
     /// <summary>A virtual IP with the interface, and the label, that it has on one node.</summary>
     public ResourceDefinition On(string node)
     {
@@ -144,7 +147,12 @@ public sealed record VirtualIp(string Address, int? PrefixLength, string? Interf
     /// <summary>Followed by a node's name, the parameter that names the interface on that node.</summary>
     public const string NodeInterfacePrefix = "interface.";
 
+    public const string Loopback = "lo";
+
     private const int MaxLabelLength = 15;
+
+    /// <summary>Whether BGP or a cloud provider directs the clients to its owner, instead of ARP.</summary>
+    public bool IsRouted => Interface == Loopback;
 
     /// <summary>On another interface. A label must begin with its name, and is dropped if that is too long.</summary>
     public VirtualIp On(string name) => this with

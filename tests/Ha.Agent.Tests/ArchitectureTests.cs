@@ -14,7 +14,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
         "ManagedFiles.Files", "ManagedFiles.Rollouts",
         "LoadBalancing.Haproxy", "LoadBalancing.Certificates", "LoadBalancing.Services", "LoadBalancing.LocalInstall",
         "LoadBalancing.Ipvs", "LoadBalancing",
-        "Addresses.Vips", "Addresses.Clients", "Addresses.Vrrp", "Addresses",
+        "Addresses.Vips", "Addresses.Clients", "Addresses.Vrrp", "Addresses.Routing", "Addresses",
         "Safety.Witness", "Safety.Arbiter", "Safety.Fencing", "Safety",
         "Resources.Respawn", "Resources.Ocf", "Resources.Agents", "Resources",
         "Monitoring.Connectivity", "Monitoring.Incidents", "Monitoring.Probes", "Monitoring.Drills", "Monitoring",

@@ -8,8 +8,8 @@ using Ha.Core.Primitives;
 namespace Ha.Agent.Addresses.Vips;
 
 /// <summary>
-/// Tracks what a virtual IP lacks on this node: its interface, a carrier or its network. That is a condition to wait
-/// for, not a failure. An owned address stays with this node, and is restored when its interface returns.
+/// Tracks what a virtual IP lacks on this node: its interface, a carrier, its network or a BGP session. That is a
+/// condition to wait for, not a failure. An owned address stays with this node, and is restored with its interface.
 /// </summary>
 internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     VirtualIpResource resource, EventRateLimit rateLimit)
@@ -81,7 +81,8 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
                 return;
             }
 
-            lack = place.WaitsFor.IsNone ? vip.ForeignCondition : place.WaitsFor;
+            lack = !place.WaitsFor.IsNone ? place.WaitsFor
+                : vip.RouteCondition.IsNone ? vip.ForeignCondition : vip.RouteCondition;
             if (place.Link is { } link) vip.PlaceIndex = link.Index;
             if (!lack.IsNone && vip.NetworkAwaitedUntil != default
                 && place.Link is not { IsUp: true, HasCarrier: true })

@@ -35,7 +35,7 @@ internal sealed class ConnectionDrains(
     private static readonly TimeSpan SilenceTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>A shutdown waits at most this long for clients.</summary>
-    private static readonly TimeSpan MaxShutdownDrain = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan MaxShutdownDrain = TimeSpan.FromSeconds(30);
 
     public OperationResult Leave(ManagedAddress vip, string to)
     {

@@ -107,6 +107,9 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     public WaitCondition ForeignCondition => Foreign is { } hardware
         ? WaitMessages.WaitForAddressRelease(AddressText, hardware, ForeignNode) : WaitCondition.None;
 
+    /// <summary>What keeps this node from announcing a routed address.</summary>
+    public WaitCondition RouteCondition { get; set; } = WaitCondition.None;
+
     /// <summary>The cluster node that has that hardware address, if any.</summary>
     public string? ForeignNode { get; set; }
 

@@ -43,6 +43,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly PreparedForwarding prepared;
     private readonly DrainFilter filter;
     private readonly ConnectionDrains drains;
+    private readonly RouteHandovers handovers;
     private readonly ConcurrentQueue<Action> moves = new();
     private readonly List<NetworkChange> changes = [];
     private readonly List<NeighbourClaim> claims = [];
@@ -75,6 +76,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         prepared = new PreparedForwarding(callbacks, forwarding);
         filter = new DrainFilter(addresses, callbacks, routes, forwarding, events);
         drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
+        handovers = new RouteHandovers(callbacks, routes, resource);
         Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
         interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
         heals = new HealAnnouncements(callbacks.Peers.Cluster);
@@ -173,7 +175,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     /// <summary>Loop: stops an address for a move to another node, and drains its connections.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
     public void LeaveClients(ManagedAddress vip, string to, Action<OperationResult> done) =>
-        Move(() => done(drains.Leave(vip, to)));
+        Move(() => done(vip.Settings.IsRouted ? handovers.Begin(vip) : drains.Leave(vip, to)));
 
     /// <summary>Loop: starts an address, and forwards older connections to its former owner.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
@@ -198,6 +200,14 @@ internal sealed class VirtualIpKeeper : IDisposable
     public void Announce(List<ManagedAddress> vips)
     {
         foreach (var vip in vips) vip.AnnounceAt = vip.AnnouncedAt + TimeSpan.FromMilliseconds(100);
+        LoopCalls.Signal(wake);
+    }
+
+    /// <summary>Any thread: sets what keeps this node from announcing a routed address.</summary>
+    public void SetRouteCondition(ManagedAddress vip, WaitCondition condition)
+    {
+        if (vip.RouteCondition == condition) return;
+        lock (vip.Gate) (vip.RouteCondition, vip.CheckAt) = (condition, default);
         LoopCalls.Signal(wake);
     }
 
@@ -289,6 +299,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         prepared.KeepOnly([]);
+        handovers.EndAll();
         drains.ForgetClients();
         returning.End();
         while (moves.TryDequeue(out var move)) move();
@@ -309,6 +320,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         probes.Advance(now);
+        handovers.Advance(now);
         foreach (var vip in heals.TakeDue(addresses.All, now))
             vip.AnnounceAt = now + callbacks.ReturnDelay(vip.Resource);
         var mustCheck = guardChanged;
@@ -337,8 +349,8 @@ internal sealed class VirtualIpKeeper : IDisposable
     private MonotonicTime NextDeadline()
     {
         if (!moves.IsEmpty) return default;
-        var next = MonotonicTime.Min(
-            probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next, Duplicates.Next, returning.Next);
+        var next = MonotonicTime.Min(probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next,
+            Duplicates.Next, returning.Next, handovers.Next);
         foreach (var vip in addresses.All)
         {
             next = MonotonicTime.Min(

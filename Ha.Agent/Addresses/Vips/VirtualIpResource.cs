@@ -63,6 +63,8 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
         vip.CheckAt = default;
         if (vip.Settings.Mac is { } mac) macs.Adopt(mac);
         if (vip.Phase == AddressPhase.Draining) return LeftBehind(vip);
+        // An agent that was killed during a handover has left it.
+        if (vip.Settings.IsRouted) _ = routes.RemoveLocalRoute(vip.Settings.Address);
         if (Find(vip) is not { IsRefused: false } found)
         {
             vip.Release(AddressPhase.Absent);

@@ -63,6 +63,8 @@ internal sealed record VirtualIpSettings
 
     public bool NeedsCarrier { get; init; } = true;
 
+    public bool IsRouted => Interface == VirtualIp.Loopback;
+
     /// <summary>The interface that a link-local address is unique on; null if the address is unique on the host.
     /// </summary>
     public string? Scope => Address.IsIPv6LinkLocal ? Interface : null;

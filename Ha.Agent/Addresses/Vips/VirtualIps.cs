@@ -23,6 +23,9 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     /// <summary>Offers a shared virtual IP to keepalived, and then calls the action that stops it.</summary>
     public required Action<string, Action> HandOver { get; init; }
 
+    /// <summary>Completes the start of a routed address when its route is announced, or fails it.</summary>
+    public required Action<ManagedAddress, Action<OperationResult>> AwaitRoute { get; init; }
+
     public static bool Knows(ResourceDefinition definition) => definition is { Class: "builtin", Type: "vip" };
 
     /// <summary>Carries out operations, in their order; those of a kind that follow each other together.</summary>
@@ -50,8 +53,11 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         void Done(OperationResult result) => done(operation, result);
         if (operation.Kind == OperationKind.Stop && IsShared(vip.Resource))
             HandOver(vip.Resource, () => keeper.Run(vip, OperationKind.Stop, Done));
-        else if (operation is { Counterpart: { } other, Kind: OperationKind.Stop } && settings.Drain > TimeSpan.Zero)
+        else if (operation is { Counterpart: { } other, Kind: OperationKind.Stop }
+            && (settings.Drain > TimeSpan.Zero || settings.IsRouted))
             keeper.LeaveClients(vip, other, Done);
+        else if (operation is { Counterpart: not null, Kind: OperationKind.Start } && settings.IsRouted)
+            TakeRoute(vip, Done);
         else if (operation is { Counterpart: { } silent, IsEarly: true })
             keeper.TakeEarly(vip, silent, Done);
         else if (operation is { Counterpart: { } former, Kind: OperationKind.Start } && settings.Mac is null)
@@ -63,6 +69,14 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
             keeper.Run(vip, operation.Kind, Done);
         else batch.Add((operation, vip));
     }
+
+    // The former owner still serves, so a start without a route must fail, and give the address back.
+    private void TakeRoute(ManagedAddress vip, Action<OperationResult> done) =>
+        keeper.Run(vip, OperationKind.Start, result =>
+        {
+            if (result.Outcome == OperationOutcome.Succeeded) AwaitRoute(vip, done);
+            else done(result);
+        });
 
     private void RunBatch(Action<RunOperation, OperationResult> done)
     {

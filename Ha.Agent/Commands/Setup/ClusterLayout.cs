@@ -35,6 +35,8 @@ internal sealed record ClusterLayout
 
     public ImmutableArray<int> CheckPorts { get; init; } = [];
 
+    public ConfiguredBgp? Bgp { get; init; }
+
     /// <summary>Id of the resource or group that moves between the nodes.</summary>
     public string MovingId => !OnAllNodes && !Services.IsEmpty ? $"{Services[0].Id}-group"
         : Addresses.Length > 1 ? "vips" : "vip";
@@ -46,14 +48,21 @@ internal sealed record ClusterLayout
         Parameters = unit is null ? Parameters() : Parameters((HaproxyParameters.Unit, unit)),
     };
 
+    public static ConfiguredResource RoutedAddress(IPAddress address, int prefix) => new()
+    {
+        Id = "", Type = VipType,
+        Parameters = Parameters(("address", $"{address}"), ("prefix", Text(prefix)), ("interface", VirtualIp.Loopback)),
+    };
+
     public static IPAddress AddressOf(ConfiguredResource vip) => IPAddress.Parse(vip.Parameters["address"]);
 
     /// <summary>The first version of a new cluster's configuration.</summary>
     public ConfigurationDocument NewDocument(string preferredNode, int nodes, bool isFast = false)
     {
-        var document = ApplyTo(EmptyDocument(preferredNode, nodes));
+        var document = ApplyTo(EmptyDocument(preferredNode, nodes)) with { Bgp = Bgp };
         var movesAlone = OnAllNodes || Services.IsEmpty;
-        return nodes != 2 ? document : EarlyTakeoverDefaults.Enable(
+        var isRouted = Addresses.Any(static vip => vip.Parameters.GetValueOrDefault("interface") == VirtualIp.Loopback);
+        return nodes != 2 || isRouted ? document : EarlyTakeoverDefaults.Enable(
             document, isFast && movesAlone ? EarlyTakeoverDefaults.FastDelay : EarlyTakeoverDefaults.Delay);
     }
 

@@ -18,12 +18,14 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
     public int Run(SetupRequest request)
     {
         var peers = request.Peers.Select(Peer).ToList();
-        var addresses = request.Addresses.Select(VirtualAddress).ToList();
+        var addresses = request.Addresses.Select(text => VirtualAddress(text, request)).ToList();
         var layout = new RequestedLayout(paths, Console.Out).Of(request);
         var document = layout.NewDocument(files.Node, peers.Count + 1, request.Fast);
+        BgpSetup.Verify(document, [files.Node, .. peers.Select(static peer => peer.Name)]);
         var reading = Write(document, peers, request.Fast);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
         NodeStart.HandOver(reading, paths, runsOn: true);
+        BgpSetup.PrepareHost(NodeStart.Configuration(reading, paths), files.Node);
         NodeStart.MarkAsNew(paths);
         if (NodeStart.Start(paths))
         {
@@ -111,14 +113,18 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             ? address : throw new SetupException($"--peer {text}: '{one}' is not an IP address"))]);
     }
 
-    private static IPAddress VirtualAddress(string text)
+    private static IPAddress VirtualAddress(string text, SetupRequest request)
     {
         if (!IPAddress.TryParse(text.Split('/', 2)[0], out var address))
             throw new SetupException($"--address {text}: not an IP address; use the form 192.168.1.100/24");
         if (HostNetwork.IsOwn(address))
             throw new SetupException($"--address {text}: already assigned to this host; choose an unused address");
-        if (!HostNetwork.IsOnLink(address))
-            throw new SetupException($"--address {text}: this host has no interface in that subnet");
+        if (!request.IsRouted && !HostNetwork.IsOnLink(address))
+        {
+            throw new SetupException($"--address {text}: this host has no interface in that subnet. For a routed "
+                + "address, add --bgp-neighbor");
+        }
+
         if (Responds(address))
         {
             throw new SetupException($"--address {text}: another host already uses it. Choose an unused address, "

@@ -4,6 +4,7 @@ using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
@@ -47,11 +48,12 @@ internal static class NodeStart
         }
     }
 
-    /// <summary>The resources that the agent will run: those of cluster.json if it exists, else of haresources.
-    /// </summary>
+    /// <summary>What the agent will run: cluster.json if it exists, else haresources.</summary>
+    public static ActiveConfiguration? Configuration(BootstrapReading reading, AgentPaths paths) =>
+        ConfigurationFiles.Read(paths.StateDirectory, reading.Configuration!, TimeProvider.System).Active;
+
     public static List<ResourceDefinition> Resources(BootstrapReading reading, AgentPaths paths) =>
-        [.. (ConfigurationFiles.Read(paths.StateDirectory, reading.Configuration!, TimeProvider.System).Active?.Groups
-            ?? []).SelectMany(static group => group.Resources)];
+        [.. (Configuration(reading, paths)?.Groups ?? []).SelectMany(static group => group.Resources)];
 
     /// <summary>Marks the node as new, so that an HAProxy without a frontend raises no warning yet.</summary>
     public static void MarkAsNew(AgentPaths paths)

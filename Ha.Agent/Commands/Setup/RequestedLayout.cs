@@ -39,7 +39,7 @@ internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
     /// <exception cref="SetupException">An address is not valid, or a service is not installed.</exception>
     public ClusterLayout Of(SetupRequest request)
     {
-        var addresses = Addresses(request.Addresses);
+        var addresses = request.IsRouted ? [.. request.Addresses.Select(RoutedAddress)] : Addresses(request.Addresses);
         var names = request.Services.Distinct(StringComparer.Ordinal).ToList();
         var haproxy = names.Exists(IsHaproxy) ? Haproxy(request) : null;
         var others = names.FindAll(name => haproxy is null || !IsHaproxy(name));
@@ -56,6 +56,7 @@ internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
         {
             Addresses = addresses,
             Lease = ClusterTexts.Lease,
+            Bgp = BgpSetup.Read(request),
             WarmHaproxy = isWarm ? haproxy : null,
             Services = [.. names.Where(name => !isWarm || !IsHaproxy(name))
                 .Select(name => haproxy is not null && IsHaproxy(name) ? haproxy : Service(name, request))],
@@ -63,6 +64,15 @@ internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
             CheckPorts = request.CheckPort is { } port ? port == 0 ? [] : [port]
                 : [.. others.Select(ServicePort.Find).OfType<int>().Distinct()],
         };
+    }
+
+    private static ConfiguredResource RoutedAddress(string text)
+    {
+        var parts = text.Split('/', 2);
+        var prefix = parts[0].Contains(':', StringComparison.Ordinal) ? 128 : 32;
+        return IPAddress.TryParse(parts[0], out var address) && (parts.Length == 1 || parts[1] == $"{prefix}")
+            ? ClusterLayout.RoutedAddress(address, prefix)
+            : throw new SetupException($"--address {text}: a routed address is a single one, such as 203.0.113.10/32");
     }
 
     // Null: only an operator's script in resource.d can run it.

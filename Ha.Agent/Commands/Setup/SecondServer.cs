@@ -34,6 +34,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         if (access.Dashboard is { } dashboard && HostServices.Exists("ha-api.service"))
             WriteDashboard(dashboard, access);
         NodeStart.HandOver(reading, paths, runsOn: false);
+        BgpSetup.PrepareHost(NodeStart.Configuration(reading, paths), files.Node);
         NodeStart.MarkAsNew(paths);
         if (plan is not null) new KeepalivedSwitch(paths, files).TakeOver(cluster!.Current!.Document, plan.Mail);
         var isStarted = plan is not null || NodeStart.Start(paths);

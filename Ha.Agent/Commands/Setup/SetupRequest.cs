@@ -7,6 +7,16 @@ internal sealed record SetupRequest
 
     public ImmutableArray<string> Services { get; init; } = [];
 
+    /// <summary>The routers that learn the addresses: <c>ADDRESS</c> or <c>NODE=ADDRESS</c>.</summary>
+    public ImmutableArray<string> BgpNeighbors { get; init; } = [];
+
+    public uint BgpAs { get; init; }
+
+    public uint BgpNeighborAs { get; init; }
+
+    /// <summary>Whether the addresses are routed to their owner, and so need no subnet of the nodes.</summary>
+    public bool IsRouted => !BgpNeighbors.IsEmpty;
+
     /// <summary>Whether the services run on all nodes or on one at a time; null: not specified.</summary>
     public bool? OnAllNodes { get; init; }
 

@@ -48,6 +48,8 @@ public sealed record ConfigurationDocument
 
     public ConfiguredVrrp? Vrrp { get; init; }
 
+    public ConfiguredBgp? Bgp { get; init; }
+
     /// <summary>Maintained by the cluster: it is never shown, and ignored in an operator's submission.</summary>
     public ImmutableArray<UnusedVersion> Conflicts { get; init => field = value.IsDefault ? [] : value; } = [];
 }

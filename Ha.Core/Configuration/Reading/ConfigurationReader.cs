@@ -73,6 +73,7 @@ public static class ConfigurationReader
         ServiceChecks.Run(document, findings);
         new VirtualServerChecks(document, names).Run();
         new RoleChecks(document, names).Run();
+        new BgpChecks(document, names).Run();
         CheckConflicts(document, findings);
     }
 

@@ -166,6 +166,7 @@ internal static class DocumentShapes
         new("roleHooks", new ListShape(RoleShapes.Hook, 0, RoleShapes.MaxHooks),
             "Role hooks, in the order of execution"),
         new("vrrp", RoleShapes.Vrrp, "VRRP bridge, written by `ha-agent setup --from-keepalived`"),
+        new("bgp", BgpShapes.Bgp, "BGP sessions for routed virtual IPs"),
     ]);
 
     /// <summary>The document with the section that only the cluster writes, and that the schema omits.</summary>

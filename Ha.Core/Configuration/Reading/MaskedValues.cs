@@ -30,6 +30,8 @@ internal static class MaskedValues
             .Concat(Find("/roleHooks", document.RoleHooks, static item => (item.Id, [item.Command])))
             .Concat(Find("/vrrp/instances", document.Vrrp?.Instances ?? [],
                 static item => (item.Id, [item.Password ?? ""])))
+            .Concat(Find("/bgp/neighbors", document.Bgp?.Neighbors ?? [],
+                static item => (item.Address, [item.Password ?? ""])))
             .Concat(Find("/virtualServers", document.VirtualServers, static item => (item.Id,
                 item.Servers.SelectMany(static server => ValuesOf(server.Checks, server.Hooks))
                     .Concat(ValuesOf(item.Checks, item.Hooks)))))

@@ -44,6 +44,7 @@ internal static class ReleaseSupport
         .Concat(configuration.StallTolerance.Configured > TimeSpan.Zero ? ["stallTolerance"] : [])
         .Concat(configuration.EarlyTakeover.Delay > TimeSpan.Zero ? ["earlyTakeover"] : [])
         .Concat(configuration.Safety.Witness is null ? [] : ["the witness"])
+        .Concat(configuration.Bgp is null ? [] : ["the bgp section"])
         .FirstOrDefault() ?? configuration.LaterServiceSetting;
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch

@@ -75,7 +75,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         Type = resource.FullType,
         Vip = resource.On(nodes.LocalName).Vip is { } vip
             ? new VipSnapshot(vip.Address, vip.PrefixLength ?? 0, vip.Interface, vip.Label)
-                { DrainSeconds = VirtualIpNumbers.DrainOf(resource.Parameters) }
+                { DrainSeconds = resource.DrainSeconds }
             : null,
         Nodes = ImmutableArray.CreateRange(nodes.Names, ReadOnNode, resource),
         ServerIntents = resource.IsHaproxy ? intents.Current.ServersOf(resource.Id) : null,

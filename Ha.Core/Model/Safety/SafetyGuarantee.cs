@@ -73,6 +73,7 @@ public sealed record SafetyGuarantee(PromiseMode Mode, Message Guaranteed, Immut
             StallObstacle.NotAPair => GuaranteeStallToleranceNeedsPair(),
             StallObstacle.Protection => GuaranteeStallToleranceWithProtection(),
             StallObstacle.VrrpBridge => GuaranteeStallToleranceWithVrrp(),
+            StallObstacle.RoutedAddress => GuaranteeStallToleranceWithRoutedAddress(),
         };
         var extended = this with { Guaranteed = GuaranteeWithStalls(Guaranteed, effect) };
         return tolerance.Applies && overlap > TimeSpan.Zero && overlap < TimeSpan.MaxValue

@@ -12,6 +12,9 @@ public enum StallObstacle
 
     /// <summary>keepalived takes over as soon as the advertisements stop.</summary>
     VrrpBridge = 3,
+
+    /// <summary>A routed address responds to no ARP request, so the peer cannot probe the silent host.</summary>
+    RoutedAddress = 4,
 }
 
 /// <summary>
@@ -26,9 +29,11 @@ public readonly record struct StallTolerance(TimeSpan Configured, StallObstacle 
     /// <summary>The shortest lease of a virtual IP; 0 unless the tolerance applies.</summary>
     public int LeaseSeconds => Applies ? (int)Math.Ceiling(Configured.TotalSeconds) : 0;
 
-    public static StallTolerance Of(TimeSpan? configured, int nodes, bool isProtected, bool hasVrrpBridge) =>
+    public static StallTolerance Of(
+        TimeSpan? configured, int nodes, bool isProtected, bool hasVrrpBridge, bool isRouted = false) =>
         configured is not { } time ? default : new(time,
             nodes != 2 ? StallObstacle.NotAPair
             : isProtected ? StallObstacle.Protection
-            : hasVrrpBridge ? StallObstacle.VrrpBridge : StallObstacle.None);
+            : hasVrrpBridge ? StallObstacle.VrrpBridge
+            : isRouted ? StallObstacle.RoutedAddress : StallObstacle.None);
 }

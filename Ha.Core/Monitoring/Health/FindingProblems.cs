@@ -35,6 +35,7 @@ internal static class FindingProblems
                 var kind => $"{kind}/{finding.Resource}",
             },
             Level = finding.Kind is ServiceFinding.VirtualServerDown or ServiceFinding.CertificateRejected
+                or ServiceFinding.RouteNotAnnounced
                 ? VerdictLevel.Down : VerdictLevel.Warning,
         };
         return finding.Services is [var first, ..] ? problem.OfService(first) : problem;

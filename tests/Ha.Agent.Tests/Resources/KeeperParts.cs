@@ -19,7 +19,11 @@ internal static class KeeperParts
     };
 
     public static VirtualIps Addresses(VirtualIpResource resource, VirtualIpKeeper keeper) =>
-        new(resource, keeper) { IsShared = static _ => false, HandOver = static (_, stop) => stop() };
+        new(resource, keeper)
+        {
+            IsShared = static _ => false, HandOver = static (_, stop) => stop(),
+            AwaitRoute = static (_, done) => done(Ha.Agent.Linux.Programs.OperationResult.Succeeded()),
+        };
 
     public static NodeSnapshot Peer(string name, params string[] hardware) =>
         ExampleCluster.Snapshot().Nodes[1] with { Name = name, Hardware = [.. hardware] };

@@ -47,6 +47,36 @@ public sealed class ClusterLayoutTests : IDisposable
     }
 
     [Fact]
+    public void BgpNeighbors_PutTheAddressesOnLoopback_WithoutEarlyTakeover()
+    {
+        var (document, active) = Build(new SetupRequest
+        {
+            Addresses = ["203.0.113.10/32", "2001:DB8:ffff::10"], BgpAs = 65010, BgpNeighborAs = 65000,
+            BgpNeighbors = ["S1=10.1.0.1", "s2=10.1.0.1", "2001:db8:0::1"],
+        });
+
+        Assert.Equal([new("203.0.113.10", 32, "lo", null, null), new("2001:db8:ffff::10", 128, "lo", null, null)],
+            active.Groups.Single().Resources.Select(static resource => resource.Vip!));
+        Assert.Equal(["10.1.0.1 s1,s2", "2001:db8::1 "],
+            document.Bgp!.Neighbors.Select(static one => $"{one.Address} {string.Join(',', one.Nodes)}"));
+        Assert.False(EarlyTakeoverDefaults.AreUsed(document));
+    }
+
+    [Theory]
+    [InlineData("203.0.113.10/24", "10.1.0.1")]
+    [InlineData("203.0.113.10/32", "router")]
+    [InlineData("203.0.113.10/32", "s1=10.1.0.1")]
+    [InlineData("203.0.113.10/32", "s9=10.1.0.1")]
+    [InlineData("2001:db8:ffff::10/128", "10.1.0.1")]
+    public void AddressThatANodeCouldNotAnnounce_IsRejected(string address, string neighbor)
+    {
+        SetupRequest request = new() { Addresses = [address], BgpNeighbors = [neighbor], BgpAs = 1, BgpNeighborAs = 2 };
+        var layout = new RequestedLayout(new(folder.Path, folder.Path, folder.Path, "s1"), TextWriter.Null);
+
+        Assert.Throws<SetupException>(() => BgpSetup.Verify(layout.Of(request).NewDocument("s1", 2), ["s1", "s2"]));
+    }
+
+    [Fact]
     public void SeveralAddresses_MoveTogether_AndKeepTheirParameters()
     {
         var (_, active) = Build(new SetupRequest { Addresses = ["192.0.2.100/24/lo/192.0.2.255", "2001:DB8::1/64"] });
@@ -118,6 +148,8 @@ public sealed class ClusterLayoutTests : IDisposable
     [InlineData("--print --invite")]
     [InlineData("--check-port 65536")]
     [InlineData("--check-port http")]
+    [InlineData("--bgp-neighbor 10.1.0.1 --bgp-as 1")]
+    [InlineData("--bgp-as 1 --bgp-neighbor-as 2")]
     public void ContradictoryOptions_AreUsageErrors(string options) =>
         Assert.NotEmpty(CommandLine.Tree().Parse(["setup", .. options.Split(' ')]).Errors);
 

@@ -17,6 +17,10 @@ public class SchemaTests
             { "id": "proxy", "type": "builtin:haproxy" }
           ],
           "groups": [ { "id": "web", "members": [ "vip", "proxy" ] } ],
+          "bgp": {
+            "localAs": 4200000000, "bfd": true, "bfdInterval": "50ms", "holdTime": "30s",
+            "neighbors": [ { "address": "10.1.0.1", "as": 65000, "nodes": [ "s1" ], "multihop": 2, "password": "a" } ]
+          },
           "fencing": {
             "witness": {
               "address": "w1:8694", "lease": "3s",
@@ -87,7 +91,7 @@ public class SchemaTests
     {
         var compared = new HashSet<Type>();
         Compare(ConfigurationText.TypeInfo, Schema, compared);
-        Assert.Equal(41, compared.Count);
+        Assert.Equal(43, compared.Count);
     }
 
     [Fact]

@@ -74,7 +74,7 @@ public sealed class ReleaseSupportTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void StallToleranceAndEarlyTakeover_AreRejectedWhileAnOlderReleaseRuns(bool isOlder)
+    public void StallToleranceEarlyTakeoverAndBgp_AreRejectedWhileAnOlderReleaseRuns(bool isOlder)
     {
         var options = new ScenarioCluster().Options("s1", 1);
         var peer = new NodeTable(options).Peers.Single();
@@ -85,8 +85,10 @@ public sealed class ReleaseSupportTests
             () => options.Configuration with { StallTolerance = new(TimeSpan.FromSeconds(10), default) });
         var early = ReleaseSupport.Reject([peer], options.Configuration,
             () => DocumentCompiler.Compile(EarlyPair.Document, options.Nodes));
+        var bgp = ReleaseSupport.Reject([peer], options.Configuration,
+            () => options.Configuration with { Bgp = new() { LocalAs = 1, Neighbors = [] } });
 
-        Assert.Equal((isOlder, isOlder), (rejection is not null, early is not null));
+        Assert.All([rejection, early, bgp], found => Assert.Equal(isOlder, found is not null));
     }
 
     [Fact]

@@ -42,12 +42,17 @@ public static partial class Recipe
             if (block.Groups["language"].Value == "json" && steps.Count > 0)
                 steps[^1] = steps[^1] with { Edit = JsonNode.Parse(code)!.AsObject() };
             else
-                steps.AddRange(code.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ReadStep));
+                steps.AddRange(code.Replace("\\\n", "", StringComparison.Ordinal)
+                    .Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ReadStep));
         }
 
         return steps.Count > 0 ? steps
             : throw new FormatException($"docs/operating/routine-tasks.md has no recipe '{title}'");
     }
+
+    /// <summary>The first code block in a language, such as a configuration file.</summary>
+    public static string Block(string manual, string language) => CodeBlock().Matches(manual)
+        .First(block => block.Groups["language"].Value == language).Groups["code"].Value;
 
     private static RecipeStep ReadStep(string line) => CommandLine().Match(line) is { Success: true } match
         ? new(match.Groups["node"].Value, match.Groups["command"].Value,
@@ -95,7 +100,8 @@ public static partial class Recipe
     private static bool IsRest(JsonNode? node) =>
         node is JsonValue value && value.TryGetValue(out string? text) && text == Rest;
 
-    private static string? IdOf(JsonNode? node) => (node as JsonObject)?["id"]?.GetValue<string>();
+    private static string? IdOf(JsonNode? node) =>
+        node is JsonObject item ? (string?)(item["id"] ?? item["address"]) : null;
 
     [GeneratedRegex(@"^ *```(?<language>\w*)\n(?<code>.*?)^ *```",
         RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture,

@@ -26,7 +26,8 @@ public sealed class WaitingClients : IDisposable
     /// <summary>Starts the database, and has them ask it.</summary>
     /// <param name="active">The node with the address.</param>
     /// <param name="count">How many.</param>
-    public WaitingClients(LabNode active, int count)
+    /// <param name="address">The virtual IP.</param>
+    public WaitingClients(LabNode active, int count, string address = Laboratory.VirtualAddress)
     {
         active.StartDaemon("database", "python3", "-c", Database);
         LabClock.WaitUntil(() => active.Try("sh", "-c", $"ss -Hltn sport = :{Port} | grep -q .").ExitCode == 0,
@@ -34,7 +35,7 @@ public sealed class WaitingClients : IDisposable
         clients = NetworkNamespace.Run(active.Lab.Client.Namespace, () => Enumerable.Range(0, count).Select(_ =>
         {
             var client = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-            client.Connect(Laboratory.VirtualAddress, Port);
+            client.Connect(address, Port);
             client.Send("select 1"u8);
             return client;
         }).ToList());

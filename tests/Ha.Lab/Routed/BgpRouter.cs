@@ -1,0 +1,25 @@
+using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
+
+namespace Ha.Lab.Routed;
+
+/// <summary>Debian's BIRD or FRR on the lab's gateway, with the router configuration of the manual.</summary>
+internal static class BgpRouter
+{
+    public static string Manual => RoutedPair.Page("routed-addresses.md");
+
+    /// <param name="daemon"><c>bird</c> or <c>frr</c>.</param>
+    public static Daemon Start(Laboratory lab, string daemon)
+    {
+        var file = Path.Combine(lab.Folder, "router.conf");
+        File.WriteAllText(file, Recipe.Block(Manual, daemon));
+        var start = daemon == "bird" ? $"exec bird -f -c {file} -s /run/bird.ctl" : $"""
+            mkdir -m 777 /run/frr
+            for name in zebra bfdd bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null; done
+            vtysh -f {file}
+            """;
+        // The daemons keep their sockets and state in fixed directories.
+        return lab.Gateway.StartServer("router", "unshare", "--mount", "sh", "-ec",
+            $"mount -t tmpfs none /run; mount -t tmpfs none /var/tmp\n{start}");
+    }
+}
