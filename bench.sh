@@ -9,6 +9,7 @@
 #   loss        --minutes 60            the package under 5 % packet loss: cut connections and takeovers
 #   witness     --runs 5                the package with a witness: power loss, partitions, loss of the witness
 #   routed      --runs 5                the package with a BGP address: power loss, BIRD stopped, switchover
+#   cloud       --runs 5                the package with a fake provider whose moves take 1 s: power loss, switchover
 #   load-balancer                       the next five in one table
 #   change      --runs 11               time until a change of a service is live on both nodes
 #   throughput  --runs 11               a generated service against a hand-written haproxy.cfg, with wrk
@@ -64,12 +65,12 @@ if [ "${1:-}" = components ]; then
 fi
 case "${1:-}" in
 load-balancer | change | throughput | reloads | scale | request-log) tools=(curl lego openssl pebble wrk) ;;
-routed) tools=(bird2) ;;
+routed | cloud) tools=(bird2) ;;
 *) tools=(cluster-glue fence-agents heartbeat ipmitool keepalived openipmi psmisc python3 resource-agents rt-tests) ;;
 esac
 need_packages haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux "${tools[@]}"
 use_native_lab
-if [[ "${1:-}" =~ ^(installed|loss|witness|routed|load-balancer|request-log)$ ]]; then
+if [[ "${1:-}" =~ ^(installed|loss|witness|routed|cloud|load-balancer|request-log)$ ]]; then
     need_packages ca-certificates chromium-headless-shell curl systemd
     PACKAGE_COMPRESSION=none step "building the package" "$root/package.sh" --deb
 fi

@@ -42,7 +42,7 @@ is_long() {
 }
 
 install_tools() {
-    local names=()
+    local names=() has_providers=0
     if selected agent end-to-end; then
         names+=(cluster-glue curl e2fsprogs etcd-server fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping
             iputils-ping ipvsadm keepalived kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light
@@ -67,9 +67,11 @@ install_tools() {
     if selected policy; then names+=(pacemaker-cli-utils); fi
     if selected web end-to-end packages; then names+=(chromium-headless-shell); fi
     if selected web; then names+=(systemd); fi
-    if selected web && ! command -v npm >/dev/null; then names+=(nodejs npm); fi
+    if selected agent packages && is_long; then has_providers=1; fi
+    if { selected web || ((has_providers)); } && ! command -v npm >/dev/null; then names+=(nodejs npm); fi
     need_packages "${names[@]}"
     if selected web; then step "installing the OpenID Connect provider" tests/oidc-provider/install.sh; fi
+    if ((has_providers)); then step "installing the mocks of cloud providers" tests/cloud-providers.sh; fi
 }
 
 # apt mostly waits for the network and the disk, so it runs beside the compiler.

@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Addresses.Cloud;
 using Ha.Agent.Addresses.Routing;
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Addresses.Vrrp;
@@ -24,7 +25,7 @@ internal sealed class AddressFeature : Feature
     private readonly RouteWatch routing;
 
     /// <param name="switchOffBridge">Turns the bridge off in the cluster configuration. Must not block.</param>
-    public AddressFeature(AgentContext agent, HaproxyInstances haproxies, Action switchOffBridge)
+    public AddressFeature(AgentContext agent, HaproxyInstances haproxies, CloudFeature cloud, Action switchOffBridge)
     {
         (this.agent, this.haproxies) = (agent, haproxies);
         announcer = new(MayClaim);
@@ -38,7 +39,7 @@ internal sealed class AddressFeature : Feature
                 FindObstacle = new DrainObstacles(agent.Node, agent.View.Configuration, agent.Publication).Find,
                 AbandonClients = clients.Abandon, Comes = clients.Expect, ReturnDelay = ReturnDelay,
                 IsShared = resource => bridge?.Shares(resource) == true,
-                Configuration = agent.View.Configuration,
+                Configuration = agent.View.Configuration, IsRoutedHere = cloud.IsRoutedHere,
             }, PrepareKeeper);
         clients.Start(() => Keeper.Managed);
         bridge = new(agent.View, Keeper, agent.Execute, switchOffBridge);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using Ha.Agent.Addresses.Providers;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Commands.Witness;
 using Ha.Agent.Linux.Hosting;
@@ -58,7 +59,12 @@ internal static class CommandLine
         var words = new Argument<string[]>("TYPE ACTION") { Description = "vip or haproxy, then an OCF action" };
         yield return Verb("ocf", "Act as an OCF resource agent for another cluster manager",
             (_, line) => OcfCommand.Run(line.GetValue(words) ?? [], Console.Out, Console.Error), words);
-        // Only the agent starts this command.
+        // Only the agent starts these two commands.
+        var action = Required("ACTION", "read or assign");
+        var driver = new Command(ProviderProgram.Verb, "Call a cloud provider for the agent") { action };
+        driver.Hidden = true;
+        driver.SetAction(line => ProviderProgram.Run(line.GetRequiredValue(action)));
+        yield return driver;
         var arbiter = new Command(ArbiterClient.Verb, "Query the arbiter for the agent") { Hidden = true };
         arbiter.SetAction(static _ => ArbiterClient.Run(Console.Error));
         yield return arbiter;

@@ -5,7 +5,7 @@ using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands that set up a node and restart its agent.</summary>
+/// <summary>The commands that set up a node, test its routing and restart its agent.</summary>
 internal static class SetupVerbs
 {
     public static IEnumerable<Command> Build()
@@ -34,6 +34,7 @@ internal static class SetupVerbs
         var neighbor = Many("--bgp-neighbor", "[NODE=]ADDRESS", "Announce the addresses to this router; repeatable");
         var localAs = Valued<uint>("--bgp-as", "N", "With --bgp-neighbor: use this AS number for the nodes");
         var neighborAs = Valued<uint>("--bgp-neighbor-as", "N", "With --bgp-neighbor: expect this AS number there");
+        var cloud = Valued("--cloud", "FILE", "Let a cloud provider move the addresses; FILE has the settings");
         var setup = Verb("setup", "Create or join a cluster; prompt for missing settings",
             (paths, line) => SetupCommand.Run(paths, new SetupRequest
             {
@@ -45,9 +46,9 @@ internal static class SetupVerbs
                 DryRun = line.GetValue(dryRun), KeepFiles = line.GetValue(keepFiles), Force = line.GetValue(force),
                 FromKeepalived = line.GetValue(fromKeepalived), ToKeepalived = line.GetValue(toKeepalived),
                 BgpNeighbors = [.. line.GetValue(neighbor)!], BgpAs = line.GetValue(localAs),
-                BgpNeighborAs = line.GetValue(neighborAs),
+                BgpNeighborAs = line.GetValue(neighborAs), CloudFile = line.GetValue(cloud),
             }),
-            address, service, allNodes, oneNode, checkPort, peer, fast, neighbor, localAs, neighborAs, print,
+            address, service, allNodes, oneNode, checkPort, peer, fast, neighbor, localAs, neighborAs, cloud, print,
             join, code, keepFiles, invite, port, convert, fromKeepalived, toKeepalived, force, dryRun);
         checkPort.Validators.Add(static result =>
         {
@@ -69,6 +70,7 @@ internal static class SetupVerbs
             Requires(result, force, fromKeepalived, toKeepalived);
             Requires(result, keepFiles, join);
             Excludes(result, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
+            Excludes(result, cloud, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
             foreach (var number in new[] { localAs, neighborAs })
             {
                 Requires(result, neighbor, number);
@@ -79,6 +81,8 @@ internal static class SetupVerbs
         var lines = Flag("--lines", "Print only the lines that an existing BIRD or FRR configuration needs");
         yield return Verb("bgp", "Show this node's BGP sessions and routes; exit with 1 if it cannot announce",
             (paths, line) => BgpCommand.Run(paths, line.GetValue(lines)), lines);
+        yield return Verb("cloud", "Test this node's cloud credentials, and show where the provider sends each address",
+            static (paths, _) => CloudCommand.Run(paths));
         yield return Verb("restart", "Restart the agent with the installed version and ha.cf; resources keep running",
             static (paths, _) => RestartCommand.Run(paths));
         yield return Verb("reload", "Reload ha.cf, authkeys and haresources; same as restart",

@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses;
+using Ha.Agent.Addresses.Cloud;
 using Ha.Agent.Administration;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
@@ -46,9 +47,11 @@ internal sealed class AgentDaemon : IDisposable
             new HeartbeatFeature(agent, features, [.. lasting, .. watchdog.Warnings], start.Intents));
         var haproxy = features.Add(new HaproxyFeature(agent, heartbeat.Jitter));
         var balancer = features.Add(new LoadBalancerFeature(agent, haproxy.Host));
-        var addresses = features.Add(new AddressFeature(agent, haproxy.Instances, balancer.SwitchOffBridge));
+        var cloud = CloudFeature.Of(agent);
+        var addresses = features.Add(new AddressFeature(agent, haproxy.Instances, cloud, balancer.SwitchOffBridge));
         stops = new(agent.Paths, agent.Node, agent.Inputs, agent.Reports, addresses.PrepareRestart);
-        features.Add(new ResourceFeature(agent, addresses.Operations, haproxy.Instances, heartbeat.Completed));
+        features.Add(new ResourceFeature(agent, addresses.Operations, haproxy.Instances, cloud, heartbeat.Completed));
+        features.Add(cloud);
         var checks = features.Add(new CheckFeature(agent, haproxy.Instances));
         features.Add(EventHooks.Of(agent));
         features.Add(new RoleHooks(agent));

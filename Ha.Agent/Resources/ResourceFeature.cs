@@ -1,3 +1,4 @@
+using Ha.Agent.Addresses.Cloud;
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Linux.Systemd;
 using Ha.Agent.LoadBalancing.Haproxy;
@@ -19,8 +20,8 @@ internal sealed class ResourceFeature : Feature
     private readonly LocalResources operations;
     private readonly BootUnitWatch bootUnits;
 
-    public ResourceFeature(
-        AgentContext agent, VirtualIps virtualIps, HaproxyInstances haproxies, Action<OperationCompleted> completed)
+    public ResourceFeature(AgentContext agent, VirtualIps virtualIps, HaproxyInstances haproxies, CloudFeature cloud,
+        Action<OperationCompleted> completed)
     {
         this.agent = agent;
         var (environment, programs, reports) = (agent.Environment, agent.Programs, agent.Reports);
@@ -28,8 +29,8 @@ internal sealed class ResourceFeature : Feature
         started = StartedScripts.Of(agent.Paths.RuntimeDirectory);
         void Warn(string resource, Message message) => reports.OfResource(resource, message);
         var scripts = new HeartbeatService(new HeartbeatScript(environment, programs), environment, started, Warn);
-        operations = new(virtualIps, new AgentClasses(environment, programs, haproxies, scripts, Warn, units),
-            completed, agent.Shortages);
+        var classes = new AgentClasses(environment, programs, haproxies, scripts, Warn, units) { Cloud = cloud };
+        operations = new(virtualIps, classes, completed, agent.Shortages);
         bootUnits = new(agent.View.Configuration, reports.OfResource, reports.OfResolved);
     }
 

@@ -193,7 +193,7 @@ public enum EventKind
 
     /// <summary>A virtual IP disappeared although the cluster did not stop it.</summary>
     AddressLost = 205,
-    /// <summary>A virtual IP was restored after its lease had expired.</summary>
+    /// <summary>A virtual IP was restored after its lease had expired, or a cloud address was reclaimed.</summary>
     AddressRestored = 206,
 
     /// <summary>A node's own address or default route was added to or removed from a cluster interface.</summary>

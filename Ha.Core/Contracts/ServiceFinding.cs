@@ -9,7 +9,8 @@ namespace Ha.Core.Contracts;
 /// <c>certificateOrder</c>, <c>managedCertificateExpiry</c>, <c>acmeClientMissing</c>, <c>realServersDown</c>,
 /// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c>,
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
-/// <c>staleRoute</c>, <c>bgpSessionDown</c> or <c>birdNotConfigured</c>. Later versions may add kinds.
+/// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
+/// <c>cloudAddressMisdirected</c> or <c>cloudAddressContested</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -89,6 +90,15 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>BIRD's generated file cannot be written, or BIRD rejects its configuration.</summary>
     public const string BirdNotConfigured = "birdNotConfigured";
+
+    /// <summary>A node's calls to the provider of a cloud address fail.</summary>
+    public const string CloudApiFailed = "cloudApiFailed";
+
+    /// <summary>The provider does not send the clients of a cloud address to its owner.</summary>
+    public const string CloudAddressMisdirected = "cloudAddressMisdirected";
+
+    /// <summary>A cloud address is assigned to an unreachable node, which may serve it behind a partition.</summary>
+    public const string CloudAddressContested = "cloudAddressContested";
 
     /// <summary>The key in <see cref="ClusterEvent.Data"/> that pairs a warning with the event that ends it.</summary>
     public const string EventKey = "finding";

@@ -64,8 +64,8 @@ public static partial class SafeValues
     [GeneratedRegex(@"^/[a-z0-9_./+-]*( +/[a-z0-9_./+-]*)*\z", Options, TimeoutMs)]
     private static partial Regex AbsolutePath();
 
-    [GeneratedRegex(
-        @"^(interface|mac_interface|nic|label|iflabel|fstype|unit|record|state|name)\z", Options, TimeoutMs)]
+    [GeneratedRegex(@"^(interface|mac_interface|nic|label|iflabel|fstype|unit|record|state|name|driver|region"
+        + @"|instance\..+)\z", Options, TimeoutMs)]
     private static partial Regex WordName();
 
     [GeneratedRegex(@"^[a-z0-9][a-z0-9_.-]*(:\d{1,5})?\z", Options, TimeoutMs)]

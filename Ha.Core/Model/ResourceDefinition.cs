@@ -90,6 +90,8 @@ public sealed record ResourceDefinition
         };
     }
 
+    public bool IsCloudAddress => Class == "builtin" && Type == "cloud-ip";
+
     public bool IsHaproxy => Class == "builtin" && Type == "haproxy";
 
     /// <summary>The systemd service through which an HAProxy is controlled; null if there is none.</summary>

@@ -30,7 +30,8 @@ public sealed record DrainObstacle(string Id, bool IsCheck)
             .SelectMany(static other => other.Resources).Where(resource => runsElsewhere(resource.Id));
         // A service that is stopping closes its connections itself, and needs the address for that.
         var missing = needed.SelectMany(static other => other.Resources).Concat(moved).FirstOrDefault(resource =>
-            !resource.IsVip && resourceState(resource.Id) is not (ResourceState.Started or ResourceState.Stopping));
+            resource is { IsVip: false, IsCloudAddress: false }
+            && resourceState(resource.Id) is not (ResourceState.Started or ResourceState.Stopping));
         return missing is null ? null : new DrainObstacle(missing.Id, IsCheck: false);
     }
 

@@ -1,3 +1,4 @@
+using Ha.Core.Model;
 using static Ha.Core.Configuration.LoadBalancer.ProxyNames;
 
 namespace Ha.Web.Model;
@@ -37,7 +38,8 @@ public sealed record TopologyService(
         var managed = services.Select(static status => (status.Resource, status.Backend)).ToHashSet();
         foreach (var group in cluster.Groups)
         {
-            foreach (var resource in group.Resources.Where(static resource => resource.Vip is null))
+            foreach (var resource in group.Resources
+                .Where(static resource => resource is { Vip: null, Type: not CloudParameters.Type }))
             {
                 var nodes = ServingNodes(cluster, group, resource);
                 var sections = new HaproxyOnNodes(

@@ -21,12 +21,11 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
             ?.Nodes.FirstOrDefault(state => state.Node == node)
             is { Drain: not null } or { State: not ResourceState.Stopped };
 
-    /// <summary>Whether another member has started a virtual IP, or the whole group of that virtual IP.</summary>
-    public bool RunsElsewhere(string resource, bool withItsGroup) => cluster() is { } now
-        && now.Groups.FirstOrDefault(group => group.Resources.Any(member => member.Id == resource)) is { } own
-        && now.Nodes.Any(node => node is { IsLocal: false, State: NodeState.Online } && own.Resources
-            .Where(member => withItsGroup || member.Id == resource)
-            .All(member => member.Nodes.Any(on => on.Node == node.Name && on.State == ResourceState.Started)));
+    /// <summary>Whether another member has started a virtual IP.</summary>
+    public bool RunsElsewhere(string resource) => cluster() is { } now && now.Groups
+        .SelectMany(static group => group.Resources).Where(other => other.Id == resource)
+        .SelectMany(static other => other.Nodes)
+        .Any(on => on.State == ResourceState.Started && on.Node != now.Node && IsOnline(on.Node));
 
     /// <summary>
     /// Whether this node's probe of a service on another node fails. A failover would not repair failed backend

@@ -14,6 +14,9 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
     /// <summary>Whether VRRP settles a conflict over a virtual IP.</summary>
     public required Func<string, bool> IsShared { get; init; }
 
+    /// <summary>Whether a cloud provider still sends the clients of an address to this node.</summary>
+    public required Func<string, bool> IsRoutedHere { get; init; }
+
     /// <summary>How long an address waits with its announcement after its link has returned.</summary>
     public required Func<string, TimeSpan> ReturnDelay { get; init; }
 

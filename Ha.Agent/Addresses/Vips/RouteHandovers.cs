@@ -63,14 +63,13 @@ internal sealed class RouteHandovers(KeeperCallbacks callbacks, RouteSocket rout
         foreach (var vip in leaving.Keys.ToList()) End(vip);
     }
 
-    // The whole group counts, because a cloud address in it has started only when the provider has moved it.
     private void AwaitSuccessor(ManagedAddress vip, Handover handover, MonotonicTime now)
     {
-        var (peers, waited) = (callbacks.Peers, now - handover.Since);
-        if (peers.RunsElsewhere(vip.Resource, withItsGroup: true))
+        var (hasSuccessor, waited) = (callbacks.Peers.RunsElsewhere(vip.Resource), now - handover.Since);
+        if (hasSuccessor && !callbacks.IsRoutedHere(vip.AddressText))
             (handover.Step, handover.Until) = (Step.AnnouncedByBoth, now + Convergence);
-        else if (now >= handover.Until || (waited >= ConnectionDrains.MaxShutdownDrain && peers.IsLeaving())
-            || (waited >= ConnectionDrains.TakeoverTimeout && !peers.RunsElsewhere(vip.Resource, withItsGroup: false)))
+        else if (now >= handover.Until || (waited >= ConnectionDrains.TakeoverTimeout && !hasSuccessor)
+            || (waited >= ConnectionDrains.MaxShutdownDrain && callbacks.Peers.IsLeaving()))
             End(vip);
     }
 

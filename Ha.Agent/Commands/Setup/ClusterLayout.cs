@@ -37,9 +37,12 @@ internal sealed record ClusterLayout
 
     public ConfiguredBgp? Bgp { get; init; }
 
+    /// <summary>The parameters of a cloud address for each virtual IP; null if no provider moves them.</summary>
+    public ImmutableSortedDictionary<string, string>? Cloud { get; init; }
+
     /// <summary>Id of the resource or group that moves between the nodes.</summary>
     public string MovingId => !OnAllNodes && !Services.IsEmpty ? $"{Services[0].Id}-group"
-        : Addresses.Length > 1 ? "vips" : "vip";
+        : Addresses.Length > 1 || Cloud is not null ? "vips" : "vip";
 
     /// <param name="unit">The systemd service that runs it; null if the agent starts the program itself.</param>
     public static ConfiguredResource Haproxy(string? unit) => new()
@@ -72,8 +75,12 @@ internal sealed record ClusterLayout
     {
         var cloned = OnAllNodes ? Services : [];
         ImmutableArray<ConfiguredResource> warm = WarmHaproxy is null ? [] : [WarmHaproxy];
+        // The provider gets the address last, when the node can serve it.
         ImmutableArray<ConfiguredResource> moving =
-            [.. Addresses.Select(Vip).Concat(OnAllNodes ? [] : Services).Select(KeepExpectedInstance)];
+        [
+            .. Addresses.Select(Vip).Concat(OnAllNodes ? [] : Services)
+                .Concat(Cloud is null ? [] : Addresses.Select(CloudAddress)).Select(KeepExpectedInstance),
+        ];
         var groups = new List<ConfiguredGroup>();
         var clones = new List<ConfiguredClone>();
         foreach (var members in new[] { warm, cloned }.Where(static members => !members.IsEmpty))
@@ -134,6 +141,12 @@ internal sealed record ClusterLayout
             : vip.Parameters.Add(VirtualIpNumbers.Lease.Name, Text(Lease)),
         Operations = [.. vip.Operations.Where(static operation => operation.Name != OperationName.Monitor),
             QuickMonitor],
+    };
+
+    private ConfiguredResource CloudAddress(ConfiguredResource vip, int index) => new()
+    {
+        Id = index == 0 ? "cloud-ip" : $"cloud-ip-{Text(index + 1)}", Type = CloudParameters.Type,
+        Parameters = Cloud!.Add(CloudParameters.Address, $"{AddressOf(vip)}"),
     };
 
     // After a split-brain only the surplus instance stops.

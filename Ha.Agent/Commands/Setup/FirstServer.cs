@@ -6,6 +6,7 @@ using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -21,7 +22,9 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var addresses = request.Addresses.Select(text => VirtualAddress(text, request)).ToList();
         var layout = new RequestedLayout(paths, Console.Out).Of(request);
         var document = layout.NewDocument(files.Node, peers.Count + 1, request.Fast);
-        BgpSetup.Verify(document, [files.Node, .. peers.Select(static peer => peer.Name)]);
+        ImmutableArray<string> nodes = [files.Node, .. peers.Select(static peer => peer.Name)];
+        BgpSetup.Verify(document, nodes);
+        CloudSetup.Verify(document, nodes);
         var reading = Write(document, peers, request.Fast);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
         NodeStart.HandOver(reading, paths, runsOn: true);
@@ -119,13 +122,16 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             throw new SetupException($"--address {text}: not an IP address; use the form 192.168.1.100/24");
         if (HostNetwork.IsOwn(address))
             throw new SetupException($"--address {text}: already assigned to this host; choose an unused address");
+        // Behind a provider's load balancer, nothing announces the address, and the load balancer may respond.
+        if (text.EndsWith($"/{VirtualIp.Loopback}", StringComparison.Ordinal)) return address;
         if (!request.IsRouted && !HostNetwork.IsOnLink(address))
         {
             throw new SetupException($"--address {text}: this host has no interface in that subnet. For a routed "
-                + "address, add --bgp-neighbor");
+                + "address, add --bgp-neighbor or --cloud");
         }
 
-        if (Responds(address))
+        // A cloud address may be assigned to one of the nodes already.
+        if (request.CloudFile is null && Responds(address))
         {
             throw new SetupException($"--address {text}: another host already uses it. Choose an unused address, "
                 + "or stop the cluster that owns it");

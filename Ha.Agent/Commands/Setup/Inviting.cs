@@ -94,7 +94,8 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
 
         // An older node imports haresources as version 1.0, and fetches only a later version that it can read.
         var canFetch = current.Version > imported.Version && !resources.Any(static resource =>
-            resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit))
+            resource.Type == CloudParameters.Type
+            || (resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit)))
             && current.Document.Services.IsEmpty && current.Document is { Vrrp: null, Bgp: null }
             && !EarlyTakeoverDefaults.AreUsed(current.Document)
             && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);

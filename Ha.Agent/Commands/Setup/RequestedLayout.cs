@@ -57,6 +57,7 @@ internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
             Addresses = addresses,
             Lease = ClusterTexts.Lease,
             Bgp = BgpSetup.Read(request),
+            Cloud = request.CloudFile is { } file ? CloudSetup.Read(file) : null,
             WarmHaproxy = isWarm ? haproxy : null,
             Services = [.. names.Where(name => !isWarm || !IsHaproxy(name))
                 .Select(name => haproxy is not null && IsHaproxy(name) ? haproxy : Service(name, request))],

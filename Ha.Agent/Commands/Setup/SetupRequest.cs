@@ -14,8 +14,11 @@ internal sealed record SetupRequest
 
     public uint BgpNeighborAs { get; init; }
 
+    /// <summary>The file with the parameters of the cloud addresses; null if no provider moves them.</summary>
+    public string? CloudFile { get; init; }
+
     /// <summary>Whether the addresses are routed to their owner, and so need no subnet of the nodes.</summary>
-    public bool IsRouted => !BgpNeighbors.IsEmpty;
+    public bool IsRouted => !BgpNeighbors.IsEmpty || CloudFile is not null;
 
     /// <summary>Whether the services run on all nodes or on one at a time; null: not specified.</summary>
     public bool? OnAllNodes { get; init; }

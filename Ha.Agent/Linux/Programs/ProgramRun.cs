@@ -45,7 +45,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
     /// <param name="apart">Whether to capture standard output separately, for parsing.</param>
     public ProgramEnd Run(
         ProgramCall call, string path, IReadOnlyList<string> arguments, IReadOnlyList<string> environment, string verb,
-        OutputExcerpt? excerpt = null, bool apart = false)
+        OutputExcerpt? excerpt = null, bool apart = false, ProgramInput? input = null)
     {
         var command = $"{path} {verb}";
         // Report only the variable's name: its value may be a secret.
@@ -61,7 +61,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
             return call.Ran(new(command, ProgramFile.For(call.Kind, refusal, path), 0, ""));
         using var scope = new OperationScope(groups);
         var errno = ChildProcess.Start(path, arguments, [.. environment, scope.Entry], out var child, scope, excerpt,
-            apart: apart);
+            input, apart);
         if (child is null)
         {
             if (Shortage.Of(errno) is { } lack)

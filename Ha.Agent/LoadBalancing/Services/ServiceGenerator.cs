@@ -102,6 +102,7 @@ internal sealed class ServiceGenerator(
             Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],
             Acme = AcmeOf(topology, haproxy, content, user),
+            TranslatedAddresses = topology.TranslatedAddresses,
             Certificates = CertificatesOf(content, layout),
             SystemAuthorities = AuthorityBundles.FirstOrDefault(File.Exists),
         };

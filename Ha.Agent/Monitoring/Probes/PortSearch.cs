@@ -46,7 +46,8 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
         var found = Configured(group, address).Select(static port => new FoundPort(port)).ToList();
         var hasHaproxy = found.Count > 0;
         var services = ClientRequests.ServicesBehind(group.Id, configuration)
-            .Where(static resource => !resource.IsVip && !ClientRequests.IsHaproxy(resource)).ToList();
+            .Where(static one => !one.IsVip && !one.IsCloudAddress && !ClientRequests.IsHaproxy(one))
+            .ToList();
         var checkPorts = configuration.Checks
             .Where(check => check.Group is { } id && configuration.GroupNamed(id)?.Id == group.Id)
             .Select(check => PortOf(check, address, listening)).OfType<ServicePort>().ToList();

@@ -10,7 +10,7 @@ internal sealed class AgentClasses
 {
     private readonly ImmutableSortedDictionary<string, IAgentClass> byName;
 
-    /// <param name="builtin">Controls the built-in types other than virtual IPs.</param>
+    /// <param name="builtin">Controls <c>builtin:haproxy</c>.</param>
     /// <param name="heartbeat">Runs Heartbeat scripts; null: their results are taken at face value.</param>
     /// <param name="warn">Receives the id of a degraded resource, and the warning.</param>
     /// <param name="systemd">Controls systemd units; null: units are checked by their monitors only.</param>
@@ -33,9 +33,13 @@ internal sealed class AgentClasses
         byName = classes.ToImmutableSortedDictionary(StringComparer.Ordinal);
     }
 
+    /// <summary>Controls <c>builtin:cloud-ip</c>.</summary>
+    public IAgentClass? Cloud { get; init; }
+
     public OperationResult Run(AgentCall call)
     {
         if (call.Kind == OperationKind.Announce) return OperationResult.Succeeded();
+        if (call.Resource.IsCloudAddress && Cloud is not null) return Cloud.Run(call);
         return byName.TryGetValue(call.Resource.Class, out var agentClass)
             ? agentClass.Run(call)
             : new(OperationOutcome.NotInstalled, UnknownResourceType.Diagnose(call.Resource).Text);

@@ -33,6 +33,8 @@ internal sealed class ResourceCheck(ScriptEnvironment environment, AgentInventor
                 "name this node's interface with `interface.NODE`, or omit it to select it by the address's subnet")];
         }
 
+        if (resource.IsCloudAddress && resource.Parameters.TryGetValue(CloudParameters.Path, out var script))
+            return ProgramFile.Diagnose(script) is { } problem ? Error(problem) : [];
         var config = resource.Parameters.GetValueOrDefault(HaproxyParameters.Config) ?? HaproxyParameters.DefaultConfig;
         if (!resource.IsHaproxy) return [];
         if (resource.HaproxyUnit is { } unit)

@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -23,7 +24,7 @@ internal static class ArbiterClient
     /// <summary>Serves requests until the agent exits, and returns the exit code.</summary>
     public static int Run(TextWriter errors)
     {
-        ArbiterSystem.DropPrivileges();
+        Privileges.Drop();
         if (ReadSettings() is not { } settings)
         {
             errors.WriteLine($"ha-agent {Verb}: internal command; the agent runs it with settings on standard input");

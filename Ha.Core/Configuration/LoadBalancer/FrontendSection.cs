@@ -103,9 +103,10 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         var tls = !isTls ? "" : $" {new BindCertificates(name, services, context, output).Write(address.Host)}"
             + (IsHttp ? " alpn h2,http/1.1" : "");
         var last = listeners is [{ IsRange: true } range] ? $"-{address.Port + range.Ports - 1}" : "";
+        var bound = context.TranslatedAddresses.Contains(address.Host) ? address with { Host = "0.0.0.0" } : address;
         // With transparent, a standby can bind the virtual IP that it does not have.
         output.Line(IsInner ? $"bind {RelaySocket} accept-proxy{tls}"
-            : $"bind {address}{last} transparent{(AcceptsProxy ? " accept-proxy" : "")}{tls}");
+            : $"bind {bound}{last} transparent{(AcceptsProxy ? " accept-proxy" : "")}{tls}");
     }
 
     private void WriteLogging()

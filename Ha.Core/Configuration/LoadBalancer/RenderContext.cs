@@ -17,6 +17,9 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
 
     public AcmeResponse? Acme { get; init; }
 
+    /// <summary>The virtual IPs whose clients arrive at the node's own IPv4 address.</summary>
+    public ImmutableArray<string> TranslatedAddresses { get; init; } = [];
+
     /// <summary>The managed certificates, by name.</summary>
     public ImmutableDictionary<string, ServedCertificate> Certificates { get; init; } = [];
 

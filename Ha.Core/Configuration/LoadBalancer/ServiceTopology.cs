@@ -18,6 +18,14 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     /// <summary>The virtual IPs, by address.</summary>
     public IReadOnlyDictionary<string, ConfiguredResource> VirtualIps => virtualIps;
 
+    /// <summary>The virtual IPs whose packets a cloud provider delivers to the node's own address.</summary>
+    public ImmutableArray<string> TranslatedAddresses =>
+    [
+        .. from resource in document.Resources
+        where resource.Type == CloudParameters.Type && CloudParameters.IsTranslated(resource.Parameters)
+        select resource.Parameters[CloudParameters.Address],
+    ];
+
     /// <summary>The HAProxy of a service; null if it is unknown or ambiguous.</summary>
     public string? HaproxyOf(ServiceDefinition service) => service.Haproxy is { } named
         ? Haproxies.FirstOrDefault(id => id == named) : Haproxies is [var only] ? only : null;

@@ -74,6 +74,7 @@ public static class ConfigurationReader
         new VirtualServerChecks(document, names).Run();
         new RoleChecks(document, names).Run();
         new BgpChecks(document, names).Run();
+        new CloudChecks(document, names).Run();
         CheckConflicts(document, findings);
     }
 

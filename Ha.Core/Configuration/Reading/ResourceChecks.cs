@@ -8,7 +8,7 @@ internal static class ResourceChecks
     private static readonly ImmutableArray<string> Classes =
         ["builtin", "heartbeat", "lsb", "ocf", "systemd", "exec"];
 
-    private static readonly ImmutableArray<string> Builtin = ["vip", "haproxy"];
+    private static readonly ImmutableArray<string> Builtin = ["vip", "haproxy", "cloud-ip"];
 
     public static void Run(ConfigurationDocument document, DocumentNames names)
     {
@@ -46,7 +46,7 @@ internal static class ResourceChecks
             case "builtin" when !Builtin.Contains(agent.Type):
                 findings.Error(type, $"unknown built-in agent {Quote(agent.Type)}",
                     findings.Nearest(agent.Type, Builtin) is { } near ? $"use `\"builtin:{near}\"`"
-                        : "use `\"builtin:vip\"`, `\"builtin:haproxy\"` or another resource class");
+                        : "use `\"builtin:vip\"`, `\"builtin:haproxy\"`, `\"builtin:cloud-ip\"` or another class");
                 break;
             case "builtin":
                 RejectUnsupported(at, resource, findings, takesParameters: true, takesArguments: false);

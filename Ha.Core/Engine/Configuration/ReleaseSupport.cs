@@ -45,6 +45,8 @@ internal static class ReleaseSupport
         .Concat(configuration.EarlyTakeover.Delay > TimeSpan.Zero ? ["earlyTakeover"] : [])
         .Concat(configuration.Safety.Witness is null ? [] : ["the witness"])
         .Concat(configuration.Bgp is null ? [] : ["the bgp section"])
+        .Concat(configuration.Groups.SelectMany(static group => group.Resources)
+            .Where(static resource => resource.IsCloudAddress).Select(static resource => resource.FullType))
         .FirstOrDefault() ?? configuration.LaterServiceSetting;
 
     private static string? FindLaterSetting(ActiveConfiguration configuration) => configuration switch

@@ -43,7 +43,7 @@ public static class FailoverCandidates
             ?? clones.Prepend(group)
                 .Select(part => Files(part, group.ActiveOn, node.Name) ?? Servers(cluster, part, group, node.Name))
                 .FirstOrDefault(static found => found is not null)
-            ?? Listeners(cluster, group, node.Name)
+            ?? Listeners(cluster, group, node.Name) ?? Provider(cluster, group, node.Name)
             ?? clones.Prepend(group).Select(part => Checks(cluster, part, node.Name))
                 .FirstOrDefault(static found => found is not null)
             ?? new FailoverCandidate(node.Name, null);
@@ -172,6 +172,14 @@ public static class FailoverCandidates
         {
             NeedsRepair = true, Remedy = RemedyCheckService([node]),
         };
+
+    private static FailoverCandidate? Provider(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        cluster.ServiceFindings.Where(finding => finding.Kind == ServiceFinding.CloudApiFailed && finding.Node == node
+            && group.Resources.Any(resource => resource.Id == finding.Resource))
+        .Select(finding => new FailoverCandidate(node, CloudMessages.CandidateWithoutCloudApi(node, finding.Resource))
+        {
+            Remedy = CloudMessages.RemedyCheckCloudApi(node), CanBeForced = true,
+        }).FirstOrDefault();
 
     /// <summary>The display name of a resource: HAProxy, or the resource id.</summary>
     internal static string Service(ResourceSnapshot resource) =>

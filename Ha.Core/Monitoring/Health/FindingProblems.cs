@@ -35,7 +35,7 @@ internal static class FindingProblems
                 var kind => $"{kind}/{finding.Resource}",
             },
             Level = finding.Kind is ServiceFinding.VirtualServerDown or ServiceFinding.CertificateRejected
-                or ServiceFinding.RouteNotAnnounced
+                or ServiceFinding.RouteNotAnnounced or ServiceFinding.CloudAddressMisdirected
                 ? VerdictLevel.Down : VerdictLevel.Warning,
         };
         return finding.Services is [var first, ..] ? problem.OfService(first) : problem;

@@ -67,7 +67,7 @@ public sealed class ServiceComparison
             .ToList();
         if (nodes.Find(node => node.Node == cluster.Node) is not { } own) return null;
 
-        var isCold = group.Resources.Any(static resource => resource.Vip is null);
+        var isCold = group.Resources.Any(static resource => resource is { Vip: null, Type: not CloudParameters.Type });
         if (own.Node != active)
         {
             if (isStarting && hidden.PortsOf(own.Node) is [var failed, ..])

@@ -12,6 +12,7 @@ internal static class KeeperParts
 
     public static KeeperCallbacks Callbacks(Func<bool> mayClaim, Action<ClusterInput> post) => new(mayClaim, post)
     {
+        IsRoutedHere = static _ => false,
         Peers = new(static () => null), IsShared = static _ => false, ReturnDelay = static _ => TimeSpan.Zero,
         IsServedOn = static _ => false, FindObstacle = static _ => null, AbandonClients = static (_, _) => { },
         Comes = static (_, _) => { }, Paths = new(Path.Combine(Path.GetTempPath(), "ha-client-paths")),

@@ -77,6 +77,28 @@ public sealed class ClusterLayoutTests : IDisposable
     }
 
     [Fact]
+    public void CloudSettings_AddACloudAddressAfterTheServices_AsEditorsSaveThem()
+    {
+        File.WriteAllText(folder.File("cloud.conf"), "\uFEFF# Ours\r\ndriver = script\r\n\r\npath=/a\r\ntoken=b=c");
+
+        var (document, active) =
+            Build(new() { Addresses = ["203.0.113.10"], Services = ["db"], CloudFile = folder.File("cloud.conf") });
+
+        Assert.Equal(["vip", "db", "cloud-ip"], active.Groups.Single().Resources.Select(static one => one.Id));
+        Assert.Equal(["203.0.113.10", "script", "/a", "b=c"], document.Resources[^1].Parameters.Values);
+    }
+
+    [Theory]
+    [InlineData("driver=script\npath /a")]
+    [InlineData("driver=script\npath=/a\naddress=203.0.113.10")]
+    public void CloudSettingsWithAStrayLine_AreRejected(string text)
+    {
+        File.WriteAllText(folder.File("cloud.conf"), text);
+
+        Assert.Throws<SetupException>(() => CloudSetup.Read(folder.File("cloud.conf")));
+    }
+
+    [Fact]
     public void SeveralAddresses_MoveTogether_AndKeepTheirParameters()
     {
         var (_, active) = Build(new SetupRequest { Addresses = ["192.0.2.100/24/lo/192.0.2.255", "2001:DB8::1/64"] });

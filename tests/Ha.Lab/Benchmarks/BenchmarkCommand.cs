@@ -16,6 +16,7 @@ internal static class BenchmarkCommand
         ["loss"] = (size, results) => InstalledBenchmark.RunWithLoss(size.Minutes(60), results),
         ["witness"] = (size, results) => WitnessBenchmark.Run(size.Runs(5), results),
         ["routed"] = (size, results) => RoutedBenchmark.RunBgp(size.Runs(5), results),
+        ["cloud"] = (size, results) => RoutedBenchmark.RunCloud(size.Runs(5), results),
         ["load-balancer"] = (size, results) => LoadBalancerBenchmark.Run(size.Runs(), results),
         ["change"] = (size, results) => LoadBalancerBenchmark.RunChange(size.Runs(), results),
         ["throughput"] = (size, results) => LoadBalancerBenchmark.RunThroughput(size.Runs(), results),

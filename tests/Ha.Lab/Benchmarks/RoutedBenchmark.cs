@@ -4,7 +4,7 @@ using Ha.Lab.Routed;
 
 namespace Ha.Lab.Benchmarks;
 
-/// <summary><c>bench routed</c>: the pair of the manual, behind a router that runs BIRD.</summary>
+/// <summary><c>bench routed</c> and <c>bench cloud</c>: the pairs of the manual, in two subnets.</summary>
 internal sealed class RoutedBenchmark(RoutedPair pair, Results results)
 {
     private Server owner = pair.S1;
@@ -20,6 +20,19 @@ internal sealed class RoutedBenchmark(RoutedPair pair, Results results)
             bench.PowerLoss();
             bench.Measure("BIRD stopped", static owner => owner.Run("systemctl", "stop", "bird"),
                 static former => former.Run("systemctl", "start", "bird"));
+            bench.Switchover();
+        }
+    }
+
+    internal static void RunCloud(int runs, Results results)
+    {
+        using var pair = new RoutedPair();
+        using var provider = CloudNetwork.StartHetzner(pair);
+        pair.Follow(CloudNetwork.Manual, "Set up a pair");
+        var bench = new RoutedBenchmark(pair, results);
+        for (var run = 0; run < runs; run++)
+        {
+            bench.PowerLoss();
             bench.Switchover();
         }
     }

@@ -41,7 +41,7 @@ public static partial class Recipe
             var code = block.Groups["code"].Value;
             if (block.Groups["language"].Value == "json" && steps.Count > 0)
                 steps[^1] = steps[^1] with { Edit = JsonNode.Parse(code)!.AsObject() };
-            else
+            else if (block.Groups["language"].Value is "" or "json")
                 steps.AddRange(code.Replace("\\\n", "", StringComparison.Ordinal)
                     .Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(ReadStep));
         }
@@ -50,8 +50,9 @@ public static partial class Recipe
             : throw new FormatException($"docs/operating/routine-tasks.md has no recipe '{title}'");
     }
 
-    /// <summary>The first code block in a language, such as a configuration file.</summary>
-    public static string Block(string manual, string language) => CodeBlock().Matches(manual)
+    /// <summary>The first code block in a language below a heading, such as a configuration file.</summary>
+    public static string Block(string manual, string title, string language) => CodeBlock()
+        .Matches(Sections(manual).First(section => section.Title == title).Text)
         .First(block => block.Groups["language"].Value == language).Groups["code"].Value;
 
     private static RecipeStep ReadStep(string line) => CommandLine().Match(line) is { Success: true } match

@@ -12,7 +12,7 @@ internal static class BgpRouter
     public static Daemon Start(Laboratory lab, string daemon)
     {
         var file = Path.Combine(lab.Folder, "router.conf");
-        File.WriteAllText(file, Recipe.Block(Manual, daemon));
+        File.WriteAllText(file, Recipe.Block(Manual, "Configure the router", daemon));
         var start = daemon == "bird" ? $"exec bird -f -c {file} -s /run/bird.ctl" : $"""
             mkdir -m 777 /run/frr
             for name in zebra bfdd bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null; done
