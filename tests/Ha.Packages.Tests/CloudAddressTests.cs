@@ -66,7 +66,7 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
             + $"instance.s1={moto.Instance(0)}\ninstance.s2={moto.Instance(1)}\n");
         Follow("Set up a pair");
         AwaitHolder("s1");
-        pair.Await(() => S1.Try("ha-agent", "switchover", "--wait").ExitCode == 0);
+        pair.Await(() => S1.Try("ha-agent", "switchover").ExitCode == 0);
         AwaitHolder("s2");
 
         S1.Run("ha-agent", "service", "add", "web", "--listen", $"{Address}:81", "--server", "192.168.1.2:80",
@@ -108,7 +108,7 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
         Follow("Azure and Google Cloud");
 
         pair.Await(() => Probe(S1) == "200" && Probe(S2) == "503");
-        pair.Await(() => S1.Try("ha-agent", "switchover", "--wait").ExitCode == 0);
+        pair.Await(() => S1.Try("ha-agent", "switchover").ExitCode == 0);
         pair.Await(() => Probe(S1) == "503" && Probe(S2) == "200");
 
         string Probe(Server server) => pair.Lab.Client.Try("curl", "-sk", "-o", "/dev/null", "-w", "%{http_code}",
@@ -128,11 +128,12 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
     private void SurviveAnApiOutage(FakeHetzner api)
     {
         api.IsDownFor = static _ => true;
-        foreach (var server in pair.Both) pair.AwaitFinding(server, ServiceFinding.CloudApiFailed);
+        pair.Await(() =>
+            Snapshot(S1)?.ServiceFindings.Count(static finding => finding.Kind == ServiceFinding.CloudApiFailed) == 2);
         output.WriteLine(S1.Try("ha-agent", "status").Output);
         Assert.Equal(1, S2.Try("ha-agent", "cloud").ExitCode);
-        Assert.Equal(4, S1.Try("ha-agent", "switchover", "--wait").ExitCode);
-        Assert.Equal(1, S1.Try("ha-agent", "switchover", "--force", "--wait").ExitCode);
+        Assert.Equal(4, S1.Try("ha-agent", "switchover").ExitCode);
+        Assert.Equal(1, S1.Try("ha-agent", "switchover", "--force").ExitCode);
         api.IsDownFor = static _ => false;
         S1.Run("ha-agent", "cleanup", "--wait");
         pair.AwaitHealthy(S1);

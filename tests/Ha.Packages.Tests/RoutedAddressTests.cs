@@ -87,7 +87,7 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
         AssertNoneRefused(() => Follow("Test it"), Address, Address6);
 
         S2.Run("vtysh", "-c", "configure", "-c", "router bgp", "-c", $"no network {Address}/32");
-        AssertNoneRefused(() => Assert.Equal(1, S1.Try("ha-agent", "switchover", "--wait").ExitCode), Address);
+        AssertNoneRefused(() => Assert.Equal(1, S1.Try("ha-agent", "switchover").ExitCode), Address);
         AwaitBothServedBy(S1);
 
         S2.Run("vtysh", "-c", "configure", "-c", "router bgp", "-c", "no bgp network import-check", "-c",

@@ -46,10 +46,11 @@ public sealed class AwsDriverTests : IDisposable
 
     private void AssertMoves(Moto moto, string settings, Func<int, string> idOf)
     {
-        var holder = "";
+        // moto ignores DryRun for routes, and would change them.
+        var (holder, verify) = ("", settings.Contains("aws-eip", StringComparison.Ordinal) ? "verify=true\n" : "");
         foreach (var node in (string[])[idOf(0), idOf(1), idOf(0)])
         {
-            Assert.Equal(new(0, holder + "\n", ""), Run(moto, "read", settings + "verify=true\n", node));
+            Assert.Equal(new(0, holder + "\n", ""), Run(moto, "read", settings + verify, node));
             Assert.Equal(new(0, holder + "\n", ""), Run(moto, "read", settings, node));
             Assert.Equal(new(0, "", ""), Run(moto, "assign", settings, node));
             holder = node;

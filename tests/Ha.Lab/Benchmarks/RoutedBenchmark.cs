@@ -43,7 +43,7 @@ internal sealed class RoutedBenchmark(RoutedPair pair, Results results)
     {
         pair.AwaitHealthy(owner);
         using var attempts = new ConnectionAttempts(pair.Lab, RoutedPair.Address);
-        Measure("switchover", static owner => owner.Run("ha-agent", "switchover", "--wait"), static _ => { });
+        Measure("switchover", static owner => owner.Run("ha-agent", "switchover"), static _ => { });
         pair.AwaitHealthy(owner);
         results.Add("switchover: connections refused", HaApplianceSoftware.Product, attempts.Finish().Count);
     }

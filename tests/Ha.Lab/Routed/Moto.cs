@@ -12,6 +12,21 @@ internal sealed class Moto : IDisposable
 {
     public const string Region = "eu-central-1";
 
+    // moto 5.1 has a metadata service without the session tokens that new instances require.
+    private const string Server = """
+        import sys
+        from moto.server import DomainDispatcherApplication, create_backend_app, run_simple
+        from werkzeug import Response
+        moto = DomainDispatcherApplication(create_backend_app)
+        def serve(request, respond):
+            path, token = request["PATH_INFO"], request.get("HTTP_X_AWS_EC2_METADATA_TOKEN")
+            if path == "/latest/api/token" and request["REQUEST_METHOD"] == "PUT":
+                return Response("session")(request, respond)
+            denied = path.startswith("/latest/") and token != "session"
+            return (Response(status=401) if denied else moto)(request, respond)
+        run_simple(sys.argv[1], 5000, serve, threaded=True)
+        """;
+
     private static readonly string Programs = Path.Combine(Clusters.Programs.RepositoryRoot, "artifacts/moto/bin");
 
     private readonly Daemon server;
@@ -21,7 +36,7 @@ internal sealed class Moto : IDisposable
     public Moto(LabHost host, string policy)
     {
         Url = $"http://{host.Address}:5000";
-        server = host.StartServer("moto", $"{Programs}/moto_server", "-H", host.Address, "-p", "5000");
+        server = host.StartServer("moto", $"{Programs}/python", "-c", Server, host.Address);
         LabClock.WaitUntil(() => host.Try("curl", "-s", $"{Url}/moto-api/").ExitCode == 0, RoutedPair.Timeout,
             () => server.Output);
         created = JsonNode.Parse(host.Run($"{Programs}/python", "-c", $$"""

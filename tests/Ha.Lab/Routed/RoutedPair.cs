@@ -24,7 +24,9 @@ internal sealed class RoutedPair : IDisposable
             for n in 1 2; do ip addr add 10.$n.0.1/24 dev eth0; done
             for n in 1 2 c; do ip addr add 2001:db8:$n::1/64 dev eth0 nodad; done
             """);
+        // All hosts share one switch, so a redirect would let the client bypass the router.
         Shell(Lab.Client, $"""
+            sysctl -q net.ipv6.conf.eth0.accept_redirects=0
             ip addr add 2001:db8:c::2/64 dev eth0 nodad
             ip route add default via {Lab.Gateway.Address}
             ip route add default via 2001:db8:c::1
@@ -107,7 +109,7 @@ internal sealed class RoutedPair : IDisposable
 
     public string Diagnostics() => Lab.Gateway.Try("sh", "-c", "ip route; ip -6 route").Output + string.Concat(
         Both.Where(static server => server.Host.IsRunning).Select(static server => server.Try("sh", "-c",
-            "exec 2>&1; ha-agent status; ha-agent bgp; journalctl -o cat -n 30 -u ha-agent -u bird -u frr").Output));
+            "exec 2>&1; ha-agent status; ha-agent bgp; journalctl -o cat -n 25 -p info -u ha-agent -u bird -u frr").Output));
 
     public void Dispose() => Lab.Dispose();
 
