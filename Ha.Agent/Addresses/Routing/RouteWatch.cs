@@ -30,7 +30,7 @@ internal sealed class RouteWatch : IDisposable
     private ServiceFinding[] suspected = [];
     private ActiveConfiguration? inspected;
     private NodeRouting? routing;
-    private IRoutingDaemon daemon = new BirdDaemon();
+    private IRoutingDaemon daemon = SessionReading.DaemonOfHost();
     private MonotonicTime inspectAt;
     private bool? mustReload;
 
