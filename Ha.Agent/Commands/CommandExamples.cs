@@ -8,11 +8,11 @@ internal static class CommandExamples
     /// <summary>The arguments of each example.</summary>
     public static readonly ImmutableArray<string> All =
     [
+        "import --keepalived s1.conf --keepalived s2.conf --nodes s1,s2 --output cluster.json",
+        "import --cib cib.xml --output cluster.json",
         "setup --address 192.168.1.100/24 --service haproxy --peer s2",
         "setup --address 203.0.113.10/32 --peer s2 --bgp-neighbor 10.1.0.1 --bgp-as 65010 --bgp-neighbor-as 65000",
         "setup --address 203.0.113.10/32 --service haproxy --peer s2 --cloud cloud.conf",
-        "import --keepalived s1.conf --keepalived s2.conf --nodes s1,s2 --output cluster.json",
-        "import --cib cib.xml --output cluster.json",
         "witness add 192.168.1.9",
         "witness remove",
         "witness remove s1+s2",
