@@ -28,8 +28,11 @@ public sealed class NodeRecords(int resources)
     /// <summary>It decides while another node does not answer: what runs there waits for nobody.</summary>
     public bool DecidesAlone { get; set; }
 
-    /// <summary>When it last installed a view with each node, and so had that node's report.</summary>
-    public Dictionary<string, long> SharedViewAt { get; } = [];
+    /// <summary>The members of its last view.</summary>
+    public IReadOnlyList<string> Members { get; set; } = [];
+
+    /// <summary>When it last began a transition with each node's report.</summary>
+    public Dictionary<string, long> PlannedWithAt { get; } = [];
 
     public long MinuteOfEvents { get; set; }
 

@@ -145,11 +145,11 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
     private static bool RestartsBesideUntold(NodeRecords node, NodeRecords other, int resource) =>
         node.DecidesAlone && other.ActiveSince[resource] < node.LifeSince && node.GoneAt[resource] > node.LifeSince;
 
-    // Both ran it after a partition, and the other's agent has had no view with this node since it ran there.
+    // Both ran it after a partition, and this node has not planned with the other's report since it ran there.
     private bool RestartsBesideUnreported(int node, int other, int resource) =>
         Nodes[node] is { DecidesAlone: true } own && Nodes[other] is var peer
         && own.GoneAt[resource] > Math.Max(own.LifeSince, peer.ActiveSince[resource])
-        && own.SharedViewAt.GetValueOrDefault(Name(other)) < Math.Max(peer.LifeSince, peer.ActiveSince[resource]);
+        && own.PlannedWithAt.GetValueOrDefault(Name(other)) < Math.Max(peer.LifeSince, peer.ActiveSince[resource]);
 
     private struct Overlap
     {

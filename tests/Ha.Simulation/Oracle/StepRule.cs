@@ -135,12 +135,13 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
         Coverage.Saw(happened.Kind);
         CheckEventNumber(now, node, happened);
         if (happened.Kind == EventKind.AuthorityLost) books.GivesUp = true;
-        if (happened.Kind == EventKind.TransitionStarted)
-            books.DecidesAlone = happened.Data.ContainsKey(ServiceGuard.WithoutNodes);
         if (happened.Kind == EventKind.ViewInstalled)
+            books.Members = happened.Data["members"].Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
+        if (happened.Kind == EventKind.TransitionStarted)
         {
-            foreach (var member in happened.Data["members"].Split([' ', ','], StringSplitOptions.RemoveEmptyEntries))
-                books.SharedViewAt[member] = now;
+            books.DecidesAlone = happened.Data.ContainsKey(ServiceGuard.WithoutNodes);
+            // A view does not prove that the reports of its members have arrived; a plan for all of them does.
+            foreach (var member in books.DecidesAlone ? [] : books.Members) books.PlannedWithAt[member] = now;
         }
 
         if (happened.Kind == EventKind.ConfigurationConflict)
