@@ -49,9 +49,13 @@ internal sealed class CloudFeature : Feature, IAgentClass
     public override void Observe(ClusterSnapshot snapshot)
     {
         if (!thread.IsStarted) return;
-        var moved = snapshot.Groups
-            .Where(static group => group.Resources.Any(static resource => resource.Type == CloudParameters.Type))
-            .Max(static group => (DateTimeOffset?)group.Since);
+        DateTimeOffset? moved = null;
+        foreach (var group in snapshot.Groups)
+        {
+            if (group.Resources.Any(static resource => resource.Type == CloudParameters.Type)
+                && (moved is null || group.Since > moved)) moved = group.Since;
+        }
+
         var current = (snapshot.View?.Id, moved, snapshot.Maintenance);
         if (current != observed) thread.Wake();
         observed = current;

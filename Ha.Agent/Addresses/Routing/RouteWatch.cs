@@ -30,7 +30,7 @@ internal sealed class RouteWatch : IDisposable
     private ServiceFinding[] suspected = [];
     private ActiveConfiguration? inspected;
     private NodeRouting? routing;
-    private IRoutingDaemon daemon = SessionReading.DaemonOfHost();
+    private IRoutingDaemon? daemon;
     private MonotonicTime inspectAt;
     private bool? mustReload;
 
@@ -74,7 +74,8 @@ internal sealed class RouteWatch : IDisposable
     {
         var configuration = view.Configuration();
         var isDue = !ReferenceEquals(configuration, inspected) || LoopClocks.Monotonic >= inspectAt;
-        if (isDue) (routing, daemon) = (NodeRouting.Of(configuration, view.Node), SessionReading.DaemonOfHost());
+        if (isDue || daemon is null)
+            (routing, daemon) = (NodeRouting.Of(configuration, view.Node), SessionReading.DaemonOfHost());
         var reading = routing is null ? null : SessionReading.Of(daemon, routing);
         foreach (var vip in keeper.Managed)
         {
@@ -137,8 +138,8 @@ internal sealed class RouteWatch : IDisposable
             else if (obstacle is null && vip.Phase == AddressPhase.Absent)
             {
                 yield return new(view.Node, vip.Resource, ServiceFinding.StaleRoute,
-                    RoutingMessages.RouteWithoutAddress(view.Node, vip.AddressText, daemon.Name).Text,
-                    RoutingMessages.RemedyWithdrawRoute(view.Node, daemon.Name).Text) { IsUrgent = true };
+                    RoutingMessages.RouteWithoutAddress(view.Node, vip.AddressText, reading.Daemon.Name).Text,
+                    RoutingMessages.RemedyWithdrawRoute(view.Node, reading.Daemon.Name).Text) { IsUrgent = true };
             }
         }
 
