@@ -39,7 +39,7 @@ umask 022
 packages=$root/artifacts/packages
 tree=$root/artifacts/packaging/tree
 mkdir -p "$packages"
-publish_native ha-agent ha-api ha-web
+publish_native ha-agent ha-witness ha-api ha-web
 fill_tree "$root" "$tree"
 for format in "${formats[@]}"; do
     "packaging/$format.sh" "$tree" "$version" "$packages"

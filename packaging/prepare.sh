@@ -120,15 +120,15 @@ sources_of() {
     done
 }
 
-# publish_programs [OPTION...] : ha-agent, ha-api, ha-web and ha-lab for the JIT compiler, in artifacts/publish.
+# publish_programs [OPTION...] : all programs and ha-lab for the JIT compiler, in artifacts/publish.
 publish_programs() {
     unless_current "$root/artifacts/publish/stamp" \
-        "$(sources_of Ha.Agent Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation) packaging/systemd packaging/examples" \
+        "$(sources_of Ha.Witness Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation) packaging/systemd packaging/examples" \
         "building the programs" compile publish "$root/tests/Ha.Lab/programs.slnf" -c Release -p:Analyze=false "$@"
 }
 
-# publish_native NAME... : programs compiled ahead of time, in artifacts/programs: ha-agent as native code, the others
-# as ReadyToRun. The packages contain them, and the lab uses those that HA_LAB_NATIVE lists.
+# publish_native NAME... : programs compiled ahead of time, in artifacts/programs: ha-agent and ha-witness as native
+# code, the others as ReadyToRun. The packages contain them, and the lab uses those that HA_LAB_NATIVE lists.
 publish_native() {
     local name precompiled=(--no-self-contained -p:PublishReadyToRun=true)
     # ha-api and ha-web share the .NET runtime beside their directories.
@@ -137,6 +137,7 @@ publish_native() {
     for name in "$@"; do
         case "$name" in
         ha-agent) need_packages gcc zlib1g-dev && publish_one Ha.Agent "$name" ;;
+        ha-witness) need_packages gcc zlib1g-dev && publish_one Ha.Witness "$name" ;;
         ha-api) publish_one Ha.Api "$name" "${precompiled[@]}" "${bundled[@]}" ;;
         ha-web) publish_one Ha.Web "$name" "${precompiled[@]}" "${bundled[@]}" ;;
         ha-lab) publish_one tests/Ha.Lab "$name" "${precompiled[@]}" ;;
@@ -156,7 +157,7 @@ publish_one() {
 
 # use_native_lab : builds all programs ahead of time, makes the lab use them, and sets $lab to its assembly.
 use_native_lab() {
-    publish_native ha-agent ha-api ha-web ha-lab
-    export HA_LAB_NATIVE="ha-agent ha-api ha-web"
+    publish_native ha-agent ha-witness ha-api ha-web ha-lab
+    export HA_LAB_NATIVE="ha-agent ha-witness ha-api ha-web"
     lab=$root/artifacts/programs/ha-lab/ha-lab.dll
 }

@@ -19,7 +19,7 @@ rmdir "$root/usr/share/zsh/vendor-completions"
 # the paths that the units, the Debian package and operators' scripts use.
 mkdir -p "$root/usr/libexec"
 mv "$root/usr/lib/ha-appliance" "$root/usr/libexec/"
-for program in ha-agent ha-api/ha-api ha-web/ha-web; do
+for program in ha-agent ha-witness ha-api/ha-api ha-web/ha-web; do
     mkdir -p "$(dirname "$root/usr/lib/ha-appliance/$program")"
     ln -sr "$root/usr/libexec/ha-appliance/$program" "$root/usr/lib/ha-appliance/$program"
 done

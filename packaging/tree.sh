@@ -7,7 +7,7 @@ fill_tree() {
     rm -rf "$tree"
     mkdir -p "$lib" "$tree/usr/sbin" "$tree/usr/lib/systemd/system" "$tree/usr/lib/ocf/resource.d/haappliance" \
         "$tree/etc/default" "$tree/etc/logrotate.d"
-    install -m 755 "$programs/ha-agent/ha-agent" "$lib/ha-agent"
+    install -m 755 "$programs/ha-agent/ha-agent" "$programs/ha-witness/ha-witness" "$lib/"
     for name in ha-api ha-web; do
         cp -r "$programs/$name" "$lib/$name"
         find "$lib/$name" -name '*.pdb' -delete
@@ -15,7 +15,7 @@ fill_tree() {
     copy_runtime "$lib/dotnet"
     find "$lib/ha-api" "$lib/ha-web" -name '*.so' -exec strip --strip-unneeded {} +
     find "$lib" -type f -exec chmod 644 {} +
-    chmod 755 "$lib/ha-agent" "$lib/ha-api/ha-api" "$lib/ha-web/ha-web"
+    chmod 755 "$lib/ha-agent" "$lib/ha-witness" "$lib/ha-api/ha-api" "$lib/ha-web/ha-web"
 
     for name in ha-agent hb_standby hb_takeover cl_status; do
         ln -s ../lib/ha-appliance/ha-agent "$tree/usr/sbin/$name"

@@ -16,14 +16,7 @@ internal static class CommandLine
     public static int Run(string[] arguments)
     {
         var parsed = Tree().Parse(arguments);
-        if (parsed.Errors.Count > 0) return UsageErrors.Report(parsed, Console.Error);
-
-        var code = parsed.Invoke(new InvocationConfiguration
-        {
-            // The agent handles its own signals, and a crash must look like one.
-            ProcessTerminationTimeout = null,
-            EnableDefaultExceptionHandler = false,
-        });
+        var code = UsageErrors.InvokeOrReport(parsed, "ha-agent");
         if (parsed.Action is HelpAction) Console.Out.Write(CommandExamples.Help(parsed.CommandResult.Command));
         return code;
     }

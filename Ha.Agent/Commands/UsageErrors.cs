@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using System.Text.RegularExpressions;
 using Ha.Agent.Linux.Hosting;
@@ -9,12 +10,23 @@ namespace Ha.Agent.Commands;
 /// <summary>Explains command-line errors without internal names.</summary>
 internal static partial class UsageErrors
 {
-    /// <summary>Prints each error and a pointer to the help.</summary>
-    public static int Report(ParseResult parsed, TextWriter errors)
+    /// <summary>Runs the command, or prints each error and a pointer to the help.</summary>
+    public static int InvokeOrReport(ParseResult parsed, string program)
     {
-        foreach (var error in parsed.Errors) errors.WriteLine($"ha-agent: {Plain(error.Message)}");
-        if (Suggest(parsed) is { } meant) errors.WriteLine($"did you mean '{meant}'?");
-        errors.WriteLine($"'ha-agent{Verb(parsed.CommandResult)} --help' shows the usage");
+        var option = parsed.Action is HelpAction ? null : FindUnknownOption(parsed);
+        if (option is null && parsed.Errors.Count == 0)
+        {
+            // The program handles its own signals, and a crash must look like one.
+            return parsed.Invoke(new() { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false });
+        }
+
+        var errors = option is null ? parsed.Errors.Select(static error => Plain(error.Message))
+            : [$"Unrecognized option '{option}'."];
+        foreach (var error in errors) Console.Error.WriteLine($"{program}: {error}");
+        if ((option ?? parsed.UnmatchedTokens.ElementAtOrDefault(0)) is { } word
+            && Suggest(parsed.CommandResult.Command, word) is { } meant)
+            Console.Error.WriteLine($"did you mean '{meant}'?");
+        Console.Error.WriteLine($"'{program}{Verb(parsed.CommandResult)} --help' shows the usage");
         return ExitCode.Usage;
     }
 
@@ -23,19 +35,20 @@ internal static partial class UsageErrors
         static found => found.Groups["type"].Value switch
         {
             "Int32" or "Int64" or "UInt32" => ": expected a whole number",
+            "UInt16" => ": expected a whole number up to 65535",
             "Boolean" => ": expected true or false",
             _ => ": invalid format",
         });
 
-    // Suggests a valid alternative for the first unknown token.
-    private static string? Suggest(ParseResult parsed)
-    {
-        if (parsed.UnmatchedTokens is not [var word, ..]) return null;
-        var command = parsed.CommandResult.Command;
-        return new NearestName().Find(word, word.StartsWith('-')
-            ? command.Options.Select(static option => option.Name)
-            : command.Subcommands.Select(static other => other.Name));
-    }
+    // The parser takes an unknown option for a missing argument, such as a group's name. After '--', it is one.
+    private static string? FindUnknownOption(ParseResult parsed) => parsed.Tokens
+        .TakeWhile(static token => token.Type != TokenType.DoubleDash)
+        .Intersect(parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(static result => result.Tokens))
+        .FirstOrDefault(static token => token.Value.StartsWith("--", StringComparison.Ordinal))?.Value;
+
+    private static string? Suggest(Command command, string word) => new NearestName().Find(word, word.StartsWith('-')
+        ? command.Options.Select(static option => option.Name)
+        : command.Subcommands.Select(static other => other.Name));
 
     // Includes parent commands: 'ha-agent config diff', not 'ha-agent diff'.
     private static string Verb(CommandResult command) => command.Command is RootCommand ? ""

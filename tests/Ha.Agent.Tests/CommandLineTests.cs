@@ -147,6 +147,8 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("stauts", "did you mean 'status'?")]
     [InlineData("status --jsn", "did you mean '--json'?")]
+    [InlineData("switchover --forse", "did you mean '--force'?")]
+    [InlineData("witness remove --forse", "did you mean '--force'?")]
     public async Task WordIsMistyped_TheOneThatWasMeantIsNamed(string typed, string response)
     {
         await using var agent = new ControlFixture();
@@ -161,6 +163,7 @@ public sealed class CommandLineTests
     [InlineData("standby")]
     [InlineData("incidents")]
     [InlineData("events", "--follow")]
+    [InlineData("switchover", "--reason", "--a value may look like an option")]
     public void NoAgentRuns_Exit3(params string[] arguments)
     {
         var (code, _, error) = AgentProgram.RunIn("/tmp", [.. arguments, "--runtime-dir", "/tmp/hl-agent-nobody"]);

@@ -12,7 +12,7 @@ namespace Ha.Packages.Tests;
 /// <summary>Follows docs/operating/witness.md on the README's pair and a third host with the package.</summary>
 public sealed class WitnessTests : PackageScenario
 {
-    private const int MaxPrivateKilobytes = 25 * 1024;
+    private const int MaxResidentKilobytes = 25 * 1024;
 
     private readonly ITestOutputHelper output;
     private readonly Server s3;
@@ -118,8 +118,8 @@ public sealed class WitnessTests : PackageScenario
         var process = $"/proc/{s3.Run("systemctl", "show", "--value", "-p", "MainPID", "ha-witness").Trim()}";
         output.WriteLine(s3.Run("grep", "Rss", $"{process}/status"));
         Assert.Equal("ha-witness\n", s3.Run("stat", "--format=%U", process));
-        var kilobytes = int.Parse(s3.Run("awk", "/^RssAnon/ { print $2 }", $"{process}/status"));
-        Assert.InRange(kilobytes, 1, MaxPrivateKilobytes);
+        var kilobytes = int.Parse(s3.Run("awk", "/^VmRSS/ { print $2 }", $"{process}/status"));
+        Assert.InRange(kilobytes, 1, MaxResidentKilobytes);
     }
 
     private async Task AddInTheBrowserAsync()

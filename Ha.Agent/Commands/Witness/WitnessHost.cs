@@ -1,9 +1,7 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
-using Ha.Agent.Linux.Sockets;
 using Ha.Agent.Node.Configuration;
-using Ha.Agent.Node.Loop;
 using Ha.Agent.Safety.Witness;
 using Ha.Core.Configuration;
 using Ha.Core.Primitives;
@@ -13,27 +11,12 @@ namespace Ha.Agent.Commands.Witness;
 /// <summary>The commands that run on the witness.</summary>
 internal sealed class WitnessHost(string path)
 {
-    private const string Unit = "ha-witness.service";
+    private const string Unit = "ha-witness.service", Program = "/usr/lib/ha-appliance/ha-witness";
     private const int MaxNameLength = 255, IdLength = 8;
 
     private readonly WitnessDirectory directory = new(path);
 
     public static string IdOf(Guid cluster) => cluster.ToString("N")[..IdLength];
-
-    public int Run(int port)
-    {
-        // A full journal or a closed pipe must not end the service.
-        var log = new LenientWriter(Console.Error);
-        using var socket = Listen(port);
-        var records = new WitnessRecords(directory, log.WriteLine);
-        records.Scan(LoopClocks.Monotonic);
-        log.WriteLine($"The witness listens on UDP port {socket.Port}.");
-        if (SystemdNotice.Send("READY=1") is { } problem) log.WriteLine(problem);
-        ProgramImage.ReleaseConstants();
-        var buffer = new byte[WitnessPacket.Length + 1];
-        Func<Span<byte>, bool> respond = datagram => records.Handle(datagram, LoopClocks.Monotonic);
-        while (true) socket.Serve(buffer, respond);
-    }
 
     public int Join(AgentPaths paths, string name, string? text)
     {
@@ -65,7 +48,7 @@ internal sealed class WitnessHost(string path)
             directory.Write(cluster, new(name, DateTimeOffset.UtcNow) { Code = code.ToString() });
         });
         Console.Out.WriteLine($"This machine is ready to be the witness of {name}. "
-            + (isUnit ? $"Both nodes must reach its UDP port {WitnessSetup.Port}." : "Run 'ha-agent witness run'."));
+            + (isUnit ? $"Both nodes must reach its UDP port {WitnessSetup.Port}." : $"Run {Program}."));
         return ExitCode.Done;
     }
 
@@ -95,18 +78,6 @@ internal sealed class WitnessHost(string path)
 
     private static string PromptCode() =>
         Console.IsInputRedirected ? Console.In.ReadLine() ?? "" : CommandInput.PromptSecret("Code: ");
-
-    private static ResponderSocket Listen(int port)
-    {
-        try
-        {
-            return new(port);
-        }
-        catch (SocketException error)
-        {
-            throw new CommandException($"the witness cannot open UDP port {port}: {error.Message}", ExitCode.Failed);
-        }
-    }
 
     private static void Access(Action access)
     {

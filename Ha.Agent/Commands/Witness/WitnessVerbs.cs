@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ha.Agent.Safety.Witness;
-using Ha.Core.Configuration;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 
@@ -9,13 +8,15 @@ namespace Ha.Agent.Commands.Witness;
 /// <summary>The commands below <c>witness</c>. Some run on a node, and some on the witness.</summary>
 internal static class WitnessVerbs
 {
+    public static Option<string> DirectoryOption() => new("--witness-dir")
+    {
+        Description = "Keep the credentials of the clusters that this machine serves in DIR", HelpName = "DIR",
+        DefaultValueFactory = static _ => WitnessDirectory.DefaultPath,
+    };
+
     public static Command Build()
     {
-        var directory = new Option<string>("--witness-dir")
-        {
-            Description = "Keep the credentials of the clusters that this machine serves in DIR", HelpName = "DIR",
-            DefaultValueFactory = static _ => WitnessDirectory.DefaultPath,
-        };
+        var directory = DirectoryOption();
         WitnessHost Host(ParseResult line) => new(line.GetValue(directory)!);
 
         var host = Required("HOST", "Address or name of a third machine that has the package, optionally with :PORT");
@@ -25,8 +26,6 @@ internal static class WitnessVerbs
         var name = Valued("--name", "NAME", "List the cluster under this name");
         name.Required = true;
         var code = Valued("--code", "CODE", "Use this code from 'witness add'. Default: prompt");
-        var port = Valued<ushort>("--port", "N", "Listen on this UDP port");
-        port.DefaultValueFactory = static _ => WitnessSetup.Port;
         return Family("witness", "Prevent split-brain in a pair with a third machine as the tie-breaker",
             Verb("add", "On a node: print the command for the witness, and use the witness once it responds",
                 (paths, line) => new ClusterWitness(paths, line.GetValue(Reason) ?? "")
@@ -40,8 +39,6 @@ internal static class WitnessVerbs
             Verb("remove", "On a node: stop using the witness. On the witness: stop serving a cluster",
                 (paths, line) => line.GetValue(cluster) is { } served ? Host(line).Remove(served)
                     : new ClusterWitness(paths, line.GetValue(Reason) ?? "").Remove(line.GetValue(force)),
-                cluster, force, Reason, directory),
-            Verb("run", "Run the witness until it receives SIGTERM; the unit ha-witness does this",
-                (_, line) => Host(line).Run(line.GetValue(port)), port, directory));
+                cluster, force, Reason, directory));
     }
 }

@@ -16,6 +16,8 @@ namespace Ha.Agent.Tests.Arbiter;
 /// <summary>Nodes that ask a running witness through the real client.</summary>
 public sealed class WitnessTests : IDisposable
 {
+    private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "ha-witness");
+
     private readonly TemporaryFolder folder = new();
     private Process witness;
     private string port = "0";
@@ -89,6 +91,14 @@ public sealed class WitnessTests : IDisposable
         Assert.False(Directory.Exists(folder.File("witness")));
     }
 
+    [Fact]
+    public void PortInUse_EndsASecondWitnessWithAFailure() =>
+        Assert.Equal(ExitCode.Failed, AgentProgram.Execute(Program, ["--port", port]).Code);
+
+    [Fact]
+    public void PortOutOfRange_IsAUsageError() =>
+        Assert.Equal(ExitCode.Usage, AgentProgram.Execute(Program, ["--port", "65536"]).Code);
+
     private SafetySettings Join(string host)
     {
         var key = RandomNumberGenerator.GetBytes(WitnessSetup.KeyLength);
@@ -105,15 +115,13 @@ public sealed class WitnessTests : IDisposable
         return safety;
     }
 
-    private (int Code, string Output, string Error) Run(params string[] arguments) =>
-        AgentProgram.Execute(AgentProgram.Path, Command(arguments));
-
-    private string[] Command(params string[] arguments) =>
-        ["witness", .. arguments, "--witness-dir", folder.File("witness"), "--config-dir", folder.File("none")];
+    private (int Code, string Output, string Error) Run(params string[] arguments) => AgentProgram.Execute(
+        AgentProgram.Path,
+        ["witness", .. arguments, "--witness-dir", folder.File("witness"), "--config-dir", folder.File("none")]);
 
     private Process Start()
     {
-        var started = AgentProgram.Start(AgentProgram.Path, Command("run", "--port", port));
+        var started = AgentProgram.Start(Program, ["--port", port, "--witness-dir", folder.File("witness")]);
         port = string.Concat(started.StandardError.ReadLine()!.Where(char.IsAsciiDigit));
         return started;
     }

@@ -3,7 +3,7 @@ using Ha.Lab.Hosts;
 
 namespace Ha.Lab.Clusters;
 
-/// <summary>A witness on the gateway of a lab, with the environment of its unit.</summary>
+/// <summary>A witness on the gateway of a lab.</summary>
 internal sealed class LabWitness : IDisposable
 {
     private readonly Laboratory lab;
@@ -15,8 +15,6 @@ internal sealed class LabWitness : IDisposable
         Start();
     }
 
-    private static string Program => Path.Combine(Programs.Published["ha-agent"], "ha-agent");
-
     private string[] Options => ["--witness-dir", Path.Combine(lab.Folder, "witness")];
 
     /// <summary>The id of its process on this machine.</summary>
@@ -24,8 +22,7 @@ internal sealed class LabWitness : IDisposable
         int.Parse(lab.Gateway.Run("ss", "-Hulpn", "sport = :8694").Split("pid=")[1].Split(',')[0]);
 
     /// <summary>Starts it with its credentials and, as always, without any grant.</summary>
-    internal void Start() => service = lab.Gateway.StartServer(
-        "witness", ["env", "DOTNET_GCgen0size=40000", Program, "witness", "run", .. Options]);
+    internal void Start() => service = lab.Gateway.StartServer("witness", [Program("ha-witness"), .. Options]);
 
     /// <summary>Runs <c>witness add</c> on a node, and the command that it prints on the witness.</summary>
     /// <param name="start">Starts <c>ha-agent</c> with these arguments on the node.</param>
@@ -35,7 +32,7 @@ internal sealed class LabWitness : IDisposable
         while (add.StandardOutput.ReadLine() is { } line)
         {
             if (line.Trim().Split(' ') is ["ha-agent", "witness", "join", .. var arguments])
-                lab.Gateway.Run([Program, "witness", "join", .. arguments, .. Options]);
+                lab.Gateway.Run([Program("ha-agent"), "witness", "join", .. arguments, .. Options]);
         }
 
         add.WaitForExit();
@@ -51,4 +48,6 @@ internal sealed class LabWitness : IDisposable
     }
 
     public void Dispose() => Stop();
+
+    private static string Program(string name) => Path.Combine(Programs.Published[name], name);
 }

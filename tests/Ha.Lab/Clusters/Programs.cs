@@ -19,6 +19,7 @@ public static class Programs
             ["ha-agent"] = Folder("ha-agent", "Ha.Agent"),
             ["ha-api"] = Folder("ha-api", "Ha.Api"),
             ["ha-web"] = Folder("ha-web", "Ha.Web"),
+            ["ha-witness"] = Folder("ha-witness", "Ha.Witness"),
             ["warm-up"] = Folder("warm-up", "Ha.Simulation"),
         });
 
