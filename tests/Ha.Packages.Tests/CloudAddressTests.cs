@@ -6,6 +6,7 @@ using Ha.Lab.Probing;
 using Ha.Lab.Routed;
 using Xunit.Abstractions;
 using static Ha.Lab.Routed.RoutedPair;
+using static Microsoft.Playwright.Assertions;
 
 namespace Ha.Packages.Tests;
 
@@ -56,6 +57,50 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
         var visible = pair.Other(owner).Shell(
             "ha-agent support-bundle /root/b.tar.gz >/dev/null; tar -xzOf /root/b.tar.gz; journalctl; ha-agent events");
         Assert.DoesNotContain(FakeHetzner.Token, visible, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void WithAWitness_APartitionMovesNothing_AndAFailedNodesAddressMovesOnce()
+    {
+        using var api = CloudNetwork.StartHetzner(pair);
+        Follow("Set up a pair");
+        pair.AwaitHealthy(S1);
+        using var witness = pair.AddWitness();
+        Follow("Test it");
+        pair.AwaitHealthy(S1);
+        var before = api.Assignments;
+
+        var heal = pair.Lab.Switch.Disturb("udp dport 694 drop");
+        LabClock.Pause(TimeSpan.FromSeconds(10));
+        heal();
+        pair.AwaitHealthy(S1);
+        Assert.Equal(before, api.Assignments);
+
+        S1.Host.Die();
+        pair.AwaitServedBy(S2);
+        Assert.Equal(before + 1, api.Assignments);
+    }
+
+    [Fact]
+    public async Task Dashboard_ShowsTheAddressAndAnApiError_ButNotTheToken()
+    {
+        using var api = CloudNetwork.StartHetzner(pair);
+        S1.Shell("echo interval=3 >>/root/cloud.conf");
+        Follow("Set up a pair");
+        pair.AwaitHealthy(S1);
+        await using var browser = await ClientBrowser.StartAsync(pair.Lab);
+        var page = await browser.SignInAsync(S1, Address);
+        await Expect(page.Locator("main")).ToContainTextAsync(Address);
+        await ClientBrowser.PictureAsync(page, "cloud-overview");
+
+        api.IsDownFor = static _ => true;
+
+        await Expect(page.Locator("main")).ToContainTextAsync("503");
+        await ClientBrowser.PictureAsync(page, "cloud-api-error");
+        await page.ClickAsync("nav.pages a[href=configuration]");
+        await Expect(page.Locator("#open-witness")).ToBeVisibleAsync();
+        await ClientBrowser.PictureAsync(page, "cloud-configuration");
+        Assert.DoesNotContain(FakeHetzner.Token, await page.ContentAsync(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using Ha.Lab.Probing;
 using Ha.Lab.Routed;
 using Xunit.Abstractions;
 using static Ha.Lab.Routed.RoutedPair;
+using static Microsoft.Playwright.Assertions;
 
 namespace Ha.Packages.Tests;
 
@@ -24,9 +25,7 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
     public void Manual_GivesAPairThatRefusesNoConnectionInASwitchover_AndFollowsItsSessions(string daemon)
     {
         using var router = BgpRouter.Start(pair.Lab, daemon);
-        foreach (var server in pair.Both) server.Run("systemctl", "enable", "--now", "--quiet", "bird");
-        Follow("Set up a pair");
-        pair.AwaitHealthy(S1);
+        SetUp();
         AssertNoneRefused(() => Follow("Add an address, or IPv6"), Address);
         pair.AwaitServedBy(S1, Address6);
         pair.Await(() => S2.Try("ha-agent", "bgp").ExitCode == 0);
@@ -95,12 +94,135 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
         pair.AwaitFinding(S2, ServiceFinding.StaleRoute);
     }
 
+    [Fact]
+    public void BirdThatHasTheSession_AnnouncesTheAddressWithThePrintedFilter()
+    {
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        WriteBirdWithSession("", "");
+        S1.Run("systemctl", "start", "bird");
+        S2.Run("systemctl", "start", "bird");
+        Follow("Set up a pair");
+        pair.Await(() => Snapshot(S1)?.View?.Members.Length == 2);
+
+        var lines = S1.Run("ha-agent", "bgp", "--lines").Split('\n');
+        WriteBirdWithSession(lines[0], lines.Single(static line => line.StartsWith("if ", StringComparison.Ordinal)));
+        S1.Run("birdc", "configure");
+
+        pair.Await(() => S1.Try("ha-agent", "switchover", "--to", "s1").ExitCode == 0 || IsAnnouncedBy(S1));
+        pair.AwaitHealthy(S1);
+        AssertNoneRefused(() => Follow("Test it"), Address);
+
+        void WriteBirdWithSession(string protocol, string filter) => S1.Host.Write("/etc/bird/bird.conf", $$"""
+            router id 10.1.0.2;
+            protocol device {}
+            protocol bfd {}
+            {{protocol}}
+            protocol bgp uplink {
+                local as 65010; neighbor 10.1.0.1 as 65000; graceful restart off; bfd on;
+                ipv4 { import none; export filter { {{filter}} reject; }; };
+            }
+            """);
+    }
+
+    [Fact]
+    public void SecondRouterBehindTheFirst_LearnsTheRouteWithAPassword_AndItsLossMovesNothing()
+    {
+        const string Password = "a-session-password";
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        SetUp();
+        var far = pair.Lab.Client;
+        using (BgpRouter.Start(pair.Lab, far, "bird", $$"""
+            router id {{far.Address}};
+            protocol device {}
+            template bgp node {
+                local as 65001; multihop 2; password "{{Password}}"; ipv4 { import all; export none; };
+            }
+            protocol bgp s1 from node { neighbor 10.1.0.2 as 65010; }
+            protocol bgp s2 from node { neighbor 10.2.0.2 as 65010; }
+            """))
+        {
+            AssertNoneRefused(() => pair.Edit($$"""
+                { "bgp": { "neighbors": ["…",
+                  { "address": "{{far.Address}}", "as": 65001, "multihop": 2, "password": "{{Password}}" }] } }
+                """), Address);
+            pair.Await(() => HasRouteFrom(S1) && !HasRouteFrom(S2));
+            pair.AwaitHealthy(S1);
+            AssertNoneRefused(() => S1.Run("ha-agent", "switchover"), Address);
+            pair.Await(() => HasRouteFrom(S2) && !HasRouteFrom(S1));
+            far.Run("birdc", "-s", BgpRouter.SocketOf(pair.Lab, far), "down");
+        }
+
+        AssertNoneRefused(() => pair.AwaitFinding(S2, ServiceFinding.BgpSessionDown), Address);
+        pair.AwaitServedBy(S2);
+        Assert.DoesNotContain(Password, S1.Shell("ha-agent support-bundle /root/b.tar.gz; tar -xzOf /root/b.tar.gz; "
+            + "journalctl; ha-agent events; ha-agent bgp"), StringComparison.Ordinal);
+
+        bool HasRouteFrom(Server node) => far
+            .Try("birdc", "-s", BgpRouter.SocketOf(pair.Lab, far), $"show route protocol {node.Host.Name}")
+            .Output.Contains(Address, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void WithAWitness_OneNodeAnnouncesInAPartition_AndASwitchoverStillRefusesNoConnection()
+    {
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        SetUp();
+        using var witness = pair.AddWitness();
+        pair.AwaitHealthy(S1);
+        AssertNoneRefused(() => Follow("Test it"), Address);
+        pair.AwaitHealthy(S1);
+
+        AssertNoneRefused(() =>
+        {
+            var heal = pair.Lab.Switch.Disturb("udp dport 694 drop");
+            pair.Await(() => Array.TrueForAll(pair.Both, static server =>
+                Snapshot(server)!.Nodes.Any(static node => node.State == NodeState.Dead)));
+            LabClock.Pause(TimeSpan.FromSeconds(5));
+            Assert.Equal((true, false), (IsAnnouncedBy(S1), IsAnnouncedBy(S2)));
+            heal();
+            pair.AwaitHealthy(S1);
+        }, Address);
+
+        S1.Host.Die();
+        pair.AwaitServedBy(S2);
+    }
+
+    [Fact]
+    public async Task Dashboard_ShowsTheAddress_AndAStandbyWithoutASession()
+    {
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        SetUp();
+        await using var browser = await ClientBrowser.StartAsync(pair.Lab);
+        var page = await browser.SignInAsync(S1, Address);
+        await Expect(page.Locator("main")).ToContainTextAsync(Address);
+        await ClientBrowser.PictureAsync(page, "routed-overview");
+
+        S2.Run("systemctl", "stop", "bird");
+
+        await Expect(page.Locator("main")).ToContainTextAsync("BIRD");
+        await ClientBrowser.PictureAsync(page, "routed-no-session");
+        await page.ClickAsync("nav.pages a[href=configuration]");
+        await Expect(page.Locator("#open-witness")).ToBeVisibleAsync();
+        await ClientBrowser.PictureAsync(page, "routed-configuration");
+    }
+
     public void Dispose() => pair.Dispose();
 
     private static VerdictLevel HealthOf(Server server) =>
         VerdictRules.Of(Snapshot(server)!, DateTimeOffset.UtcNow).Level;
 
     private void Follow(string title) => pair.Follow(BgpRouter.Manual, title);
+
+    private void SetUp()
+    {
+        foreach (var server in pair.Both) server.Run("systemctl", "enable", "--now", "--quiet", "bird");
+        Follow("Set up a pair");
+        pair.AwaitHealthy(S1);
+    }
+
+    private bool IsAnnouncedBy(Server node) => pair.Lab.Gateway
+        .Run("birdc", "-s", BgpRouter.SocketOf(pair.Lab, pair.Lab.Gateway), $"show route protocol {node.Host.Name}")
+        .Contains(Address, StringComparison.Ordinal);
 
     private string DaemonFiles() => S1.Host.Read("/etc/bird/bird.conf") + S2.Host.Read("/etc/frr/frr.conf")
         + S2.Host.Read("/etc/bird/bird.conf");

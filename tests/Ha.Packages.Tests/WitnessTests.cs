@@ -3,7 +3,6 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
-using Microsoft.Playwright;
 using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
@@ -86,16 +85,6 @@ public sealed class WitnessTests : PackageScenario
 
     private static JsonNode List(Server server) => JsonNode.Parse(server.Run("ha-agent", "witness", "list", "--json"))!;
 
-    private static async Task PictureAsync(IPage page, string name)
-    {
-        if (Environment.GetEnvironmentVariable("HA_SCREENSHOTS") is not { Length: > 0 } folder) return;
-        foreach (var width in (int[])[390, 1440])
-        {
-            await page.SetViewportSizeAsync(width, 900);
-            await page.ScreenshotAsync(new() { Path = Path.Combine(folder, $"{name}-{width}.png"), FullPage = true });
-        }
-    }
-
     private JsonNode Configuration() => JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!;
 
     private void Follow(string title, string page = "witness.md") => new RecipeRunner(
@@ -125,17 +114,14 @@ public sealed class WitnessTests : PackageScenario
     private async Task AddInTheBrowserAsync()
     {
         await using var browser = await ClientBrowser.StartAsync(Lab);
-        var page = await browser.NewWindowAsync();
-        await page.GotoAsync($"https://{S1.Host.Address}:8080/");
-        await page.GetByLabel("API token").FillAsync(S1.Run("cat", "/etc/ha-appliance/api-token").Trim());
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
+        var page = await browser.SignInAsync(S1, S1.Host.Address);
         await page.ClickAsync("nav.pages a[href=configuration]");
         await page.ClickAsync("#open-witness");
         await page.FillAsync("#item-address", s3.Host.Address);
         await page.ClickAsync("#item-review");
         await page.ClickAsync("#change-apply");
         await Expect(page.Locator("#item-address-error")).ToBeVisibleAsync();
-        await PictureAsync(page, "witness-form");
+        await ClientBrowser.PictureAsync(page, "witness-form");
 
         s3.Shell(await page.InnerTextAsync("#witness-command"));
         await page.ClickAsync("#item-review");
@@ -144,12 +130,12 @@ public sealed class WitnessTests : PackageScenario
         await page.ClickAsync("#change-close");
         await Expect(page.Locator("[data-item=witness] .chip.tone-good")).ToBeVisibleAsync();
         AwaitHolder("s2");
-        await PictureAsync(page, "witness-configuration");
+        await ClientBrowser.PictureAsync(page, "witness-configuration");
 
         s3.Host.Die();
         await page.GotoAsync($"https://{S1.Host.Address}:8080/");
         await Expect(page.Locator("#arbiter.tone-warning")).ToBeVisibleAsync();
-        await PictureAsync(page, "witness-overview");
+        await ClientBrowser.PictureAsync(page, "witness-overview");
         Assert.Equal("s2", ServedBy());
     }
 }

@@ -9,17 +9,23 @@ internal static class BgpRouter
     public static string Manual => RoutedPair.Page("routed-addresses.md");
 
     /// <param name="daemon"><c>bird</c> or <c>frr</c>.</param>
-    public static Daemon Start(Laboratory lab, string daemon)
+    public static Daemon Start(Laboratory lab, string daemon) =>
+        Start(lab, lab.Gateway, daemon, Recipe.Block(Manual, "Configure the router", daemon));
+
+    /// <summary>The control socket of a BIRD on this host.</summary>
+    public static string SocketOf(Laboratory lab, LabHost host) => Path.Combine(lab.Folder, $"{host.Name}.ctl");
+
+    public static Daemon Start(Laboratory lab, LabHost host, string daemon, string configuration)
     {
-        var file = Path.Combine(lab.Folder, "router.conf");
-        File.WriteAllText(file, Recipe.Block(Manual, "Configure the router", daemon));
-        var start = daemon == "bird" ? $"exec bird -f -c {file} -s /run/bird.ctl" : $"""
+        var file = Path.Combine(lab.Folder, $"{host.Name}.conf");
+        File.WriteAllText(file, configuration);
+        var start = daemon == "bird" ? $"exec bird -f -c {file} -s {SocketOf(lab, host)}" : $"""
             mkdir -m 777 /run/frr
             for name in zebra bfdd bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null; done
             vtysh -f {file}
             """;
         // The daemons keep their sockets and state in fixed directories.
-        return lab.Gateway.StartServer("router", "unshare", "--mount", "sh", "-ec",
+        return host.StartServer("router", "unshare", "--mount", "sh", "-ec",
             $"mount -t tmpfs none /run; mount -t tmpfs none /var/tmp\n{start}");
     }
 }

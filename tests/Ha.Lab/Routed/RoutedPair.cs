@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
@@ -76,9 +77,20 @@ internal sealed class RoutedPair : IDisposable
     public Server Other(Server server) => server == S1 ? S2 : S1;
 
     /// <summary>Runs the commands below a heading of a manual page.</summary>
-    public string Follow(string page, string title) => new RecipeRunner(
-        (node, line) => Both.Single(server => server.Host.Name == node).Start("bash", "-c", line),
-        static _ => throw new InvalidOperationException("no reboot is needed"), Log).Run(Recipe.Read(page, title));
+    public string Follow(string page, string title) => Run(Recipe.Read(page, title));
+
+    /// <summary>Edits the cluster configuration, in the notation of the manual.</summary>
+    public void Edit(string json) =>
+        Run([new("s1", "ha-agent config edit --wait", false) { Edit = JsonNode.Parse(json)!.AsObject() }]);
+
+    /// <summary>Gives the pair a witness on the gateway, and waits until the owner holds its grant.</summary>
+    public LabWitness AddWitness()
+    {
+        var witness = new LabWitness(Lab);
+        witness.AddTo(arguments => S1.Start(["ha-agent", .. arguments]));
+        Await(() => Array.TrueForAll(Both, static server => Snapshot(server)?.Arbiter?.Holder is not null));
+        return witness;
+    }
 
     public Probe Probe(string address = Address) => new(Lab, address: address);
 
@@ -109,9 +121,14 @@ internal sealed class RoutedPair : IDisposable
 
     public string Diagnostics() => Lab.Gateway.Try("sh", "-c", "ip route; ip -6 route").Output + string.Concat(
         Both.Where(static server => server.Host.IsRunning).Select(static server => server.Try("sh", "-c",
-            "exec 2>&1; ha-agent status; ha-agent bgp; journalctl -o cat -n 25 -p info -u ha-agent -u bird -u frr").Output));
+            "exec 2>&1; ha-agent status; ha-agent bgp; journalctl -o cat -n 25 -p info -u ha-agent -u bird -u frr")
+            .Output));
 
     public void Dispose() => Lab.Dispose();
+
+    private string Run(IEnumerable<RecipeStep> steps) => new RecipeRunner(
+        (node, line) => Both.Single(server => server.Host.Name == node).Start("bash", "-c", line),
+        static _ => throw new InvalidOperationException("no reboot is needed"), Log).Run(steps);
 
     private static void Shell(LabHost host, string script) =>
         host.Run("sh", "-ec", "sysctl -q net.ipv6.conf.all.disable_ipv6=0\n" + script);
