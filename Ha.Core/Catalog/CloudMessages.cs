@@ -31,7 +31,7 @@ public static class CloudMessages
     public static Message CloudAssignmentUnconfirmed() => Message.Of($"the start timed out");
 
     public static Message CandidateWithoutCloudApi(string node, string resource) =>
-        Message.Of($"{node} could not assign {resource} to itself");
+        Message.Of($"{node} cannot assign {resource} to itself");
 
     public static Message RemedyCheckCloudApi(string node) =>
         Message.Of($"check the credentials and the provider's status; 'ha-agent cloud' on {node} tests them");
