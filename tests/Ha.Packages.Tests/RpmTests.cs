@@ -21,7 +21,8 @@ public sealed class RpmTests : PackageScenario
         // Into an empty root: the programs find there all that they need but the C library.
         const string Root = "/var/tmp/empty";
         S1.Shell($"mkdir {Root}; rpm --root {Root} --force-debian --nodeps --noscripts -i /run/lab/packages/*.rpm");
-        foreach (var program in (string[])["ha-agent version", "ha-api/ha-api --help", "ha-web/ha-web --help"])
+        string[] programs = ["ha-agent version", "ha-witness --help", "ha-api/ha-api --help", "ha-web/ha-web --help"];
+        foreach (var program in programs)
         {
             S1.Shell($"{Root}/usr/lib/ha-appliance/{program}");
             // SELinux labels programs there, and libraries in /usr/lib.
