@@ -1,6 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Safety.Witness;
 using Ha.Core.Configuration;
