@@ -35,6 +35,8 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
 
     public bool HoldsGrant => arbiter.Evidence() == ArbiterEvidence.Mine;
 
+    private bool NeedsProof => IsProven && local.AnyToRelease && !WarmStandby.NeedsNoGrant(running, local);
+
     private bool YieldsGrant => running.Safety.HasArbiter && nodes.IsPair && (local.AnyActive
         ? nodes.Peers[0].State == NodeState.Online && WarmStandby.Applies(running, local, nodes.Peers[0].Report)
         : nodes.IsMember(nodes.Peers[0]) && PairDecision.EvidenceOf(nodes.Peers[0]) == PeerEvidence.Ok);
@@ -65,7 +67,7 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         if (local.Releasing || nodes.IsLeaving || nodes.View is null) return null;
         if (nodes.IsPair && pair.Row is { Action: AuthorityAction.ReleaseNow or AuthorityAction.WaitForAll } row)
             return local.AnyToRelease ? row.Reason : null;
-        if (!IsProven || !local.AnyToRelease || !quorum.Current.SeenFullView) return null;
+        if (!NeedsProof || !quorum.Current.SeenFullView) return null;
 
         var end = MonotonicTime.Max(MonotonicTime.Max(renewal.Until, ProvenUntil()), AdoptedUntil());
         if (end <= step.At) return local.AllProbed ? Expired : null;
@@ -120,7 +122,7 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     /// Peers may have taken over during a stall, so the node releases its resources before it re-evaluates.
     /// </summary>
     public Message? FindLossInStall(TimeSpan length) =>
-        IsProven && length >= ProofLasts && local.AnyToRelease && !local.Releasing
+        length >= ProofLasts && NeedsProof && !local.Releasing
             ? AuthorityMessages.AuthorityExpiredInStall()
             : null;
 

@@ -32,7 +32,7 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
                 : YesNo.No,
             Arbiter = arbiter.Evidence(),
             Ping = reach.Evidence(),
-            Holds = local.AnyActive ? YesNo.Yes : YesNo.No,
+            Holds = local.AnyActive && !WarmStandby.NeedsNoGrant(running, local) ? YesNo.Yes : YesNo.No,
             SeenFullView = hasSeenAll ? YesNo.Yes : YesNo.No,
             Mode = running.Safety.Unprotected == UnprotectedTakeover.Veto ? UnprotectedMode.Veto
                 : UnprotectedMode.Classic,

@@ -22,4 +22,21 @@ internal static class WarmStandby
 
         return false;
     }
+
+    /// <summary>
+    /// Whether this node runs nothing that the arbiter's grant protects: without a virtual IP, a cloned HAProxy gets
+    /// no client, and stopping it would only delay a takeover. A watchdog resets a node that runs anything without
+    /// authority.
+    /// </summary>
+    public static bool NeedsNoGrant(RunningConfiguration running, LocalResourceSet local)
+    {
+        if (running.Safety is not { HasArbiter: true, Watchdog: null } || running.FencingEnabled) return false;
+        foreach (var resource in local.All)
+        {
+            if (resource.IsActive && (!resource.Definition.IsHaproxy || running.BelongsToOne(resource.Definition.Id)))
+                return false;
+        }
+
+        return true;
+    }
 }
