@@ -122,6 +122,47 @@ public sealed class IncidentAlertTests
     }
 
     [Fact]
+    public async Task RetryThatHasJustArrived_IsNotRepeated_WhenContactIsGained()
+    {
+        var (arrived, released) = (new TaskCompletionSource(), new TaskCompletionSource());
+        await using var pair = await StartAsync("--Webhooks:AttemptSeconds=120");
+        var id = await pair.AddAsync(WebhookFormat.Slack);
+        pair.Mock.Respond = _ =>
+        {
+            if (pair.Mock.Received.IsEmpty) return new(503);
+            if (arrived.TrySetResult()) released.Task.Wait(TimeSpan.FromMinutes(2));
+            return new(200);
+        };
+        pair.ShowIncidents(Incident("a"));
+        await Until.TrueAsync(() => arrived.Task.IsCompleted, "the retry arrives");
+
+        pair.ShowSenders(Running("s1"), Running("s2"));
+        var wait = pair.S1.Parts.GetRequiredService<SyncWait>();
+        await Until.TrueAsync(() => wait.Settled()?.AlertSenders is [_, _], "s1 gains contact");
+        released.SetResult();
+        await KnowsAsync(pair.S1, id, "a");
+        pair.ShowIncidents(Closed(Incident("a")));
+        await KnowsAsync(pair.S1, id, "a", isResolved: true);
+
+        Assert.Equal(["a/opened", "a/opened", "a/resolved"], pair.Ids);
+    }
+
+    [Theory]
+    [InlineData("s1", new[] { 0, 1, 2 })]
+    [InlineData("s2", new[] { 1, 0, 2 })]
+    [InlineData("s3", new[] { 1, 2, 0 })]
+    public void NodesThatAreAllFailing_TakeTurnsAfterAPartition_AndTheElectedOneIsFirst(string elected, int[] places)
+    {
+        ImmutableArray<string> nodes = ["s1", "s2", "s3"];
+        var cluster = Sample.Cluster() with
+        {
+            View = new("2.s1", "s1", nodes), AlertSenders = [.. nodes.Select(Running)],
+        };
+
+        Assert.Equal(places, nodes.Select(node => SenderElection.PlaceOf(cluster with { Node = node }, elected)));
+    }
+
+    [Fact]
     public async Task RetryThatHangs_IsCanceled_WhenAnotherNodeDelivers()
     {
         var (hanging, released) = (new TaskCompletionSource(), new TaskCompletionSource());

@@ -7,17 +7,18 @@ namespace Ha.Api.Alerts.Webhooks;
 internal sealed class DeliveryAttempts(
     WebhookRequest request, MailRequest mail, WebhookOptions options, TimeProvider clock)
 {
+    /// <param name="sending">Called when the connection is ready, just before the message leaves.</param>
     /// <exception cref="OperationCanceledException">The caller canceled the attempt.</exception>
     public async Task<AttemptResult> SendAsync(
-        WebhookRow webhook, string messageId, string body, CancellationToken cancel)
+        WebhookRow webhook, string messageId, string body, CancellationToken cancel, Action? sending = null)
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(options.AttemptSeconds), clock);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
         try
         {
             var response = webhook.Format == WebhookFormat.Mail
-                ? await mail.SendAsync(webhook.Url, messageId, body, limit.Token)
-                : await request.SendAsync(webhook, messageId, body, limit.Token);
+                ? await mail.SendAsync(webhook.Url, messageId, body, limit.Token, sending)
+                : await request.SendAsync(webhook, messageId, body, limit.Token, sending);
             return new(response, ErrorOf(response));
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException or IOException)

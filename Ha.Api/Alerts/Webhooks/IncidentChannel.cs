@@ -17,6 +17,7 @@ internal sealed class IncidentChannel(
     private volatile bool isReset;
     private volatile bool hasGainedContact;
     private CancellationTokenSource? doubtfulAttempt;
+    private long? sentAt;
     private SharedWebhook? settings;
     private DateTimeOffset lastSuccess;
     private long lastAttempt;
@@ -25,6 +26,8 @@ internal sealed class IncidentChannel(
 
     public bool IsFailing => retries.IsFailing;
 
+    private TimeSpan ResponseTime => TimeSpan.FromSeconds(options.AttemptSeconds) / 5;
+
     /// <summary>Retries everything that is due at the next step, including dead letters.</summary>
     public void Reset() => isReset = true;
 
@@ -32,7 +35,13 @@ internal sealed class IncidentChannel(
     public void OnContactGained()
     {
         hasGainedContact = true;
-        CancelDoubtfulAttempt();
+        lock (gate)
+        {
+            // A request that has just left is probably answered soon. Without that answer it would be repeated.
+            var left = sentAt is { } at ? ResponseTime - clock.GetElapsedTime(at) : TimeSpan.Zero;
+            if (left > TimeSpan.Zero) doubtfulAttempt?.CancelAfter(left);
+            else CancelDoubtfulAttempt();
+        }
     }
 
     /// <summary>Makes at most one attempt. Returns true if it succeeded. Steps must not overlap.</summary>
@@ -46,7 +55,8 @@ internal sealed class IncidentChannel(
 
         var queued = due is not null && alerts.IsLocalSender(receiver, label) ? WithoutDeadLetters(due) : [];
         await ListAsync(receiver, queued, cancel);
-        if (settled is null || queued is not [var next, ..] || clock.GetElapsedTime(lastAttempt) < retries.Wait)
+        if (settled is null || queued is not [var next, ..] || clock.GetElapsedTime(lastAttempt) < retries.Wait
+            || !sync.HasTurn(SenderElection.PlaceOf(settled, alerts.SenderOf(receiver, label))))
             return false;
         var message = (await alerts.RenderAsync(receiver, [next], cancel))[0];
         var startedAt = clock.GetTimestamp();
@@ -92,12 +102,12 @@ internal sealed class IncidentChannel(
         WebhookRow receiver, OutgoingMessage message, bool isIsolated, CancellationToken cancel)
     {
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        lock (gate) doubtfulAttempt = isIsolated || retries.Failures > 0 ? attempt : null;
+        lock (gate) (doubtfulAttempt, sentAt) = (isIsolated || retries.Failures > 0 ? attempt : null, null);
         ledger.Received += CancelIfAnotherNodeDelivered;
         try
         {
             return sync.Settled() is null ? null
-                : await attempts.SendAsync(receiver, message.Id, message.Body, attempt.Token);
+                : await attempts.SendAsync(receiver, message.Id, message.Body, attempt.Token, NoteSending);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -107,6 +117,11 @@ internal sealed class IncidentChannel(
         {
             ledger.Received -= CancelIfAnotherNodeDelivered;
             lock (gate) doubtfulAttempt = null;
+        }
+
+        void NoteSending()
+        {
+            lock (gate) sentAt = clock.GetTimestamp();
         }
 
         // While all nodes are failing, all retry, and all would succeed when the network returns.

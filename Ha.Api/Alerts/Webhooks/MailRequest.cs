@@ -20,7 +20,8 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
     private const int MaxReply = 300;
 
     /// <exception cref="MailException">The attempt failed without a reply code.</exception>
-    public async Task<WebhookResponse> SendAsync(string to, string messageId, string text, CancellationToken cancel)
+    public async Task<WebhookResponse> SendAsync(
+        string to, string messageId, string text, CancellationToken cancel, Action? sending = null)
     {
         var shared = settings.MailServer;
         var server = shared ?? options.NodeMailServer() ?? throw new MailException(
@@ -37,6 +38,7 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
             await ConnectAsync(client, server, guarded, cancel);
             if (server is { User: { } user, Password: { } password })
                 await client.AuthenticateAsync(user, password, cancel);
+            sending?.Invoke();
             var reply = await client.SendAsync(message, cancel);
             // The server has the message, so a failed QUIT must not cause a retry.
             await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

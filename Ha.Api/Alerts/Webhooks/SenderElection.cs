@@ -28,6 +28,11 @@ internal static class SenderElection
         Running(cluster).MinBy(sender => (sender.Failing.Contains(receiver!), sender.Node != substitute,
             sender.Node != cluster.View?.Coordinator))?.Node ?? cluster.View?.Coordinator;
 
+    /// <summary>How many nodes try before the local one when all are failing. The elected sender is first.</summary>
+    public static int PlaceOf(ClusterSnapshot cluster, string? elected) => cluster.Node == elected ? 0
+        : 1 + Running(cluster).Count(sender =>
+            sender.Node != elected && string.CompareOrdinal(sender.Node, cluster.Node) < 0);
+
     /// <summary>The members whose ha-api is running.</summary>
     public static IEnumerable<AlertSender> Running(ClusterSnapshot cluster) => cluster.AlertSenders.Where(
         sender => sender.IsRunning && cluster.View?.Members.Contains(sender.Node) == true);

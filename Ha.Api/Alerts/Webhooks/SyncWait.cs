@@ -41,6 +41,16 @@ internal sealed class SyncWait(AgentClient agent, WebhookOptions options, TimePr
         }
     }
 
+    /// <summary>
+    /// Whether the nodes before this one have had their turn after the last wait. It ends on all nodes at once, and
+    /// their attempts would all succeed.
+    /// </summary>
+    public bool HasTurn(int place)
+    {
+        var length = TimeSpan.FromMilliseconds(options.SyncWaitMs) * (1 + (place / 2.0));
+        lock (gate) return period?.IsOver(clock.GetElapsedTime(createdAt), length) == true;
+    }
+
     /// <summary>Returns when the current wait is over, or at once without a live agent.</summary>
     public async Task WaitAsync(CancellationToken cancel)
     {

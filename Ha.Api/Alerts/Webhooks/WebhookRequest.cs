@@ -59,10 +59,11 @@ internal sealed class WebhookRequest : IDisposable
 
     /// <exception cref="HttpRequestException">There was no response.</exception>
     public async Task<WebhookResponse> SendAsync(
-        WebhookRow webhook, string messageId, string body, CancellationToken cancel)
+        WebhookRow webhook, string messageId, string body, CancellationToken cancel, Action? sending = null)
     {
         var service = AlertService.Of(webhook.Format);
         using var request = service?.Request(webhook, body) ?? Signed(webhook, messageId, body);
+        if (sending is not null) request.Content = new AnnouncedContent(request.Content!, sending);
         using var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
         var wait = response.Headers.RetryAfter;
         var reply = new WebhookResponse((int)response.StatusCode, wait?.Delta ?? (wait?.Date - clock.GetUtcNow()));
