@@ -46,8 +46,9 @@ internal sealed class WitnessHost(string path)
 
             directory.Write(cluster, new(name, DateTimeOffset.UtcNow) { Code = code.ToString() });
         });
+        var command = path == WitnessDirectory.DefaultPath ? Program : $"{Program} --witness-dir {path}";
         Console.Out.WriteLine($"This machine is ready to be the witness of {name}. "
-            + (isUnit ? $"Both nodes must reach its UDP port {WitnessSetup.Port}." : $"Run {Program}."));
+            + (isUnit ? $"Both nodes must reach its UDP port {WitnessSetup.Port}." : $"Run '{command}'."));
         return ExitCode.Done;
     }
 
