@@ -3,6 +3,7 @@ using Ha.Agent.LoadBalancing;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Loop;
 using Ha.Agent.Resources.Agents;
 using Ha.Core.Contracts;
 
@@ -20,7 +21,8 @@ internal sealed class ProbeFeature : Feature
         var stoppedUnits = new StoppedUnits(haproxy.Systemd);
         var firstFrontend = new FirstFrontend(agent.Paths.StateDirectory);
         var ports = new PortSearch(haproxy.NewClientRequests(), new ResourceProcesses(agent.Environment).Owns);
-        var sources = new ServiceSources(haproxy.Instances.Status, id => haproxy.TurnOf(id) == HaproxyTurn.Serves,
+        var sources = new ServiceSources(() => haproxy.Instances.PeriodicStatus(LoopClocks.Monotonic),
+            id => haproxy.TurnOf(id) == HaproxyTurn.Serves,
             (cluster, haproxies) =>
             [
                 .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),

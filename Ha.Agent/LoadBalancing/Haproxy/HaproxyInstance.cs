@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -14,6 +15,7 @@ internal sealed class HaproxyInstance : IDisposable
     private readonly HaproxyHost host;
     private readonly HaproxyFileWatch files;
     private readonly HaproxyMonitor monitor;
+    private readonly PeriodicProcessSearch periodicSearch = new();
     private readonly Thread thread;
 
     /// <summary>Starts its thread, on the calling thread's network.</summary>
@@ -54,10 +56,15 @@ internal sealed class HaproxyInstance : IDisposable
         !IsRunning ? null : monitor.IsBusy ? "HAProxy is busy" : host.Control(Settings).FindUsedUp()?.Text;
 
     /// <summary>Blocks for at most the check timeout, and briefly for old workers.</summary>
-    public HaproxyStatus Status()
+    public HaproxyStatus Status() => Status(static (_, of) => HaproxyProcesses.Find(of));
+
+    /// <summary>The same for one polling thread. It notices unexpected processes some seconds later.</summary>
+    public HaproxyStatus PeriodicStatus(MonotonicTime now) => Status((run, of) => periodicSearch.Find(run, of, now));
+
+    private HaproxyStatus Status(Func<ProcessRun, HaproxySettings, HaproxyProcesses> findProcesses)
     {
         var (run, of, check, loaded) = State.Current;
-        using var found = HaproxyProcesses.Find(of);
+        using var found = findProcesses(run, of);
         var master = found.Master;
         var status = new HaproxyStatus
         {

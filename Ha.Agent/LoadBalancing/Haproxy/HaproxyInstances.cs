@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -72,9 +73,12 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
         instance?.Overrides.Want(effect.Intents);
     }
 
-    public ImmutableArray<HaproxyStatus> Status()
+    public ImmutableArray<HaproxyStatus> Status() => [.. All.Select(static instance => instance.Status())];
+
+    /// <summary>The status for the agent's own monitoring and for the statistics. For one thread.</summary>
+    public ImmutableArray<HaproxyStatus> PeriodicStatus(MonotonicTime now)
     {
-        ImmutableArray<HaproxyStatus> statuses = [.. All.Select(static instance => instance.Status())];
+        ImmutableArray<HaproxyStatus> statuses = [.. All.Select(instance => instance.PeriodicStatus(now))];
         Counters.Offer(statuses);
         return statuses;
     }

@@ -15,7 +15,7 @@ public sealed class CounterTapTests
         Assert.Empty(await bench.Instances.Counters.ReadAsync(TimeSpan.Zero, CancellationToken.None));
 
         var reading = bench.Instances.Counters.ReadAsync(HaproxyBench.Limit, CancellationToken.None);
-        bench.Status();
+        bench.PeriodicStatus();
 
         var backend = Assert.Single(Assert.Single(await reading).Backends);
         Assert.Equal([1, 1], backend.Total.Counts.Take(2));

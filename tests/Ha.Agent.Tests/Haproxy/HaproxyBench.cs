@@ -9,6 +9,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Haproxy;
 
@@ -121,6 +122,10 @@ internal sealed class HaproxyBench : IDisposable
     public string? Reload() => host.Run(() => instances.Reload(Id));
 
     public HaproxyStatus Status() => Assert.Single(host.Run(() => instances.Status()));
+
+    /// <param name="time">On a clock that the test advances.</param>
+    public HaproxyStatus PeriodicStatus(TimeSpan time = default) =>
+        Assert.Single(host.Run(() => instances.PeriodicStatus(default(MonotonicTime) + time)));
 
     /// <summary>Its worker's process. On a busy machine it answers in time only when it is asked again.</summary>
     public int FindWorker()

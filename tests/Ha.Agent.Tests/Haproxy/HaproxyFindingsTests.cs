@@ -16,20 +16,49 @@ public sealed class HaproxyFindingsTests : IDisposable
     public void SecondInstanceOnTheSameFiles_IsAFinding_UntilItEnds()
     {
         Start();
-        var other = bench.Settings with { Socket = bench.File("other.sock") };
-        try
-        {
-            bench.Host.Run(() => new ProgramRun(null, null).Run(
-                new ProgramCall(OperationKind.Start, HaproxyBench.Limit, static _ => { }), other.Binary,
-                ["-D", "-W", "-S", other.Socket, .. other.ConfigArguments], [], "start"));
-            AwaitKinds(ServiceFinding.SecondInstance);
-        }
-        finally
-        {
-            HaproxyProcesses.Kill(other, HaproxyBench.Limit);
-        }
+
+        WithUnmanagedInstance(() => AwaitKinds(ServiceFinding.SecondInstance));
 
         AwaitKinds();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void PeriodicStatus_FindsAnUnmanagedInstanceAfterItsPause_AndItsEndAtOnce(bool isRunning)
+    {
+        Start();
+        if (!isRunning) Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Stop).Outcome);
+        var pause = PeriodicProcessSearch.Pause;
+        Assert.Equal((isRunning, false), At(TimeSpan.Zero));
+
+        WithUnmanagedInstance(() =>
+        {
+            Assert.Equal((isRunning, false), At(pause / 2));
+            Assert.Equal((isRunning, true), At(pause));
+            Assert.Equal((isRunning, true), At(pause));
+        });
+
+        Assert.Equal((isRunning, false), At(pause));
+
+        (bool IsRunning, bool HasUnmanaged) At(TimeSpan time)
+        {
+            var status = bench.PeriodicStatus(time);
+            return (status.IsRunning, status.ForeignPid is not null);
+        }
+    }
+
+    [Fact]
+    public void PeriodicStatus_FollowsAStopAndAStart_DuringItsPause()
+    {
+        Start();
+        Assert.True(bench.PeriodicStatus().IsRunning);
+
+        Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Stop).Outcome);
+        Assert.False(bench.PeriodicStatus().IsRunning);
+
+        Start();
+        Assert.True(bench.PeriodicStatus().IsRunning);
     }
 
     [Fact]
@@ -54,6 +83,22 @@ public sealed class HaproxyFindingsTests : IDisposable
     private static void Install(string source, string target) => Assert.Equal(0, new ProgramRun(null, null).Run(
         new ProgramCall(OperationKind.Start, HaproxyBench.Limit, static _ => { }), "/usr/bin/install",
         [source, target], [], "install").Code);
+
+    private void WithUnmanagedInstance(Action check)
+    {
+        var other = bench.Settings with { Socket = bench.File("other.sock") };
+        try
+        {
+            bench.Host.Run(() => new ProgramRun(null, null).Run(
+                new ProgramCall(OperationKind.Start, HaproxyBench.Limit, static _ => { }), other.Binary,
+                ["-D", "-W", "-S", other.Socket, .. other.ConfigArguments], [], "start"));
+            check();
+        }
+        finally
+        {
+            HaproxyProcesses.Kill(other, HaproxyBench.Limit);
+        }
+    }
 
     private void Start()
     {
