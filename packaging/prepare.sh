@@ -122,8 +122,9 @@ sources_of() {
 
 # publish_programs [OPTION...] : all programs and ha-lab for the JIT compiler, in artifacts/publish.
 publish_programs() {
+    local files="packaging/systemd packaging/examples"
     unless_current "$root/artifacts/publish/stamp" \
-        "$(sources_of Ha.Witness Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation) packaging/systemd packaging/examples" \
+        "$(sources_of Ha.Agent/Witness Ha.Api Ha.Web tests/Ha.Lab tests/Ha.Simulation) $files" \
         "building the programs" compile publish "$root/tests/Ha.Lab/programs.slnf" -c Release -p:Analyze=false "$@"
 }
 
@@ -137,7 +138,7 @@ publish_native() {
     for name in "$@"; do
         case "$name" in
         ha-agent) need_packages gcc zlib1g-dev && publish_one Ha.Agent "$name" ;;
-        ha-witness) need_packages gcc zlib1g-dev && publish_one Ha.Witness "$name" ;;
+        ha-witness) need_packages gcc zlib1g-dev && publish_one Ha.Agent/Witness "$name" ;;
         ha-api) publish_one Ha.Api "$name" "${precompiled[@]}" "${bundled[@]}" ;;
         ha-web) publish_one Ha.Web "$name" "${precompiled[@]}" "${bundled[@]}" ;;
         ha-lab) publish_one tests/Ha.Lab "$name" "${precompiled[@]}" ;;

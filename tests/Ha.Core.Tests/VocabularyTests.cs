@@ -5,7 +5,7 @@ namespace Ha.Core.Tests;
 /// <summary>The manual, messages and comments avoid words that an operator would not search for.</summary>
 public sealed partial class VocabularyTests
 {
-    private static readonly string[] Products = ["Ha.Core", "Ha.Agent", "Ha.Witness", "Ha.Api", "Ha.Web"];
+    private static readonly string[] Products = ["Ha.Core", "Ha.Agent", "Ha.Api", "Ha.Web"];
 
     [Fact]
     public void Documentation_HasNoDialectWords() => Assert.Empty(Find(
