@@ -110,7 +110,6 @@ internal sealed class AgentDaemon : IDisposable
         reports.Log(LogLevel.Info, $"Configuration validated. Starting HaAppliance {Version} on {agent.Node}, " +
             $"generation {agent.Identity.Generation}");
         reports.Log(LogLevel.Info, $"Heap limit: {MemoryCeiling.Mebibytes} MiB");
-        ProgramImage.ReleaseConstants();
         if (agent.Settings.Realtime)
         {
             reports.Warn(RealTime.PreferThreads());
