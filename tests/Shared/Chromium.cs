@@ -19,10 +19,13 @@ internal static class Chromium
             ],
         });
 
-    /// <summary>Polls, because <c>WaitForURLAsync</c> can miss a navigation that happens while it subscribes.</summary>
+    /// <summary>
+    /// Polls. <c>WaitForURLAsync</c> and <c>WaitForLoadStateAsync</c> check the state and then subscribe, so they miss
+    /// an event that arrives in between.
+    /// </summary>
     public static async Task AssertUrlAsync(this IPage page, string pattern)
     {
         await Assertions.Expect(page).ToHaveURLAsync(new Regex(pattern, RegexOptions.None, Regex.InfiniteMatchTimeout));
-        await page.WaitForLoadStateAsync();
+        await page.WaitForFunctionAsync("() => document.readyState === 'complete'");
     }
 }
