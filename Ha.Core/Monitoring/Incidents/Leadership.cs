@@ -18,7 +18,7 @@ internal sealed class Leadership(string localNode)
     private readonly Dictionary<string, long> trackers = [];
     private List<(string Name, long Generation)> members = [];
     private Period settling;
-    private DateTimeOffset? reliableFrom;
+    private Period? learning;
     private Period? term;
 
     /// <summary>The leading node; null until this node has joined.</summary>
@@ -37,13 +37,13 @@ internal sealed class Leadership(string localNode)
     public void Add(NodeTimeline timeline) => trackers[timeline.Node] = timeline.Generation;
 
     /// <summary>This node has stalled or its clock was set back, and it knows nothing about that time.</summary>
-    public void Stall() => (reliableFrom, term, members) = (null, null, []);
+    public void Stall() => (learning, term, members) = (null, null, []);
 
     public void Observe(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {
         // A stalled agent observes nothing, so another node must vouch that its clients were served.
         List<(string Name, long Generation)> current = [.. cluster.Nodes
-            .Where(node => view.Members.Contains(node.Name) && node is { HostRespondedAt: null, SilentSince: null })
+            .Where(node => view.Members.Contains(node.Name) && !IsStalled(node))
             .OrderBy(node => node.Name != view.Coordinator).Select(static node => (node.Name, node.Generation))];
         if (current.Except(members).Any(member => member.Name != localNode))
         {
@@ -53,15 +53,15 @@ internal sealed class Leadership(string localNode)
 
         members = current;
         IsSettling = settling.Contains(now);
-        // A node that has just joined others lacks their reports and probe results.
-        reliableFrom ??= members.Count > 1 ? now + Exchange : now;
+        var reliableFrom = ReliableFrom(cluster, now);
         var previous = cluster.Nodes.FirstOrDefault(node => node.Name == Leader);
-        Leader = IsSettling ? view.Coordinator : members.Find(member =>
+        var followsCoordinator = IsSettling && members.Exists(member => member.Name == view.Coordinator);
+        Leader = followsCoordinator ? view.Coordinator : members.Find(member =>
             member.Name == localNode || trackers.GetValueOrDefault(member.Name, -1) == member.Generation).Name;
         if (Leader == localNode)
         {
-            var from = Period.Later(reliableFrom.Value, Period.Earlier(previous?.LastHeardAt ?? now, now) - Overlap);
-            term = new(term?.From ?? from, now);
+            var from = Period.Later(reliableFrom, Period.Earlier(previous?.LastHeardAt ?? now, now) - Overlap);
+            term = new(Period.Earlier(term?.From ?? from, from), now);
         }
         else if (now - term?.To > Overlap + Exchange)
         {
@@ -69,5 +69,18 @@ internal sealed class Leadership(string localNode)
         }
 
         VouchesFrom = term?.From;
+    }
+
+    private static bool IsStalled(NodeSnapshot node) => node is not { HostRespondedAt: null, SilentSince: null };
+
+    // A node that has just joined others lacks their reports and probe results. But from the last heartbeat of a peer
+    // that stalls, it has the only evidence.
+    private DateTimeOffset ReliableFrom(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        var (from, to) = learning ?? new(now, members.Count > 1 ? now + Exchange : now);
+        if (cluster.Nodes.FirstOrDefault(IsStalled)?.LastHeardAt is { } heard)
+            to = Period.Earlier(to, Period.Later(from, heard));
+        learning = new(from, to);
+        return to;
     }
 }

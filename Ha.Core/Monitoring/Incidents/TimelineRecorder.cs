@@ -97,7 +97,7 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
         }
 
         if (vouchesFrom is not { } from || from > now) return;
-        if (led is [.., var last] && last.To >= from) led[^1] = last with { To = now };
+        if (led is [.., var last] && last.To >= from) led[^1] = new(Period.Earlier(last.From, from), now);
         else led.Add(new(from, now));
     }
 

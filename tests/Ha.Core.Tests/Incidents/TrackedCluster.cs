@@ -27,12 +27,12 @@ internal sealed class TrackedCluster
     {
     }
 
-    public TrackedCluster(ScenarioCluster cluster)
+    public TrackedCluster(ScenarioCluster cluster, double age = 10)
     {
         Cluster = cluster;
         cluster.PingNodes = ["gateway"];
         foreach (var name in Cluster.Names) Start(name);
-        Run(10);
+        Run(age);
         ClientOutages.Clear();
     }
 
