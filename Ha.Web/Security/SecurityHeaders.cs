@@ -15,7 +15,7 @@ internal static class SecurityHeaders
     {
         var headers = context.Response.Headers;
         var others = context.RequestServices.GetRequiredService<OtherDashboards>().Of(context.Request);
-        headers.ContentSecurityPolicy = string.Join(' ', [ContentSecurityPolicy, .. others]);
+        headers.ContentSecurityPolicy = string.Join(' ', [ContentSecurityPolicy, .. others, .. RefreshSockets(app)]);
         headers.XContentTypeOptions = "nosniff";
         headers.XFrameOptions = "DENY";
         headers["Referrer-Policy"] = "no-referrer";
@@ -31,4 +31,8 @@ internal static class SecurityHeaders
 
         return next(context);
     });
+
+    // dotnet watch refreshes the page through these.
+    private static string[] RefreshSockets(WebApplication app) => app.Environment.IsDevelopment()
+        ? app.Configuration["AUTO_RELOAD_WS_ENDPOINT"]?.Split(',') ?? [] : [];
 }
