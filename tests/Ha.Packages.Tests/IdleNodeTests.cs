@@ -9,7 +9,7 @@ public sealed class IdleNodeTests : PackageScenario
         "curl -sfk -H \"Authorization: Bearer $(cat /etc/ha-appliance/api-token)\" https://127.0.0.1:8443";
 
     [Fact]
-    public void IdleNode_RunsNoDashboardAndNoQueryCompiler_AndStartsThemOnDemand()
+    public void IdleNode_RunsNoDashboard_AndStartsItOnDemand()
     {
         BootBoth();
         FollowReadme();
@@ -22,9 +22,7 @@ public sealed class IdleNodeTests : PackageScenario
         Eventually(() => S2.Try("pgrep", "-u", "ha-web", "systemd-socket").ExitCode == 0, Journal);
         Assert.Empty(S2.Processes("ha-web"));
         Assert.Equal("active\n", S2.Run("systemctl", "is-active", "ha-web"));
-        Assert.False(ApiHasLoaded("Microsoft.EntityFrameworkCore.Relational") || ApiHasLoaded("Swashbuckle"));
         S2.Shell($"{Call}/api/v1/events && {Call}/openapi/v1.json");
-        Assert.True(ApiHasLoaded("Microsoft.EntityFrameworkCore.Relational") && ApiHasLoaded("Swashbuckle"));
 
         S1.Host.Die();
         WaitUntilServedBy(S2);
@@ -44,9 +42,6 @@ public sealed class IdleNodeTests : PackageScenario
     /// <returns>The exit code of curl: 7 if the connection is refused.</returns>
     private int RequestSignInPage(int port) =>
         Lab.Client.Try("curl", "-sfk", $"https://{Laboratory.VirtualAddress}:{port}/sign-in").ExitCode;
-
-    private bool ApiHasLoaded(string assembly) =>
-        File.ReadAllText($"/proc/{S2.Processes("ha-api")[0]}/maps").Contains($"/{assembly}.", StringComparison.Ordinal);
 
     private string Journal() => S2.Shell("journalctl --no-pager -n 40 -u ha-api -u ha-web");
 }

@@ -31,8 +31,7 @@ internal static class InstalledBenchmark
         foreach (var contestant in all) contestant.ColdStart();
         LabClock.Pause(WarmUp);
         var (first, second) = (ServerOf(ours, ours.Lab.S1), ServerOf(ours, ours.Lab.S2));
-        List<Meter> meters = [.. InstalledFootprint.Programs.Select(
-            program => new Meter(ours.Software.Name, $"idle, {program.What}", first, program.Processes))];
+        var meters = MetersOf(first, "idle");
         meters.Insert(1, meters[0] with
         {
             Software = keepalived.Software.Name, Server = ServerOf(keepalived, keepalived.Lab.S1),
@@ -40,12 +39,7 @@ internal static class InstalledBenchmark
         });
         MeasureCost(meters, runs, idle, results);
         var (active, standby) = (new InstalledFootprint(first, results), new InstalledFootprint(second, results));
-        using (active.OpenDashboard())
-        {
-            LabClock.Pause(WarmUp / 3);
-            MeasureCost([meters[^1] with { What = "all programs with an open dashboard" }], runs, idle / 2, results);
-        }
-
+        using var receiver = standby.AddReceiver();
         for (var run = 0; run < runs; run++) active.MeasureApiStart();
         using var quick = new Contestant(new InstalledKeepalived(isQuick: true), TimerProfile.Setup, Pace);
         for (var run = 0; run < runs; run++)
@@ -58,6 +52,17 @@ internal static class InstalledBenchmark
             foreach (var contestant in all) MeasureMoves(contestant, results);
         }
 
+        LabClock.WaitUntil(() => receiver.Messages.Any(message => message.Sender == second.Host.Name), WarmUp,
+            static () => "the node that took over has sent no alert");
+        using (standby.OpenDashboard())
+        {
+            LabClock.Pause(WarmUp / 3);
+            MeasureCost([meters[^1] with { What = "used, all programs with an open dashboard", Server = second }],
+                runs, idle / 2, results);
+        }
+
+        standby.MakeDashboardIdle();
+        MeasureCost(MetersOf(second, "used"), runs, idle / 2, results);
         for (var run = 0; run < runs; run++)
         {
             // The third pause within the deadtime would suspend early takeover.
@@ -127,6 +132,9 @@ internal static class InstalledBenchmark
         Add("switchover: new connections that failed", switchover.Failed);
         Add("switchover: longest wait, ms", switchover.LongestMs);
     }
+
+    private static List<Meter> MetersOf(Server server, string state) => [.. InstalledFootprint.Programs.Select(
+        program => new Meter(HaApplianceSoftware.Product, $"{state}, {program.What}", server, program.Processes))];
 
     private static Server ServerOf(Contestant contestant, LabNode node) =>
         ((InstalledSoftware)contestant.Software).On(node);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 
 namespace Ha.Lab.Benchmarks;
@@ -34,6 +35,16 @@ internal sealed class InstalledFootprint(Server server, Results results)
         }, WaitTimeout, static () => "ha-api did not respond");
         results.Add("ha-api: CPU time until its first response, s", Product,
             ProcessCost.Of(server.Processes("ha-api")).ProcessorNanoseconds / 1e9);
+    }
+
+    /// <summary>Adds a receiver of alerts on the client.</summary>
+    internal WebhookReceiver AddReceiver()
+    {
+        var client = server.Host.Lab.Client;
+        var receiver = new WebhookReceiver(client);
+        client.Run("curl", "-sfk", "--oauth2-bearer", Token, $"https://{server.Host.Address}:8443/api/v1/webhooks",
+            "--json", $$"""{"url":"{{receiver.Url}}","format":"slack"}""");
+        return receiver;
     }
 
     /// <summary>Makes the dashboard idle without waiting for its timeout.</summary>
