@@ -57,21 +57,21 @@ need_dotnet
 if [ "${1:-}" = components ]; then
     need_packages chromium-headless-shell iproute2
     step "building the tests" compile build "$root/HaAppliance.sln" -c Release
-    for project in Ha.Agent.Tests Ha.Api.Tests Ha.Web.Tests; do
-        dotnet test "$root/artifacts/bin/$project/release/$project.dll" --nologo --logger "console;verbosity=detailed" \
-            --filter "Category=Benchmark${2:+&FullyQualifiedName~$2}"
-    done
-    exit
+    assemblies=()
+    for project in Ha.{Agent,Api,Web}.Tests; do assemblies+=("$root/artifacts/bin/$project/release/$project.dll"); done
+    exec dotnet test "${assemblies[@]}" --nologo --settings "$root/tests/all.runsettings" \
+        --logger "console;verbosity=detailed" --filter "Category=Benchmark${2:+&FullyQualifiedName~$2}"
 fi
 case "${1:-}" in
 load-balancer | change | throughput | reloads | scale | request-log) tools=(curl lego openssl pebble wrk) ;;
+installed | loss | witness) tools=(keepalived psmisc) ;;
 routed | cloud) tools=(bird2) ;;
 *) tools=(cluster-glue fence-agents heartbeat ipmitool keepalived openipmi psmisc python3 resource-agents rt-tests) ;;
 esac
-need_packages haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux "${tools[@]}"
+need_packages "${lab_packages[@]}" "${tools[@]}"
 use_native_lab
 if [[ "${1:-}" =~ ^(installed|loss|witness|routed|cloud|load-balancer|request-log)$ ]]; then
-    need_packages ca-certificates chromium-headless-shell curl systemd
+    need_packages "${server_packages[@]}" chromium-headless-shell
     PACKAGE_COMPRESSION=none step "building the package" "$root/package.sh" --deb
 fi
 exec dotnet "$lab" bench "$@"

@@ -63,7 +63,7 @@ if [ "$cluster" != --classic ]; then options+=(--warm); fi
 
 need_root
 need_dotnet
-need_packages haproxy iproute2 nftables iputils-ping iputils-arping procps util-linux
+need_packages "${lab_packages[@]}"
 if [ -n "$native" ]; then use_native_lab; else publish_programs; fi
 echo "[$(elapsed)] starting the cluster"
 exec dotnet "$lab" up "${options[@]}"

@@ -2,6 +2,12 @@
 # The script that sources it sets $root to the repository root.
 # shellcheck shell=bash disable=SC2154,SC2034
 
+# What every cluster of the lab needs.
+lab_packages=(haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux)
+# What its systemd hosts need too. They reach no mirror, so this includes all that the package recommends.
+read -ra server_packages <<<"ca-certificates curl systemd $(sed -n 's/,//g; s/^Recommends://p' \
+    "$root/packaging/debian/control")"
+
 need_root() {
     if [ "$(id -u)" -ne 0 ]; then
         echo "$0: must be run as root, to install packages and create namespaces, addresses and mounts" >&2
@@ -54,6 +60,10 @@ show_progress() {
 # need_packages NAME... : installs the Debian packages that are missing; retries once.
 need_packages() {
     local missing=() name
+    if [ $# -gt 0 ] && ! command -v apt-get >/dev/null; then
+        echo "$0: needs Debian's packages, but apt-get was not found; use 'docker compose up' or 'dotnet test'" >&2
+        exit 2
+    fi
     for name in "$@"; do
         if [ "$(dpkg-query -W -f='${db:Status-Status}' "$name" 2>/dev/null)" != installed ]; then
             missing+=("$name")
@@ -67,9 +77,16 @@ need_packages() {
     step "installing Debian packages" install_packages "${missing[@]}" || exit 1
 }
 
+# install_packages NAME... : their daemons are neither started nor enabled.
 install_packages() {
+    local name commands=$root/artifacts/no-daemons
+    mkdir -p "$commands"
+    for name in deb-systemd-helper deb-systemd-invoke invoke-rc.d update-rc.d; do
+        ln -sf "$root/packaging/no-daemons" "$commands/$name"
+    done
     for _ in 1 2; do
-        if apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"; then
+        if apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+            -o DPkg::Path="$commands:/usr/sbin:/usr/bin:/sbin:/bin" "$@"; then
             return
         fi
     done
@@ -90,6 +107,12 @@ runtime_identifier() {
 # compile ARGUMENT... : dotnet, with settings under which the C# compiler needs less CPU time.
 compile() {
     DOTNET_TieredPGO=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=0x8000000 dotnet "$@"
+}
+
+# run_tests LIMIT PROJECT FILTER [OPTION...] : tests of the release build. It fails if the filter matches none.
+run_tests() {
+    timeout --kill-after=30s "$1" dotnet test "$root/artifacts/bin/$2/release/$2.dll" --nologo \
+        --settings "$root/tests/all.runsettings" --filter "${@:3}"
 }
 
 # unless_current STAMP SOURCES LABEL COMMAND... : runs a step, unless none of the directories in SOURCES (separated by
