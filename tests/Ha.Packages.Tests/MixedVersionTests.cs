@@ -13,6 +13,8 @@ public sealed class MixedVersionTests : PackageScenario
     [Theory]
     [InlineData(Release.FirstPackaged, "s1")]
     [InlineData(Release.FirstPackaged, "s2")]
+    [InlineData(Release.FirstWithServices, "s1")]
+    [InlineData(Release.FirstWithServices, "s2")]
     [InlineData(Release.Previous, "s1")]
     [InlineData(Release.Previous, "s2")]
     public void EachVersionCommandsReplicatesAndTakesOver_AndTheUpgradeInterruptsNothing(
@@ -22,7 +24,7 @@ public sealed class MixedVersionTests : PackageScenario
         BootBoth();
         Parallel.Invoke(() => Release.InstallPackageOn(old, commit), () => current.Install());
         Assert.NotEqual(current.Run("sha256sum", Agent), old.Run("sha256sum", Agent));
-        if (old == S1 || commit == Release.Previous) SetUpAsTheReadmeSays();
+        if (old == S1 || commit != Release.FirstPackaged) SetUpAsTheReadmeSays();
         else InviteToReleasedCluster();
         WaitUntilServedBy(S1);
         WaitUntilBothAreOnline();

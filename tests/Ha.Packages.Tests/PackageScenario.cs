@@ -114,7 +114,7 @@ public abstract class PackageScenario : IDisposable
 
     protected void WaitForDashboards()
     {
-        foreach (var node in Lab.Nodes)
+        foreach (var node in (LabNode[])[Lab.S1, Lab.S2])
         {
             SiteResponse.WaitFor(Lab, $"https://{node.Address}:8443/health/ready", static _ => true, "--insecure");
             SiteResponse.WaitFor(Lab, $"https://{node.Address}:8080/sign-in", static _ => true, "--insecure");

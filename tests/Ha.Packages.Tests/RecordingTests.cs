@@ -10,16 +10,18 @@ using Xunit.Abstractions;
 namespace Ha.Packages.Tests;
 
 /// <summary>
-/// Uses every feature that stores or sends something. The files of s1 and the messages between the nodes go to
-/// artifacts/recording, which a release copies into tests/releases. With <c>HA_RECORD_RELEASE=COMMIT</c>, the package
-/// of that commit is installed instead of this build's.
+/// Uses every feature that stores or sends something. The files of s1 and the witness, and the messages between the
+/// nodes, go to artifacts/recording, which a release copies into tests/releases. With <c>HA_RECORD_RELEASE=COMMIT</c>,
+/// the package of that commit is installed instead of this build's.
 /// </summary>
-public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
+public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(nodes: 3)
 {
     private const string Api = """
         api() { curl -sk --fail-with-body --oauth2-bearer "$(cat /etc/ha-appliance/api-token)" \
             -X "$1" ${3:+--json "$3"} "https://127.0.0.1:8443/api/v1/$2"; echo; }
         """;
+
+    private Server Witness => field ??= new(Lab.Nodes[2]);
 
     [Fact]
     public void EveryFeatureIsUsed_TheNodesSendEveryDeclaredTopicAndNoOther()
@@ -31,6 +33,8 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
             AddUsersAndReceivers();
             AddServices();
             CauseIncidents();
+            AddServicesWithEveryField();
+            AddWitness();
             // An API without state makes its peer send every record.
             Run(S2, "systemctl stop ha-api; rm -r /var/lib/ha-api/api; systemctl start ha-api");
             Eventually(() => Lacking(capture).Count == 0, () => "no content: " + string.Join(", ", Lacking(capture)));
@@ -47,7 +51,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
 
     private PeerMessageCapture SetUpAndCapture()
     {
-        Parallel.ForEach(Both, static server =>
+        Parallel.ForEach([.. Both, Witness], static server =>
         {
             server.Boot();
             if (Environment.GetEnvironmentVariable("HA_RECORD_RELEASE") is { Length: > 0 } commit)
@@ -96,6 +100,42 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
         Run(S1, "ha-agent service set shop --host other.example.test --wait");
         Eventually(() => !S1.Snapshot()!.ServiceFindings.IsEmpty, S1.StatusText);
         Run(S1, "ha-agent service set shop --host shop.example.test --wait");
+    }
+
+    private void AddServicesWithEveryField()
+    {
+        var services = JsonNode.Parse(File.ReadAllText(
+            Path.Combine(Programs.RepositoryRoot, "tests/Ha.Packages.Tests/every-service-field.json")))!.AsArray();
+        services[0]!["clientAuthorities"] =
+            S1.Shell("openssl req -x509 -newkey rsa:2048 -noenc -keyout /run/ca.key -subj /CN=clients -days 3650");
+        Assert.Empty(UnusedFields(typeof(ServiceDefinition), [.. services]));
+        Run(S1, "ha-agent certificate add portal --self-signed --domain portal.example.test --wait");
+        foreach (var service in services)
+        {
+            S1.Host.Write("/run/service.json", service!.ToJsonString());
+            Run(S1, $"ha-agent service add {service["id"]} --file /run/service.json --wait");
+        }
+
+        Lab.Client.Run("curl", "-s", "http://192.168.1.100:8002/moved?page=2");
+        Eventually(() => S1.Try("ha-agent", "service", "log", "old").Output
+            .Contains("/moved", StringComparison.Ordinal), S1.StatusText);
+    }
+
+    private static IEnumerable<string> UnusedFields(Type type, List<JsonNode?> samples) =>
+        HaJson.Default.GetTypeInfo(type)!.Properties.SelectMany(property =>
+        {
+            List<JsonNode?> values = [.. samples.Select(sample => sample![property.Name]).OfType<JsonNode>()
+                .SelectMany(static value => value is JsonArray items ? items.AsEnumerable() : [value])];
+            return values.Count == 0 ? [$"{type.Name}.{property.Name}"] : UnusedFields(
+                property.PropertyType.GenericTypeArguments.FirstOrDefault(property.PropertyType), values);
+        });
+
+    private void AddWitness()
+    {
+        new RecipeRunner((node, line) => (node == "s1" ? S1 : Witness).Start("bash", "-c", line),
+            static _ => Assert.Fail("no reboot is needed"), output.WriteLine).Run(Recipe.Read(
+                File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/operating/witness.md")), "Add a witness"));
+        Eventually(() => S1.Snapshot()?.Arbiter?.Holder is not null, S1.StatusText);
     }
 
     private void CauseIncidents()
@@ -153,9 +193,15 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario
         if (Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
         Directory.CreateDirectory($"{folder}/peer-topics");
         foreach (var topic in texts) File.WriteAllLines($"{folder}/peer-topics/{topic.Key}.txt", Samples(topic));
-        S1.Shell("systemctl stop ha-api ha-web; cd /; tar -cf /run/state.tar --ignore-failed-read "
-            + "etc/ha.d etc/ha-appliance etc/haproxy/ha-appliance etc/haproxy/haproxy.cfg var/lib/ha-* || [ $? = 1 ]");
-        Command.Run(["tar", "-xf", S1.Host.PathOf("/run/state.tar"), "--no-same-owner", "-C", folder]);
+        S1.Run("systemctl", "stop", "ha-api", "ha-web");
+        Copy(S1, "etc/ha.d etc/ha-appliance etc/haproxy/ha-appliance etc/haproxy/haproxy.cfg var/lib/ha-*");
+        Copy(Witness, "var/lib/ha-witness");
+
+        void Copy(Server server, string paths)
+        {
+            server.Shell($"cd /; tar -cf /run/state.tar --ignore-failed-read {paths} || [ $? = 1 ]");
+            Command.Run(["tar", "-xf", server.Host.PathOf("/run/state.tar"), "--no-same-owner", "-C", folder]);
+        }
     }
 
     // The shortest messages that together have every field that was seen, one a line.

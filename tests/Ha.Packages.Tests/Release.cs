@@ -8,8 +8,11 @@ internal static class Release
     /// <summary>Version 0.1.0.</summary>
     public const string FirstPackaged = "db4ea691";
 
-    /// <summary>Version 0.2.0. tests/suites.sh starts its build early.</summary>
-    public const string Previous = "0ed38202";
+    /// <summary>Version 0.2.0.</summary>
+    public const string FirstWithServices = "0ed38202";
+
+    /// <summary>Version 0.3.0. tests/suites.sh starts its build early.</summary>
+    public const string Previous = "ec1721ea";
 
     /// <summary>The API token of 046c8d14 in tests/releases.</summary>
     public const string Token = "ha_dWYam0DsvjUh_9UkntRg6kyIg3__XROKm_-uC750mOk";

@@ -13,9 +13,15 @@ public sealed class UpgradeTests : PackageScenario
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void PreviousRelease_IsUpgradedWithoutAFailedRequest_AndKeepsItsServicesCertificatesAndUsers()
+    public void PreviousRelease_IsUpgradedWithoutAFailedRequest_AndKeepsItsServicesCertificatesAndUsers() =>
+        AssertUpgradesFrom(Release.Previous);
+
+    [Fact]
+    public void EarlierRelease_IsUpgradedInTheSameWay() => AssertUpgradesFrom(Release.FirstWithServices);
+
+    private void AssertUpgradesFrom(string release)
     {
-        SetUpRelease(Release.Previous);
+        SetUpRelease(release);
         S1.Shell($"""
             set -e
             ha-agent certificate add shop --self-signed --domain shop.example.test --wait
