@@ -13,6 +13,19 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenar
     // A busy machine must not turn a pause into a failover.
     private static readonly TimerProfile Lenient = TimerProfile.Setup with { Deadtime = "60", Initdead = "120" };
 
+    [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void PowerLoss_AClientIsServedBeforeTheNodeIsDeclaredDead()
+    {
+        Serve(Lenient, delayMs: 300);
+
+        S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+
+        Assert.False(S2.Saw(EventKind.NodeDead), "the client had to wait for the deadtime");
+        WaitUntil(() => S2.Saw(EventKind.EarlyTakeover), "s2 does not report the early takeover");
+    }
+
     [Theory]
     [InlineData(300)]
     [InlineData(50)]

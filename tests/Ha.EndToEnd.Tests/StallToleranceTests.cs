@@ -14,6 +14,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class StallToleranceTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void AgentStalls_NoClientNotices_AndNoOutageIsReported()
     {
         Serve();

@@ -20,6 +20,23 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
     private Server S2 => pair.S2;
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void Assignment_FollowsASwitchoverAndAPowerLoss()
+    {
+        using var api = CloudNetwork.StartHetzner(pair);
+        Follow("Set up a pair");
+        pair.AwaitHealthy(S1);
+
+        S1.Run("ha-agent", "switchover");
+        Assert.Equal(FakeHetzner.S2, api.Holder);
+        pair.AwaitHealthy(S2);
+
+        S2.Host.Die();
+        pair.AwaitServedBy(S1);
+        Assert.Equal(FakeHetzner.S1, api.Holder);
+    }
+
+    [Fact]
     public void Hetzner_FollowsTheOwner_AndNoApiErrorOrPartitionMovesTheAddressBackAndForth()
     {
         using var api = CloudNetwork.StartHetzner(pair);

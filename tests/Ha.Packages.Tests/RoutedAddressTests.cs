@@ -19,6 +19,21 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
 
     private Server S2 => pair.S2;
 
+    [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void Route_FollowsASwitchoverAndAPowerLoss()
+    {
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        SetUp();
+
+        S1.Run("ha-agent", "switchover");
+        pair.AwaitHealthy(S2);
+        Assert.Equal((false, true), (IsAnnouncedBy(S1), IsAnnouncedBy(S2)));
+
+        S2.Host.Die();
+        pair.AwaitServedBy(S1);
+    }
+
     [Theory]
     [InlineData("bird")]
     [InlineData("frr")]

@@ -23,6 +23,28 @@ public sealed class WitnessTests : PackageScenario
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void OwnerIsCutOff_ItReleasesTheAddressBeforeTheStandbyTakesIt()
+    {
+        Parallel.Invoke(BootCluster, () =>
+        {
+            s3.Boot();
+            s3.Install();
+        });
+        WaitUntilReadyForFailover(S2);
+        Follow("Add a witness");
+        AwaitHolder("s1");
+        var began = LabClock.Now;
+
+        Lab.Switch.Cut(S1.Host);
+        WaitUntilServedBy(S2);
+
+        Assert.Empty(Lab.Vip.Ownership.WithSeveralOwners(began, LabClock.Now));
+        Lab.Switch.Heal();
+        AwaitHolder("s2");
+    }
+
+    [Fact]
     public async Task Manual_GivesOneOwnerInAPartition_AndNoClientNoticesTheWitness()
     {
         BootCluster();
