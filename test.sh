@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Builds the code and runs the tests (docs/internals/testing.md). The last line is 'N passed, N failed'.
-#   ./test.sh                      the gate: every feature once, within 15 minutes
-#   ./test.sh unit                 the tests of Ha.Core: about a minute after a build; needs no root
-#   ./test.sh ci                   what CI runs: the gate, and the main tasks on the installed package
+#   ./test.sh                      the gate: the tests of 'dotnet test' and a real cluster, within 8 minutes
+#   ./test.sh unit                 the gate's tests of Ha.Core; needs no root
+#   ./test.sh ci                   what CI runs: also the agent, Chromium, more clusters and the installed package
 #   ./test.sh release              everything that CI does not run, with new seeds; it takes hours
 #   ./test.sh full                 every test that needs no virtual machine, the package included
 #   ./test.sh full --skip-gate     the same, without the tests that the gate runs
@@ -60,8 +60,8 @@ run_model() {
     for binary in /usr/sbin/haproxy "$newer"; do
         "$binary" -v | sed -n 1p
         # The test has 20 seeds.
-        HAPROXY=$binary HA_PROPERTY_TIMES=$(((count + 19) / 20)) timeout $((count * 3 + 300)) \
-            dotnet test artifacts/bin/Ha.Agent.Tests/release/Ha.Agent.Tests.dll --nologo --filter ServiceOracleTests &
+        HAPROXY=$binary HA_PROPERTY_TIMES=$(((count + 19) / 20)) \
+            run_tests $((count * 3 + 300)) Ha.Agent.Tests ServiceOracleTests &
         runs+=($!)
     done
     for run in "${runs[@]}"; do wait "$run" || bad=$((bad + 1)); done
@@ -94,8 +94,7 @@ run_merges() {
     step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
     # As for the simulator, these two settings save processor time.
     HA_MERGE_FROM=$from HA_MERGE_SEEDS=$count DOTNET_GCgen0size=0x4000000 DOTNET_TieredPGO=1 \
-        exit_with_result timeout $((count + 300)) dotnet test \
-        artifacts/bin/Ha.Agent.Tests/release/Ha.Agent.Tests.dll --nologo --filter MergeFaultTests
+        exit_with_result run_tests $((count + 300)) Ha.Agent.Tests MergeFaultTests
 }
 
 # run_pairs [COUNT] [--from SEED] : generated pairs against keepalived, eight for each processor at a time.
@@ -108,8 +107,7 @@ run_pairs() {
     step "building the tests" compile build tests/Ha.EndToEnd.Tests -c Release -p:Analyze=false
     publish_native ha-agent
     HA_LAB_NATIVE=ha-agent HA_PAIRS_FROM=$from HA_PAIRS=$count HA_PAIRS_AT_ONCE=$((8 * $(nproc))) \
-        exit_with_result timeout $((count * 30 + 300)) dotnet test \
-        artifacts/bin/Ha.EndToEnd.Tests/release/Ha.EndToEnd.Tests.dll --nologo --filter GeneratedPairTests \
+        exit_with_result run_tests $((count * 30 + 300)) Ha.EndToEnd.Tests GeneratedPairTests \
         --logger "console;verbosity=detailed"
 }
 
@@ -120,7 +118,7 @@ run_troubles() {
         exec dotnet artifacts/publish/Ha.Lab/release/ha-lab.dll troubles --list
     fi
     need_root
-    need_packages curl e2fsprogs haproxy iproute2 iputils-arping iputils-ping nftables perl-base procps strace util-linux
+    need_packages "${lab_packages[@]}" curl e2fsprogs perl-base strace
     use_native_lab
     exec dotnet "$lab" troubles "$@"
 }
@@ -130,8 +128,8 @@ update_golden_files() {
     need_dotnet
     step "building the tests" compile build HaAppliance.sln -c Release -p:Analyze=false
     for project in Ha.Core.Tests Ha.Api.Tests Ha.Agent.Tests; do
-        HA_UPDATE_GOLDEN=1 step "generating with $project" dotnet test "artifacts/bin/$project/release/$project.dll" \
-            --filter 'GoldenFile|ReferenceTests|ReferencePageTests'
+        HA_UPDATE_GOLDEN=1 step "generating with $project" \
+            run_tests 10m "$project" 'GoldenFile|ReferenceTests|ReferencePageTests'
     done
     git status --short docs tests/Ha.Core.Tests/Catalog/golden
 }
@@ -150,7 +148,7 @@ seeds) run_seeds "${@:2}" ;;
 esac
 
 case "$*" in
-"") tier=gate suites=("${usual_suites[@]}") ;;
+"") tier=gate suites=(core simulation api web end-to-end) ;;
 unit) tier=gate suites=(core) ;;
 ci) tier=ci suites=("${usual_suites[@]}" packages) ;;
 release) tier=release suites=("${usual_suites[@]}" packages machines) ;;

@@ -12,12 +12,12 @@ computing_suites=(core policy simulation)
 
 # The categories are explained in tests/Shared/Category.cs. 'rest' complements the gate, and 'release' complements CI.
 # Both repeat the property tests with more input.
-declare -A filters=([gate]='(Category!=Extended&Category!=Benchmark)|Category=Smoke'
+declare -A filters=([gate]='(Category!=Ci&Category!=Extended&Category!=Benchmark)|Category=Smoke'
     [ci]='(Category!=Extended&Category!=Benchmark)|Category=Smoke|Category=Ci'
-    [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Property'
+    [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Ci|Category=Property'
     [release]='(Category=Extended&Category!=Smoke&Category!=Ci&Category!=Benchmark)|Category=Property'
     [whole]='Category!=Benchmark')
-previous_release=0ed38202
+previous_release=ec1721ea
 # A suite that hangs fails after this time.
 declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=25m [end-to-end]=45m
     [packages]=60m [machines]=120m)
@@ -43,6 +43,10 @@ is_long() {
 
 install_tools() {
     local names=() has_providers=0
+    if [ "$tier" = gate ]; then
+        if selected end-to-end; then need_packages "${lab_packages[@]}" curl; fi
+        return
+    fi
     if selected agent end-to-end; then
         names+=(cluster-glue curl e2fsprogs etcd-server fence-agents haproxy heartbeat iproute2 ipmitool iputils-arping
             iputils-ping ipvsadm keepalived kmod ldirectord libxml2-utils nfs-kernel-server nftables nginx-light
@@ -50,9 +54,9 @@ install_tools() {
     fi
     if selected packages; then
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
-        names+=(ca-certificates containernetworking-plugins curl haproxy heartbeat iproute2 iptables kmod mmdebstrap
-            nftables nginx-light openssl podman podman-compose procps resource-agents runc socat systemd
-            fence-agents ipmitool keepalived openipmi psmisc python3-aiosmtpd util-linux
+        names+=("${lab_packages[@]}" "${server_packages[@]}" containernetworking-plugins heartbeat iptables kmod
+            mmdebstrap nginx-light openssl podman podman-compose resource-agents runc socat
+            fence-agents ipmitool keepalived openipmi psmisc python3-aiosmtpd
             binutils git lowdown man-db rpm)
     fi
     if selected machines; then
@@ -77,6 +81,7 @@ install_tools() {
 # apt mostly waits for the network and the disk, so it runs beside the compiler.
 build_and_install() {
     local target=HaAppliance.sln installer code=0
+    if [ "$tier" = gate ]; then target=tests/gate.slnf; fi
     if [ ${#suites[@]} -eq 1 ] && selected core policy simulation api web; then target=tests/${projects[${suites[0]}]}; fi
     charged_to tools install_tools &
     installer=$!
@@ -91,7 +96,7 @@ build_and_install() {
 
 # The native compiler uses little more than one processor, so it runs beside the suites that do not need the agent.
 start_native_agent() {
-    selected agent end-to-end machines packages || return 0
+    [ "$tier" != gate ] && selected agent end-to-end machines packages || return 0
     charged_to native publish_native ha-agent >/dev/null &
     native_compiler=$!
     export HA_LAB_NATIVE=ha-agent
@@ -115,8 +120,8 @@ prepare() {
 # run SUITE [WRAPPER...] : leaves its output, its results, and its exit code and duration in $results.
 run() {
     local suite=$1 began=$SECONDS code=0 project=${projects[$1]} profiled=0 filter=${filters[$tier]}
-    # Neither the gate nor CI runs any of these.
-    if [ "$suite" = machines ]; then filter=${filters[whole]}; fi
+    # CI runs no test of the machines, and the gate none of the agent or the policy.
+    if [ "$suite" = machines ] || [[ "$suite $tier" =~ ^(agent|policy)\ rest$ ]]; then filter=${filters[whole]}; fi
     # Profile-guided compilation pays only after some hundred seeds.
     if [ "$suite" = simulation ] && is_long; then profiled=1; fi
     # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
@@ -184,6 +189,11 @@ report() {
 
 # run_background SUITE... : with the processor time that the other suites leave.
 run_background() {
+    # The gate's tests tolerate load. At idle priority, it would not end on a machine that is busy with other work.
+    if [ "$tier" = gate ]; then
+        for suite in "$@"; do run "$suite"; done
+        return
+    fi
     chrt --idle --pid 0 "$BASHPID" || true
     # First, because the package suite waits for them; it reports a failure of this build itself.
     if [ "$tier" = ci ]; then charged_to releases tests/releases/install.sh "$previous_release" || true

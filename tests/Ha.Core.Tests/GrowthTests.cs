@@ -43,6 +43,7 @@ public sealed class GrowthTests
 
     [Theory]
     [MemberData(nameof(Inputs))]
+    [Trait(Category.Name, Category.Ci)]
     public void TenTimesTheInput_TakesAboutTenTimesTheMemoryAndTheTime(string input)
     {
         var (memory, time) = Growth.Of(Readers[input]);

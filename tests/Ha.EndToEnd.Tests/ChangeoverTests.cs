@@ -12,7 +12,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class ChangeoverTests(ITestOutputHelper output)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void HeartbeatOnThePreferredNode_GroupsMoveByEitherSidesCommands_AndNeverHaveTwoOwners()
     {
         using var pair = new MixedPair();

@@ -13,7 +13,7 @@ public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterScenar
     private const string File = "/run/new.json";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void DocumentGivenToAnyNode_IsAdoptedByAll_AndByTheOneThatWasAway_AndNoClientNotices()
     {
         BuildAndServe(Calm, nodes: 3);

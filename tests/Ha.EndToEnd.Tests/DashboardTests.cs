@@ -11,7 +11,7 @@ public sealed class DashboardTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task StandbyAndOnline_InTheBrowser_MoveTheServiceAndBack()
     {
         await using var scene = await DashboardScene.OpenAsync();

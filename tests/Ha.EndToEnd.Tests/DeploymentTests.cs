@@ -29,7 +29,7 @@ public sealed class DeploymentTests(ITestOutputHelper output) : ClusterScenario(
         """;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task RollingDeployment_FailsNoRequest_AndItsLogSurvivesTheNode()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Failback);

@@ -42,7 +42,7 @@ public sealed class DirectorTests(ITestOutputHelper output) : ClusterScenario(ou
         """;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void LineOfHaresources_FailedServerLeavesTheTable_AndReturns_AndTheTableMovesWithTheAddress()
     {
         Build(Calm);

@@ -37,7 +37,7 @@ public sealed class DrillTests(ITestOutputHelper output) : ClusterScenario(outpu
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void OtherNodeCouldNotTakeOver_NothingIsDone()
     {
         BuildAndServe(Quick, haproxy: ReferenceHaproxy.Warm);

@@ -11,7 +11,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(ou
     private const string Log = "/var/log/ha-log";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void SeedFilesAsTheyAre_BothNodesStarted_ServiceAtOnce()
     {
         Build(timers: null);
@@ -56,7 +56,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(ou
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void ActiveNodeDies_OtherServes_AndServiceReturnsWithTheNode()
     {
         BuildAndServe(Quick);
@@ -95,7 +95,7 @@ public sealed class FailoverTests(ITestOutputHelper output) : ClusterScenario(ou
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void GracefulStop_HandsOverWithoutWaitingForDeadtime()
     {
         BuildAndServe(timers: null);

@@ -12,7 +12,7 @@ public sealed class FencingTests(ITestOutputHelper output) : ClusterScenario(out
 {
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void HeartbeatsAreCut_PowerIsCut_AnOperatorFences_NeverTwoOwners()
     {
         BuildAndServe(Quick);

@@ -14,7 +14,7 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(
     private const int Count = 20;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void AddressMovesThereAndBack_WhoIsConnectedStays_WhoComesReachesTheNewNode()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);

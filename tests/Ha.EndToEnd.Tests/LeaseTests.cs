@@ -18,7 +18,7 @@ public sealed class LeaseTests(ITestOutputHelper output, SharedCluster shared)
     private const double LongestMs = 4000 + 26_000;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void OwnerRenewsTheAddress_TheKernelReportsTheDefaultLeaseAndNeverMore()
     {
         ShareAndServe(shared, Quick);

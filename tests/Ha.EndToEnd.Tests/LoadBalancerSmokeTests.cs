@@ -13,7 +13,7 @@ public sealed class LoadBalancerSmokeTests(ITestOutputHelper output) : ClusterSc
     private const string NewFile = "/run/new.cfg";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void ServiceAndFileChanges_ReachBothNodes_WithoutAFailedRequest()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Failback);

@@ -16,7 +16,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output, SharedCluster 
     private const int UdpChecksum = 40;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void LinkCutForEightSecondsAndHealed_PreferredNodeKeepsServing_AndTheOtherGivesWay()
     {
         BuildAndServe(Quick);

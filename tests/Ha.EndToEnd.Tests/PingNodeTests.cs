@@ -10,7 +10,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class PingNodeTests(ITestOutputHelper output) : ClusterScenario(output)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void ActiveNodeLosesItsPingNode_TheOtherServes_AndTheGroupFailsBackOnce()
     {
         BuildAndServe(Calm);

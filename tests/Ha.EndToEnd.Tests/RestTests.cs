@@ -14,7 +14,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
     private const string ApiProcess = "ha-api";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void TakeoverOverRest_IsAccepted_AndTheOperationSucceedsWithItsSteps()
     {
         BuildAndServe(Quick);
@@ -72,7 +72,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void NodeDies_WebhookOfTheSurvivorReportsIt_Signed()
     {
         BuildAndServe(Quick);

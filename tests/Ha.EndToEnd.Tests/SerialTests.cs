@@ -12,7 +12,7 @@ public sealed class SerialTests(ITestOutputHelper output) : ClusterScenario(outp
     private const string Medium = "serial " + SerialCable.Port;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void NetworkIsCutButTheCableWorks_NoNodeTakesOver_AndAPulledCableIsReportedAndComesBack()
     {
         Build(Calm);

@@ -35,7 +35,7 @@ public sealed class ThreeNodeTests(ITestOutputHelper output) : ClusterScenario(o
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void ActiveNodeIsCutOff_ItStopsWithoutQuorum_AndTheMajorityServes()
     {
         BuildAndServe(Quick, nodes: 3);

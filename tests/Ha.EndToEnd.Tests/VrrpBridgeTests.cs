@@ -17,7 +17,7 @@ public sealed class VrrpBridgeTests(ITestOutputHelper output) : KeepalivedScenar
     private const string Ipv6Address = "virtual_ipaddress {\n fe80::100/64\n fd00:5::100/64\n}";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void WithPassword_TheAddressMovesBothWays_AndAlwaysHasAnOwner()
     {
         var from = MoveBothWays(Password + OneAddress);

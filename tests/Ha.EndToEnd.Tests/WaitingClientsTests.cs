@@ -10,7 +10,7 @@ public sealed class WaitingClientsTests(ITestOutputHelper output) : ClusterScena
     private const int Count = 50;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void ActiveNodeDies_EveryClientThatWaitsForAnAnswerIsNotified()
     {
         BuildAndServe(Quick);

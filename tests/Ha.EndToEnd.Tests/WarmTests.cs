@@ -15,7 +15,7 @@ public sealed class WarmTests(ITestOutputHelper output) : ClusterScenario(output
 
     // One lab for several facts: it takes longer to build than each of them.
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public void ServerIsWeighted_ConfigurationsDiffer_HaproxyIsKilled_NodeDies_TheServiceGoesOn()
     {
         BuildAndServe(TimerProfile.Fast, haproxy: ReferenceHaproxy.Warm);

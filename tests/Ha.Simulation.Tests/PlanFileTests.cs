@@ -14,6 +14,7 @@ public sealed class PlanFileTests
 
     [Theory]
     [MemberData(nameof(Regressions))]
+    [Trait(Category.Name, Category.Ci)]
     public void ScheduleThatFailedOnce_KeepsEveryPromise(string name) => AssertPasses(name, offsets: 0);
 
     // Most of what was found is a race: the neighbours of the seed count as well.

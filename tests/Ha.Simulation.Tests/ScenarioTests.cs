@@ -13,6 +13,7 @@ namespace Ha.Simulation.Tests;
 /// </summary>
 public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
 {
+    [Trait(Category.Name, Category.Ci)]
     public sealed class OnTheFirstSeed() : ScenarioTests(1, 1);
 
     [Trait(Category.Name, Category.Extended)]

@@ -7,7 +7,7 @@ using Ha.Simulation.World;
 namespace Ha.Simulation.Tests;
 
 /// <summary>
-/// Drawn clusters, with safety checked at every step and liveness in every calm phase: a few in the gate, 1,800 in the
+/// Drawn clusters, with safety checked at every step and liveness in every calm phase: a few in CI, 1,800 in the
 /// full run. A failure prints its seed; each one found becomes a named scenario in <see cref="ScenarioTests"/>.
 /// </summary>
 public sealed class SeedTests
@@ -20,6 +20,7 @@ public sealed class SeedTests
     private const ulong First = 1;
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void CoveringSeeds_KeepEveryPromiseAndReachEveryMark()
     {
         var coverage = new Coverage();
@@ -44,6 +45,7 @@ public sealed class SeedTests
     [InlineData(ClusterMix.Stalls, false)]
     [InlineData(ClusterMix.Witness, false)]
     [InlineData(ClusterMix.Drawn, true)]
+    [Trait(Category.Name, Category.Ci)]
     public void OneSeedOfEachProfile_KeepsEveryPromiseAndRepeatsItself(ClusterMix mix, bool large)
     {
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
@@ -71,6 +73,7 @@ public sealed class SeedTests
     [InlineData(ClusterMix.Ties)]
     [InlineData(ClusterMix.Checks)]
     [InlineData(ClusterMix.Warm)]
+    [Trait(Category.Name, Category.Ci)]
     public void DrawnClusters_HaveDocumentsThatHold(ClusterMix mix)
     {
         for (ulong seed = 1; seed <= 300; seed++)

@@ -16,7 +16,7 @@ public sealed class AlertsPageTests(Browser browser, DashboardSite site) : Dashb
     };
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task NobodyIsNotified_AChannelIsAddedAndTested()
     {
         Answer(_ => Results.Json(Slack, ApiSession.Json, statusCode: 201));

@@ -7,7 +7,7 @@ namespace Ha.Web.Tests;
 public sealed class BrowserTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task WrongToken_IsRefusedAndTheRightOneLetsIn()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
@@ -29,7 +29,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task EveryAnswer_ForbidsInlineCodeFramesAndOtherHosts()
     {
         var outside = new List<string>();
@@ -65,7 +65,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SkipLink_FocusesTheContentOfTheCurrentPage()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
@@ -79,7 +79,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ChangeInTheCluster_IsSeenWithoutReload()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
@@ -100,7 +100,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Standby_ByKeyboardOnly_AsksFirstCarriesTheReasonAndReportsTheOutcome()
     {
         var now = DateTimeOffset.UtcNow;
@@ -151,7 +151,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
 
     // After Escape and Enter, the server can receive the click before the dialog's close event.
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task DialogReopenedBeforeItsCloseEvent_StaysOpen()
     {
         Answer(_ => FakeApi.Accepted(
@@ -194,7 +194,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ApiOfItsNodeKilled_ThePageGoesOnViaTheOther()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);
@@ -303,7 +303,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Phone_NeedsNoSidewaysScrolling()
     {
         var page = await OpenAsync("/");

@@ -7,7 +7,7 @@ public sealed class ConfigurationConflictPageTests(Browser browser, DashboardSit
     : DashboardScenario(browser, site)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task BothVersionsAreShown_AndTheKeptOneIsSentToItsOwnNode()
     {
         await ShowConflictAsync();
@@ -32,7 +32,7 @@ public sealed class ConfigurationConflictPageTests(Browser browser, DashboardSit
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task AfterAMerge_EachObjectShowsBothVersions_AndOnlyTheChosenOneIsSent()
     {
         foreach (var (api, node) in new[] { (First, "s1"), (Second, "s2") })

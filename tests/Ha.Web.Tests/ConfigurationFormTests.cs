@@ -9,7 +9,7 @@ namespace Ha.Web.Tests;
 public sealed class ConfigurationFormTests(Browser browser, DashboardSite site) : ConfigurationScenario(browser, site)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task VirtualIp_IsValidatedReviewedAndApplied()
     {
         Configure("2.0", Classic, new SimulatedStep(1, "s1", "vip-192.168.1.101", OperationKind.Start));

@@ -9,7 +9,7 @@ public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) 
     private const string Resources = """ "resources":[{"id":"192.168.1.100/24/eth0:0"},{"id":"haproxy"}]""";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task DocumentIsEdited_ErrorsAreReportedWhileTyping_AndTheDifferenceBeforeItHolds()
     {
         Prepare();

@@ -11,7 +11,7 @@ public sealed class FormRecoveryTests(Browser browser, DashboardSite site) : Con
     private const string Restored = "#recovered-input[data-forms='1']";
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Failover_RestoresTheInputWithoutSecrets_AndReportsASubmittedChange()
     {
         await StartAsync("/services/new");

@@ -42,7 +42,7 @@ public sealed class HaproxyPageTests(Browser browser, DashboardSite site) : Dash
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ServerIsDrainedForAnHour_ThePlanComesFirst_AndThePreferenceIsShown()
     {
         var now = DateTimeOffset.UtcNow;

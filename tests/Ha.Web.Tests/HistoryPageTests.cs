@@ -9,7 +9,7 @@ public sealed class HistoryPageTests(Browser browser, DashboardSite site) : Dash
     private static readonly string Back = SampleCluster.NodeBack.Text;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Failover_IsOneLineThatLinksToItsTimeline()
     {
         var incident = SampleIncidents.Failover(DateTimeOffset.UtcNow.AddMinutes(-4));

@@ -9,6 +9,7 @@ public sealed class IdleExitTests
     private readonly Uri second = NewAddress();
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task IdleDashboard_Exits_AndAConnectionToEitherPortIsServedByANewOne()
     {
         await using var dashboard = await DashboardProcess.StartOnDemandAsync(api, second);
@@ -24,6 +25,7 @@ public sealed class IdleExitTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task OpenConnection_KeepsTheDashboardRunning()
     {
         await using var dashboard = await DashboardProcess.StartOnDemandAsync(api, second);

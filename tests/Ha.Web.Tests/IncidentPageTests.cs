@@ -7,7 +7,7 @@ namespace Ha.Web.Tests;
 public sealed class IncidentPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task LinkFromAnAlert_SurvivesTheSignInAndFollowsTheIncidentUntilItIsResolved()
     {
         var now = DateTimeOffset.UtcNow;

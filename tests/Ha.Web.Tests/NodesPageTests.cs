@@ -113,7 +113,7 @@ public sealed class NodesPageTests(Browser browser, DashboardSite site) : Dashbo
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task MaintenanceIsBegun_ThePlanComesFirst()
     {
         Answer(_ => FakeApi.Accepted(SampleCluster.Operation(

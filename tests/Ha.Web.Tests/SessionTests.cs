@@ -8,7 +8,7 @@ namespace Ha.Web.Tests;
 public sealed class SessionTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SignOutInOneTab_EndsTheOther_AndTheOldCookieOpensNothing_AlsoAfterARestart()
     {
         var page = await Browser.OpenAsync(Dashboard.Address);

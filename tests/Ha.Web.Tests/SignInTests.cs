@@ -53,7 +53,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task FirstAdministratorSetsUpSingleSignOn_GroupsDecideAccess_AndThePasswordOutlivesTheProvider()
     {
         var script = Path.Combine(Artifacts, "oidc-provider", "provider.mjs");

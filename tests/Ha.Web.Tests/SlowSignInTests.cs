@@ -13,6 +13,7 @@ public sealed class SlowSignInTests : IDisposable
     public void Dispose() => folder.Delete(recursive: true);
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ApiDoesNotAnswerInTime_IsAskedAgain_ButNotForEver()
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);

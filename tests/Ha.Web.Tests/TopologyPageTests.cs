@@ -6,7 +6,7 @@ namespace Ha.Web.Tests;
 public sealed class TopologyPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Failover_MovesThePathToTheOtherNode()
     {
         var now = DateTimeOffset.UtcNow;

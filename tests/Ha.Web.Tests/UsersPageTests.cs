@@ -13,7 +13,7 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
     };
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SomebodyGetsAToken_ItIsShownOnce()
     {
         First.People = Second.People = [Anna];

@@ -14,7 +14,7 @@ public sealed class WhatClientsGetTests(Browser browser, DashboardSite site) : D
             "parsing [/etc/haproxy/haproxy.cfg:24] : unknown keyword 'bnd' in 'frontend' section").Text);
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task HealthyCluster_IsShownOnThePageAndInTheTab()
     {
         var page = await SignedInAsync();

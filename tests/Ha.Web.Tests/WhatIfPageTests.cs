@@ -13,7 +13,7 @@ public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : Dashb
     private static readonly string Unreachable = SampleCluster.Reason(NodeReasonKind.Unreachable).Text;
 
     [Fact]
-    [Trait(Category.Name, Category.Smoke)]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SimulatedNodeFailure_ShowsTheImpactAndTheReasons()
     {
         First.OnSimulate = Second.OnSimulate = request => Results.Json(Death(request), ApiSession.Json);

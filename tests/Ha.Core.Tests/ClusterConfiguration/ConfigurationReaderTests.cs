@@ -232,6 +232,7 @@ public class ConfigurationReaderTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void FiveThousandMutations_AreReadOrRejected_NeverThrown()
     {
         var random = new SplitMix64(7);

@@ -147,6 +147,7 @@ public class SchemaTests
     [InlineData("[\"a\"]")]
     [InlineData("{}")]
     [InlineData("{\"unknown\":1}")]
+    [Trait(Category.Name, Category.Ci)]
     public void OneValueReplaced_SchemaAndReaderAgree(string replacement)
     {
         var validator = Validator();

@@ -52,6 +52,7 @@ public sealed class ConnectivityScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void GatewayComesAndGoes_TheGroupMovesLessAndLess()
     {
         var (cluster, pings) = Running();
@@ -92,6 +93,7 @@ public sealed class ConnectivityScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void ThirtyPercentOfAllPacketsAreLost_NothingMovesInAnHour()
     {
         var (cluster, pings) = Running();
@@ -113,6 +115,7 @@ public sealed class ConnectivityScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void OtherNodeIsOlder_OrInStandby_OrInMaintenance_NothingMoves()
     {
         var (older, rounds) = Running(one => one["s2"].IsOlder = true);
@@ -157,6 +160,7 @@ public sealed class ConnectivityScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void SplitWithVeto_TheIsolatedHolderReleasesBeforeTheOtherTakesOver()
     {
         var (cluster, pings) = Running(one => one.Reconfigure = configuration => configuration with
@@ -199,6 +203,7 @@ public sealed class ConnectivityScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void DeadIsolatedAndPartitioned_AreDistinguished()
     {
         var (cluster, pings) = Running(null, AutoFailback.Off, "s1", "s2", "s3");

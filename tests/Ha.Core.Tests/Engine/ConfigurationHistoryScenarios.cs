@@ -10,6 +10,7 @@ namespace Ha.Core.Tests.Engine;
 public sealed class ConfigurationHistoryScenarios
 {
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void NodeWithOlderDocumentJoins_AdoptsTheNewer_NothingIsStopped()
     {
         var cluster = Started();
@@ -30,6 +31,7 @@ public sealed class ConfigurationHistoryScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void NodeThatSkippedVersions_KnowsTheirAncestorsAllTheSame()
     {
         var cluster = Started("s1", "s2", "s3");
@@ -51,6 +53,7 @@ public sealed class ConfigurationHistoryScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void RolledBack_TheEarlierContentHoldsAsANewVersion()
     {
         var cluster = Started();

@@ -181,6 +181,7 @@ public sealed class FailoverScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void StopHangs_GroupIsBlocked_AndStartedNowhereElse()
     {
         var cluster = Running();

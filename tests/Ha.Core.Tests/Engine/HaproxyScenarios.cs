@@ -107,6 +107,7 @@ public sealed class HaproxyScenarios
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Category.Name, Category.Ci)]
     public void Warm_NobodyCouldLookWhetherHaproxyRuns_TheClusterComesToRestAllTheSame(bool inMaintenance)
     {
         var cluster = Warm();

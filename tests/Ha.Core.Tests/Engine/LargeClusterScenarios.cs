@@ -29,6 +29,7 @@ public sealed class LargeClusterScenarios
     [Theory]
     [InlineData(0)]
     [InlineData(15)]
+    [Trait(Category.Name, Category.Ci)]
     public void AllMove_NodesReportOnlyWhatChanges_AndSeeTheSame_AlsoWhenPacketsAreLost(int lostOfHundred)
     {
         var cluster = WithManyServices();
@@ -65,6 +66,7 @@ public sealed class LargeClusterScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void FastProfile_ANodeThatWorksForLongerThanTheDeadtime_HasSaidSo_AndLives()
     {
         var cluster = WithManyServices(keepaliveMs: 5);

@@ -30,6 +30,7 @@ public sealed class LongMessageScenarios
     [InlineData(1200)]
     [InlineData(1000)]
     [InlineData(600)]
+    [Trait(Category.Name, Category.Ci)]
     public void PathDropsLargeDatagrams_SwitchoverAndRestartStillComplete(int largest)
     {
         var cluster = Large();
@@ -54,6 +55,7 @@ public sealed class LongMessageScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void LostPieces_AreSentAgainOneByOne_AtABoundedRate()
     {
         var cluster = Large();

@@ -198,6 +198,7 @@ public sealed class MaintenanceScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void MaintenanceForAnHour_EndsByItself_AlsoUnderANewCoordinator()
     {
         var cluster = Started();
@@ -227,6 +228,7 @@ public sealed class MaintenanceScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void StandbyForAnHour_EndsByItself_AlsoUnderANewCoordinator()
     {
         var cluster = Started();

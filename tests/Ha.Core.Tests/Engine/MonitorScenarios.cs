@@ -51,6 +51,7 @@ public sealed class MonitorScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void FailuresAreForgottenAfterTheirTime_AndTheNodeServesAgain()
     {
         var cluster = Warm();

@@ -35,6 +35,7 @@ public sealed class RecoveryScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void HaproxyHadFailedOften_ServedWellSince_AndDiesOnBothAtOnce_NobodyWaitsForItsTurn()
     {
         var cluster = Warm();
@@ -66,6 +67,7 @@ public sealed class RecoveryScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void MonitorFailsOnBothNodes_RetriesAreReportedOnce_AndTheServiceRecovers()
     {
         var cluster = Serving();
@@ -130,6 +132,7 @@ public sealed class RecoveryScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void CoordinatorDiesWhileTheyTry_TheNextOneGoesOn()
     {
         var cluster = new ScenarioCluster(AutoFailback.On, "s1", "s2", "s3");

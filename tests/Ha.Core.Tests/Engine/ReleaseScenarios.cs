@@ -10,6 +10,7 @@ public sealed class ReleaseScenarios
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void OrderThatArrivesAfterTheNodeGaveUp_StartsNoServiceWithoutItsAddress()
     {
         var cluster = Started(SafetyScenarios.Arbitrated, deadtime: 5 * Second);

@@ -146,6 +146,7 @@ public sealed class ServerIntentScenarios
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void TimeThatHasPassed_NoServer_AndOneTooMany_AreRefused()
     {
         var cluster = Warm();

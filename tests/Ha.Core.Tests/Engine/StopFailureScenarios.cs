@@ -37,6 +37,7 @@ public sealed class StopFailureScenarios
 
     // Found by the simulator, seed 387: both went on until the next look.
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void StopFailsBeforeTheOtherTakesOverInASplit_OneOwnerAtOnceWhenItHeals()
     {
         for (var phase = 0; phase < 11; phase++)

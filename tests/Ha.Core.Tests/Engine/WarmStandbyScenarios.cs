@@ -52,6 +52,7 @@ public sealed class WarmStandbyScenarios
     [Theory]
     [InlineData("s1", "s2")]
     [InlineData("s2", "s1")]
+    [Trait(Category.Name, Category.Ci)]
     public void PartitionAtAnyMomentOfASwitchover_OnlyOneNodeFences(string from, string to)
     {
         for (var elapsed = 0; elapsed < 8; elapsed++)

@@ -275,6 +275,7 @@ public class HealthScenarios
     [Theory]
     [InlineData(0x4E00, 0x9FFF)]
     [InlineData(0x20, 0x7F)]
+    [Trait(Category.Name, Category.Ci)]
     public void AsManyChecksAsThereMayBe_AllFailWithLongNoise_AndThePeersStillLearnOfAll(int first, int last)
     {
         var cluster = Checked(

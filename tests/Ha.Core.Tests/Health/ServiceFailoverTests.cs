@@ -11,6 +11,7 @@ public sealed class ServiceFailoverTests
     [InlineData(false, true)]
     [InlineData(true, false)]
     [InlineData(true, true)]
+    [Trait(Category.Name, Category.Ci)]
     public void FaultOnTheActiveNode_FailsOver_AndBackOnlyAfterTheRepair(bool isBackend, bool failback)
     {
         var cluster = new ProbedCluster(failback: failback);
@@ -145,6 +146,7 @@ public sealed class ServiceFailoverTests
     [InlineData(true, false, "s1 s2")]
     [InlineData(false, true, "s1 s2 s1")]
     [InlineData(true, true, "s1 s2 s1")]
+    [Trait(Category.Name, Category.Ci)]
     public void FaultFollowsTheVirtualIp_EachNodeIsTriedOnce(bool isCold, bool failback, string holders)
     {
         var cluster = new ProbedCluster(isCold, failback) { FailsThroughVirtualIp = (_, _) => true };
@@ -239,6 +241,7 @@ public sealed class ServiceFailoverTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Trait(Category.Name, Category.Ci)]
     public void FirewallOfTheActiveNode_FailsOver_AndBackOnlyAfterTheRepair(bool failback)
     {
         var cluster = new ProbedCluster(failback: failback);
@@ -312,6 +315,7 @@ public sealed class ServiceFailoverTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void FirewallBlocksOnlyTheVirtualIp_FailsBackOnce()
     {
         var cluster = new ProbedCluster(failback: true)

@@ -36,6 +36,7 @@ public sealed class HostileInputTests
 
     [Theory]
     [MemberData(nameof(Vector.Names), MemberType = typeof(Vector))]
+    [Trait(Category.Name, Category.Ci)]
     public void VectorWithOneByteChanged_IsRefused(string name)
     {
         var vector = Vector.Named(name);

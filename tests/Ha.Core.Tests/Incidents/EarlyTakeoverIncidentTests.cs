@@ -11,6 +11,7 @@ public sealed class EarlyTakeoverIncidentTests
     [InlineData("s1", 5)]
     [InlineData("s2", 0.8)]
     [InlineData("s2", 5)]
+    [Trait(Category.Name, Category.Ci)]
     public void Pause_IsOneIncidentOfItsLength_WithAnOutageUntilTheEarlyTakeover(string owner, double seconds)
     {
         var tracked = new TrackedCluster(EarlyPair.New());

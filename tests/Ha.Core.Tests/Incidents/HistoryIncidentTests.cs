@@ -17,6 +17,7 @@ public sealed class HistoryIncidentTests
     [InlineData(45, 20, true)]
     [InlineData(5, 0, true)]
     [InlineData(5, 0, false)]
+    [Trait(Category.Name, Category.Ci)]
     public void AllNodesShutDownCleanly_TheOutageIsCriticalOnceTheyAreBack(int seconds, int apart, bool reboots)
     {
         foreach (var node in tracked.Cluster.Names)
@@ -86,6 +87,7 @@ public sealed class HistoryIncidentTests
     [Theory]
     [InlineData("s1")]
     [InlineData("s2")]
+    [Trait(Category.Name, Category.Ci)]
     public void NodeIsReplacedAfterAPartition_ClosedIncidentsStayAsTheyWere(string node)
     {
         tracked.Cluster.CutBoth("s1", "s2");
@@ -120,6 +122,7 @@ public sealed class HistoryIncidentTests
     [Theory]
     [InlineData(5)]
     [InlineData(-5)]
+    [Trait(Category.Name, Category.Ci)]
     public void ClockIsWrongForAWhile_BothNodesWarn_AndEachFailoverIsOneOutage(int hours)
     {
         RestartWithClock("s1", TimeSpan.FromHours(hours));

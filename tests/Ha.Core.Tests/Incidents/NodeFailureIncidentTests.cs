@@ -51,6 +51,7 @@ public sealed class NodeFailureIncidentTests
     [Theory]
     [InlineData("s1", EventSeverity.Error)]
     [InlineData("s2", EventSeverity.Warning)]
+    [Trait(Category.Name, Category.Ci)]
     public void NodeIsUnplugged_ItsOwnViewOfAnOutageIsRefuted_AndBothSidesMergeTheirIncidents(
         string node, EventSeverity severity)
     {
@@ -114,6 +115,7 @@ public sealed class NodeFailureIncidentTests
     [InlineData("off")]
     [InlineData("frozen")]
     [InlineData("unplugged")]
+    [Trait(Category.Name, Category.Ci)]
     public void AllNodesFail_TheOutageIsRecordedWithItsWholeDuration(string fault)
     {
         var tracked = new TrackedCluster();
@@ -170,6 +172,7 @@ public sealed class NodeFailureIncidentTests
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
+    [Trait(Category.Name, Category.Ci)]
     public void RandomFaults_AllNodesAgreeOnClosedIncidents_WhoseOutagesMatchTheClients(int nodes) =>
         RunRandomFaults(nodes, seeds: 3);
 

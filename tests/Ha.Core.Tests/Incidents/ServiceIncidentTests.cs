@@ -283,6 +283,7 @@ public sealed class ServiceIncidentTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void ManyIncidents_TheOldestAreDropped_AndNotOpenedAgain()
     {
         for (var count = 0; count < 70; count++)

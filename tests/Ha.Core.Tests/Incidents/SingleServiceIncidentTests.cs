@@ -59,6 +59,7 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void CertificateOfManySitesExpires_IsOneCriticalIncident_AfterTheUrgentWarning()
     {
         var expiring =

@@ -48,6 +48,7 @@ public sealed class ImportedSectionsTests
 
     [Fact]
     [Trait("Category", Rounds.Category)]
+    [Trait(Category.Name, Category.Ci)]
     public void MutatedSections_AreReadOrRejectedWithAFinding()
     {
         var text = Encoding.UTF8.GetString(

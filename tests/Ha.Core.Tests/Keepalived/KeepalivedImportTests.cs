@@ -157,11 +157,13 @@ public sealed class KeepalivedImportTests
     [InlineData("$A=${A}${A}${A}${A}\n$A")]
     [InlineData("~SEQ(A, 2, 0, 1) debug")]
     [InlineData("~SEQ(A, 2000000000) ~SEQ(B, 2000000000)")]
+    [Trait(Category.Name, Category.Ci)]
     public void EndlessExpansion_IsAnError(string text) =>
         Assert.True(Import(new KeepalivedHost { Find = _ => [new("/itself", text)] }, Instance(text)).HasErrors);
 
     [Fact]
     [Trait("Category", Rounds.Category)]
+    [Trait(Category.Name, Category.Ci)]
     public void MutatedFiles_NeverThrow_AndNeverLoseANotifyScriptSilently()
     {
         var random = new Random(20261229);

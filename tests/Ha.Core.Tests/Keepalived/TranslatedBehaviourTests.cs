@@ -67,6 +67,7 @@ public sealed class TranslatedBehaviourTests
         "0", Resources(Import(Router("10.0.0.1", "dont_track_primary"))).Single().Parameters["track_carrier"]);
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void Scores_EqualKeepalivedsPriorities_OrTheImportWarns()
     {
         var random = new Random(20261229);

@@ -15,6 +15,7 @@ public sealed class FixpointTests
     /// (docs/internals/policy-engine.md); more than two more plans are never needed.
     /// </summary>
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void RandomClusters_SettleAfterTheirPlan_OrAtMostTwoMore()
     {
         var atOnce = 0;

@@ -16,6 +16,7 @@ public sealed class PlannerScalingTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Shapes))]
+    [Trait(Category.Name, Category.Ci)]
     public void TenTimesTheResources_CostAtMostFifteenTimesAsMuch(string shape) =>
         AssertLinear(shape, (20, 1), (200, 100));
 

@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace Ha.Lab.Clusters;
 
 /// <summary>Where the published programs of this project are.</summary>
@@ -31,9 +33,28 @@ public static class Programs
         (Environment.GetEnvironmentVariable("HA_LAB_NATIVE") ?? "").Split(' ').Contains(name)
             ? Path.Combine(RepositoryRoot, "artifacts", "programs", name) : null;
 
+    /// <summary>Rejects a file that only a script builds, if it is missing or older than the product's code.</summary>
+    /// <param name="file">Its path below <c>artifacts</c>; the name can have wildcards.</param>
+    /// <param name="command">The command that builds it.</param>
+    /// <param name="sources">The folders of that code.</param>
+    /// <returns>Its folder.</returns>
+    public static string RequireCurrent(string file, string command, params string[] sources)
+    {
+        var folder = new FileInfo(Path.Combine(RepositoryRoot, "artifacts", file)).Directory!;
+        var built = (folder.Exists ? folder.GetFiles(Path.GetFileName(file)) : []).FirstOrDefault()
+            ?? throw new FileNotFoundException($"artifacts/{file} is missing; run {command}");
+        var newer = sources.Select(static source => new DirectoryInfo(Path.Combine(RepositoryRoot, source)))
+            .SelectMany(static source => source.EnumerateFiles("*", SearchOption.AllDirectories))
+            .FirstOrDefault(source => source.LastWriteTimeUtc > built.LastWriteTimeUtc);
+        return newer is null ? folder.FullName
+            : throw new InvalidOperationException($"artifacts/{file} is older than {newer}; run {command}");
+    }
+
     private static string Folder(string name, string project)
     {
-        var folder = Native(name) ?? Path.Combine(RepositoryRoot, "artifacts", "publish", project, "release");
+        var build = typeof(Programs).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
+        var folder = Native(name)
+            ?? Path.Combine(RepositoryRoot, "artifacts", "publish", project, build.ToLowerInvariant());
         return Directory.Exists(folder)
             ? folder
             : throw new DirectoryNotFoundException(

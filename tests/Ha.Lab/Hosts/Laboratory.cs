@@ -34,6 +34,8 @@ public sealed class Laboratory : IDisposable
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 2);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, 4);
+        if (!Environment.IsPrivilegedProcess)
+            throw new UnauthorizedAccessException("The lab creates network namespaces, so it must run as root.");
         Programs = programs;
         Topology = topology ?? Topology.Plain;
         DiskMegabytes = diskMegabytes;

@@ -17,9 +17,10 @@ public sealed class Server(LabNode node)
     public LabNode Host => node;
 
     /// <summary>Folders that servers need below /run/lab: the packages, and the script that starts systemd.</summary>
-    public static IReadOnlyDictionary<string, string> Folders { get; } = new SortedDictionary<string, string>
+    public static IReadOnlyDictionary<string, string> Folders => field ??= new SortedDictionary<string, string>
     {
-        ["packages"] = Path.Combine(Programs.RepositoryRoot, "artifacts", "packages"),
+        ["packages"] = Programs.RequireCurrent(
+            "packages/*.deb", "./package.sh", "Ha.Core", "Ha.Agent", "Ha.Api", "Ha.Web", "packaging"),
         ["boot"] = Path.Combine(Programs.RepositoryRoot, "tests", "Ha.Lab", "boot"),
     };
 

@@ -91,7 +91,8 @@ internal sealed class Rack : IDisposable
     internal string Cable => Path.Combine(Folder, "cable");
 
     /// <summary>Folder of the published agent, which the machines can mount.</summary>
-    internal string Program { get; } = Path.Combine(MachineImage.Artifacts, "programs", "ha-agent");
+    internal string Program { get; } = Path.Combine(Lab.Clusters.Programs.RequireCurrent(
+        "programs/ha-agent.stamp", "./test.sh machines", "Ha.Core", "Ha.Agent"), "ha-agent");
 
     /// <summary>Asks from now on who has an address.</summary>
     public AddressClaims Watch(string address) => new(Network, "lan", WatchAddress, address);
