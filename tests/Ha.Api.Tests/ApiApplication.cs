@@ -180,7 +180,7 @@ internal sealed class ApiApplication : IAsyncDisposable
     {
         try
         {
-            return Parts.GetRequiredService<ModelledFile<T>>().Run(static _ => true);
+            return Parts.GetRequiredService<SqliteFile<T>>().Run(static _ => true);
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {

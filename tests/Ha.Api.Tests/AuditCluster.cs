@@ -1,7 +1,6 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Infrastructure.Storage;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;
 
@@ -74,7 +73,7 @@ internal sealed class AuditCluster : TimeProvider, IDisposable
         private readonly AuditCluster cluster;
         private readonly string path;
         private readonly (int MaxEntries, int Days) retention;
-        private ModelledFile<AuditContext> file = null!;
+        private SqliteFile<AuditContext> file = null!;
 
         public Node(AuditCluster cluster, string name, string path, int maxEntries, int days)
         {
@@ -132,7 +131,7 @@ internal sealed class AuditCluster : TimeProvider, IDisposable
 
         private void Start()
         {
-            file = new(path, AuditMigrations.All, cluster, NullLogger.Instance);
+            file = DatabaseFiles.At<AuditContext>(path, AuditMigrations.All, cluster);
             Store = new(file, new() { HistoryDays = retention.Days }, cluster)
             {
                 MaxEntries = retention.MaxEntries, MaxMinorEntries = retention.MaxEntries,

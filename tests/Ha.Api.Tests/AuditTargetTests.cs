@@ -15,7 +15,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
         api = await ApiApplication.StartAsync(["--Webhooks:AllowLoopback=true", "--Webhooks:MailServer=127.0.0.1:9"],
             before: application =>
                 CanaryCluster.Plant(application.Agent, $"{application.RuntimeDirectory}/haproxy.cfg"));
-        api.Parts.GetRequiredService<ModelledFile<AuditContext>>().Use(static _ => true);
+        api.Parts.GetRequiredService<SqliteFile<AuditContext>>().Use(static _ => true);
     }
 
     public async Task DisposeAsync() => await api.DisposeAsync();

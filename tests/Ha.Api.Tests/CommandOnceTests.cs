@@ -131,7 +131,7 @@ public sealed class CommandOnceTests
         await Until.TrueAsync(async () =>
             (await api.GetAsync("/api/v1/operations", HaJson.Default.PageCommandSnapshot)).Items.Length == 5,
             "all are listed");
-        var file = api.Parts.GetRequiredService<ModelledFile<OperationsContext>>();
+        var file = api.Parts.GetRequiredService<SqliteFile<OperationsContext>>();
         await Until.TrueAsync(() => file.Use(static kept => kept.Operations.Count()) == 5, "all are saved");
         api.Agent.Show(Sample.Cluster(3));
         await api.RestartProgramAsync();

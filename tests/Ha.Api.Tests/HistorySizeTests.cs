@@ -44,9 +44,10 @@ public sealed class HistorySizeTests(SharedApi shared)
     [Fact]
     public void NewEvents_AreLookedUpAlongAnIndex_HoweverManyNodesReportThem()
     {
-        var plan = Plan(HistoryProjection.Insert, parameters: 10);
+        var plan = Plan(static history =>
+            HistoryProjection.Present(history, [.. Enumerable.Range(1, 160).Select(static node => $"s{node}/1/1")]));
 
-        Assert.Contains("SEARCH Events USING COVERING INDEX IX_Events_EventId (EventId=?)", plan);
+        Assert.Contains("SEARCH e USING COVERING INDEX IX_Events_EventId (EventId=?)", plan);
     }
 
     [Fact]
@@ -83,12 +84,12 @@ public sealed class HistorySizeTests(SharedApi shared)
     private static string[]? Word(string? word) => word is null ? null : [word];
 
     private List<string> Plan(string sql, int parameters) =>
-        shared.Api.Parts.GetRequiredService<ModelledFile<HistoryContext>>().Run(history => history
+        shared.Api.Parts.GetRequiredService<SqliteFile<HistoryContext>>().Run(history => history
             .Rows($"EXPLAIN QUERY PLAN {sql}", new object[parameters])
             .Select(static step => step.GetString(3)).ToList());
 
     private List<string> Plan(Func<HistoryContext, IQueryable> query) =>
-        shared.Api.Parts.GetRequiredService<ModelledFile<HistoryContext>>().Use(history =>
+        shared.Api.Parts.GetRequiredService<SqliteFile<HistoryContext>>().Use(history =>
         {
             history.Database.OpenConnection();
             using DbCommand command = query(history).CreateDbCommand();

@@ -24,7 +24,7 @@ public sealed class HistorySpeedTests(ITestOutputHelper output)
     public async Task FirstPages_AreThereWhateverIsBehindThem()
     {
         await using var api = await ApiApplication.StartAsync(["--Api:HistoryEvents=100000000"]);
-        api.Parts.GetRequiredService<ModelledFile<HistoryContext>>().Use(Fill);
+        api.Parts.GetRequiredService<SqliteFile<HistoryContext>>().Use(Fill);
 
         foreach (var (name, query) in new[]
         {

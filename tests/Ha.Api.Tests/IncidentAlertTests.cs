@@ -245,7 +245,7 @@ public sealed class IncidentAlertTests
         await using var pair = await StartAsync();
         var id = await pair.AddAsync(WebhookFormat.Slack);
         Directory.CreateDirectory(pair.S1.StateFile("alert-ledger.json.new"));
-        pair.S1.Parts.GetRequiredService<ModelledFile<WebhooksContext>>().Use(db => db.Database.ExecuteSqlRaw(
+        pair.S1.Parts.GetRequiredService<SqliteFile<WebhooksContext>>().Use(db => db.Database.ExecuteSqlRaw(
             "CREATE TRIGGER IsFull BEFORE INSERT ON Deliveries BEGIN SELECT RAISE(FAIL, 'disk is full'); END"));
 
         pair.ShowIncidents(Closed(Incident("a")));

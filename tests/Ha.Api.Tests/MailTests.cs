@@ -149,7 +149,7 @@ public sealed class MailTests : IDisposable
         using var made = await api.Client.PostAsync(
             "/api/v1/webhooks", CommandTests.Json("""{"url":"mailto:night@example.com","format":"mail"}"""));
         var id = (await made.Content.ReadFromJsonAsync(ApiJson.Shared.Webhook))!.Id;
-        api.Parts.GetRequiredService<ModelledFile<WebhooksContext>>().Use(outbox =>
+        api.Parts.GetRequiredService<SqliteFile<WebhooksContext>>().Use(outbox =>
         {
             outbox.Deliveries.Add(new()
             {

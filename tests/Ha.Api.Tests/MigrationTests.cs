@@ -1,9 +1,9 @@
-using System.Text.Json;
 using Ha.Api.Access.Audit;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Cluster.History;
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Storage;
+using Ha.Api.Monitoring.Incidents;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
@@ -17,6 +17,7 @@ public sealed class MigrationTests
         Compare<HistoryContext>(options => new(options), HistoryMigrations.All);
         Compare<OperationsContext>(options => new(options), OperationsMigrations.All);
         Compare<AuditContext>(options => new(options), AuditMigrations.All);
+        Compare<IncidentsContext>(options => new(options), IncidentsMigrations.All);
         Compare<WebhooksContext>(options => new(options), WebhooksMigrations.All);
     }
 
@@ -45,31 +46,6 @@ public sealed class MigrationTests
         Assert.Equal(["0001_Events", "0002_FiltersByTime"], context.Database.GetAppliedMigrations());
     }
 
-    [Fact]
-    public void ReceiversReadWithPlainSql_HaveEveryFieldOfTheModel()
-    {
-        using var database = Open();
-        Migration.Apply(database, WebhooksMigrations.All);
-        using var context = new WebhooksContext(OptionsOf<WebhooksContext>(database));
-        foreach (var type in (Type[])[typeof(WebhookRow), typeof(ServiceWebhookRow)])
-        {
-            var row = Activator.CreateInstance(type)!;
-            foreach (var (at, field) in type.GetProperties().Where(static field => field.CanWrite).Index())
-                field.SetValue(row, SampleOf(field.PropertyType, $"{type.Name} {field.Name}", at + 1));
-            context.Add(row);
-        }
-
-        context.SaveChanges();
-
-        Assert.Equal(context.Webhooks.AsNoTracking().AsEnumerable().Select(Fields).Order(StringComparer.Ordinal),
-            StoredReceivers.Read(database).Select(Fields).Order(StringComparer.Ordinal));
-        static string Fields(WebhookRow row) => JsonSerializer.Serialize(row);
-    }
-
-    private static object SampleOf(Type type, string text, long number) => type == typeof(string) ? text
-        : type == typeof(bool) ? true
-        : type == typeof(long) ? number : Enum.ToObject(Nullable.GetUnderlyingType(type) ?? type, 1);
-
     private static SqliteConnection Open()
     {
         var database = new SqliteConnection("Data Source=:memory:");
@@ -80,7 +56,6 @@ public sealed class MigrationTests
     private static DbContextOptions<T> OptionsOf<T>(SqliteConnection database) where T : DbContext =>
         new DbContextOptionsBuilder<T>().UseSqlite(database).Options;
 
-    // A table that only plain SQL uses has no model.
     private static void Compare<T>(Func<DbContextOptions<T>, T> create, IEnumerable<Migration> migrations)
         where T : DbContext
     {

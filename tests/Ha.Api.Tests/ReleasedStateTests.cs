@@ -4,7 +4,6 @@ using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Api.Tests.Statistics;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;
 
@@ -112,14 +111,14 @@ public sealed class ReleasedStateTests
         var directory = Directory.CreateDirectory(Path.GetDirectoryName(node.Path)!).FullName;
         foreach (var name in (string[])["statistics.db", "incidents.db"])
             File.Copy(Path.Combine(StateOf("0ed38202"), name), Path.Combine(directory, name));
-        using var incidents = new ArchiveFile(
-            new() { StateDirectory = Path.GetDirectoryName(directory)! }, node, NullLogger<ArchiveFile>.Instance);
+        using var incidents = DatabaseFiles.At<IncidentsContext>(
+            Path.Combine(directory, "incidents.db"), IncidentsMigrations.All, node);
         var range = StatisticsRange.All[0];
 
         var owners = Assert.Single(node.Reader.Owners(range).Items).Periods;
         var servers = node.Reader.Report(StatisticsSubject.Service("shop"), range).Series
             .Single(static series => series.Metric == StatisticsMetric.Servers);
-        var archive = incidents.Load();
+        var archive = incidents.Use(static stored => stored.Load());
 
         Assert.Equal(["s1", "s2"], node.Store.Origins().Order());
         Assert.Equal((1798553230, 1798553340), (owners[0].From.ToUnixTimeSeconds(), owners[^1].To.ToUnixTimeSeconds()));

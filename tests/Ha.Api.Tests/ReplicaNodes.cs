@@ -45,14 +45,15 @@ internal sealed class CurrentNode : ReplicaNode, IDisposable
 {
     private readonly OutboxSignal signal = new();
     private readonly AgentClient agent;
-    private readonly ModelledFile<WebhooksContext> file;
+    private readonly SqliteFile<WebhooksContext> file;
     private UserReplicator people;
     private SharedWebhooks webhooks;
 
     public CurrentNode(string name) : base(name)
     {
         agent = new(Options, TimeProvider.System, NullLogger<AgentClient>.Instance);
-        file = new(Options.OwnFile("webhooks.db"), WebhooksMigrations.All, TimeProvider.System, NullLogger.Instance);
+        file = DatabaseFiles.At<WebhooksContext>(
+            Options.OwnFile("webhooks.db"), WebhooksMigrations.All, TimeProvider.System);
         (Store, people, webhooks) = Open();
     }
 

@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ha.Api.Alerts.Webhooks;
-using Ha.Api.Infrastructure.Journal;
 
 namespace Ha.Api.Tests;
 
@@ -232,7 +231,7 @@ public sealed partial class WebhookTests(SharedApi shared) : IClassFixture<Share
     private static Outbox OutboxOf(ApiApplication api) => (Outbox)api.Parts.GetService(typeof(Outbox))!;
 
     private static long MarkOf(ApiApplication api) =>
-        ((Ha.Api.Infrastructure.Storage.ModelledFile<WebhooksContext>)api.Parts.GetService(
-            typeof(Ha.Api.Infrastructure.Storage.ModelledFile<WebhooksContext>))!)
-        .Run(static outbox => JournalMarks.Read(outbox)?.Position ?? 0);
+        ((Ha.Api.Infrastructure.Storage.SqliteFile<WebhooksContext>)api.Parts.GetService(
+            typeof(Ha.Api.Infrastructure.Storage.SqliteFile<WebhooksContext>))!)
+        .Use(static outbox => outbox.Marks.SingleOrDefault()?.Position ?? 0);
 }

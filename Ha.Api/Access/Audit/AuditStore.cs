@@ -1,20 +1,12 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
-using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Access.Audit;
 
 /// <summary>Stores the audit log entries of all nodes in the order of their keys, and applies the retention.</summary>
-internal sealed class AuditStore(ModelledFile<AuditContext> file, ApiOptions options, TimeProvider clock)
+internal sealed class AuditStore(SqliteFile<AuditContext> file, ApiOptions options, TimeProvider clock)
 {
     private const int PruneEvery = 100;
-
-    // The first condition lets SQLite read only that part of the index.
-    private const string InRange =
-        """
-        Entries WHERE AtMicroseconds BETWEEN $0 AND $2
-            AND (AtMicroseconds <> $0 OR Tag >= $1) AND (AtMicroseconds <> $2 OR Tag < $3) AND (Tag >= $4) = $5
-        """;
 
     // Age is measured from this newest entry at the latest, so that a forward jump of the clock deletes nothing.
     private const int AgeReference = 100;
@@ -30,7 +22,7 @@ internal sealed class AuditStore(ModelledFile<AuditContext> file, ApiOptions opt
     {
         audit.Entries.Add(row);
         audit.SaveChanges();
-        if (row.Id % PruneEvery == 0) Prune((SqliteConnection)audit.Database.GetDbConnection());
+        if (row.Id % PruneEvery == 0) Prune(audit);
     });
 
     /// <summary>Stores those entries of another node that are new and within the retention.</summary>
@@ -46,15 +38,15 @@ internal sealed class AuditStore(ModelledFile<AuditContext> file, ApiOptions opt
                     audit.Entries.Add(row);
             }
 
-            if (audit.SaveChanges() > 0) Prune((SqliteConnection)audit.Database.GetDbConnection());
+            if (audit.SaveChanges() > 0) Prune(audit);
             transaction.Commit();
         });
     }
 
-    public void Prune() => file.Run(Prune);
+    public void Prune() => file.Use(Prune);
 
     /// <summary>The lowest key that the retention allows in a class.</summary>
-    public AuditKey Floor(bool isMinor) => file.Run(audit => Floor(audit, isMinor));
+    public AuditKey Floor(bool isMinor) => file.Use(audit => Floor(audit, isMinor));
 
     /// <summary>The newest entries of a range, newest first.</summary>
     public List<AuditRow> Newest(AuditRange range, int limit) =>
@@ -70,21 +62,22 @@ internal sealed class AuditStore(ModelledFile<AuditContext> file, ApiOptions opt
         file.Use(audit => NewestFirst(filter.Apply(Between(audit, AuditKey.Start, before))).Take(limit).ToList());
 
     /// <summary>The key of the n-th newest entry of a range; null if it has fewer entries.</summary>
-    public AuditKey? NthNewest(AuditRange range, int n) => file.Run(audit => NthNewest(audit, range, n));
+    public AuditKey? NthNewest(AuditRange range, int n) => file.Use(audit => NthNewest(audit, range, n));
 
     // The time is part of the sum, because the tags of version 0.1.0 are the same small numbers on every node.
-    public AuditDigest Digest(AuditRange range) => file.Run(audit => audit
-        .Rows($"SELECT count(*), coalesce(sum((AtMicroseconds + Tag) % $6), 0) FROM {InRange}",
-            [.. ArgumentsOf(range), AuditKey.TagLimit])
-        .Select(row => new AuditDigest(range, row.GetInt32(0), row.GetInt64(1))).First());
+    public AuditDigest Digest(AuditRange range) => file.Use(audit => In(audit, range).GroupBy(static _ => 1)
+        .Select(static all => new
+        {
+            Count = all.Count(), Sum = all.Sum(row => (row.AtMicroseconds + row.Tag) % AuditKey.TagLimit),
+        }).SingleOrDefault()) is { } found ? new(range, found.Count, found.Sum) : new(range, 0, 0);
 
-    private void Prune(SqliteConnection audit)
+    private void Prune(AuditContext audit)
     {
         foreach (var isMinor in (bool[])[false, true])
-            audit.Execute($"DELETE FROM {InRange}", ArgumentsOf(new(AuditKey.Start, Floor(audit, isMinor), isMinor)));
+            In(audit, new(AuditKey.Start, Floor(audit, isMinor), isMinor)).ExecuteDelete();
     }
 
-    private AuditKey Floor(SqliteConnection audit, bool isMinor)
+    private AuditKey Floor(AuditContext audit, bool isMinor)
     {
         var kept = new AuditRange(AuditKey.Start, AuditKey.End, isMinor);
         if (NthNewest(audit, kept, AgeReference) is { } reference)
@@ -96,13 +89,8 @@ internal sealed class AuditStore(ModelledFile<AuditContext> file, ApiOptions opt
         return NthNewest(audit, kept, isMinor ? MaxMinorEntries : MaxEntries) ?? kept.From;
     }
 
-    private static AuditKey? NthNewest(SqliteConnection audit, AuditRange range, int n) => audit
-        .Rows($"SELECT AtMicroseconds, Tag FROM {InRange} ORDER BY AtMicroseconds DESC, Tag DESC LIMIT 1 OFFSET $6",
-            [.. ArgumentsOf(range), n - 1])
-        .Select(static AuditKey? (row) => new AuditKey(row.GetInt64(0), row.GetInt64(1))).FirstOrDefault();
-
-    private static object[] ArgumentsOf(AuditRange range) =>
-        [range.From.At, range.From.Tag, range.To.At, range.To.Tag, AuditKey.FirstMinorTag, range.IsMinor];
+    private static AuditKey? NthNewest(AuditContext audit, AuditRange range, int n) => NewestFirst(In(audit, range))
+        .Skip(n - 1).Select(static row => (AuditKey?)new AuditKey(row.AtMicroseconds, row.Tag)).FirstOrDefault();
 
     private static IQueryable<AuditRow> In(AuditContext audit, AuditRange range) => range.IsMinor
         ? Between(audit, range.From, range.To).Where(static row => row.Tag >= AuditKey.FirstMinorTag)

@@ -14,6 +14,6 @@ internal static class UserParts
         parts.AddRunning<UserReplicator>();
         parts.AddRunning<SignOutStore>().AddRunning<AccountStore>().AddRunning<ProviderStore>();
         parts.AddSingleton<Sessions>();
-        ModelledFile<AuditContext>.AddTo(parts, "audit.db", AuditMigrations.All);
+        parts.AddDatabase<AuditContext>("audit.db", AuditMigrations.All);
     }
 }

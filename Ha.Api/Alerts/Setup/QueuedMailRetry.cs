@@ -7,7 +7,7 @@ namespace Ha.Api.Alerts.Setup;
 
 /// <summary>Retries queued mail when the mail server changes, because the next retry may be 15 minutes away.</summary>
 internal sealed class QueuedMailRetry(
-    AlertSettingsStore settings, ModelledFile<WebhooksContext> file, WebhookSender events, IncidentSender incidents)
+    AlertSettingsStore settings, SqliteFile<WebhooksContext> file, WebhookSender events, IncidentSender incidents)
     : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)

@@ -65,7 +65,7 @@ internal static class AuditReceivers
         if (id is null) return null;
         try
         {
-            return context.RequestServices.GetRequiredService<ModelledFile<WebhooksContext>>()
+            return context.RequestServices.GetRequiredService<SqliteFile<WebhooksContext>>()
                 .Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id));
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))

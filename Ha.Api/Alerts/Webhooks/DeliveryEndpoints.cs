@@ -35,7 +35,7 @@ internal static class DeliveryEndpoints
     }
 
     private static Results<Ok<Page<WebhookDelivery>>, ProblemResult> List(
-        string id, string[]? state, string? cursor, string? limit, ModelledFile<WebhooksContext> file)
+        string id, string[]? state, string? cursor, string? limit, SqliteFile<WebhooksContext> file)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var states = QueryValues.Parse<DeliveryState>(state, "?state", errors);
@@ -59,7 +59,7 @@ internal static class DeliveryEndpoints
     }
 
     private static Results<Ok<WebhookDelivery>, ProblemResult> Redeliver(
-        string id, long delivery, ModelledFile<WebhooksContext> file, WebhookOptions options, OutboxSignal signal,
+        string id, long delivery, SqliteFile<WebhooksContext> file, WebhookOptions options, OutboxSignal signal,
         IncidentSender incidents, TimeProvider clock)
     {
         var result = file.Use<Results<Ok<WebhookDelivery>, ProblemResult>>(outbox =>

@@ -6,7 +6,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Records messages and their attempts in the database, for the list of deliveries and the status.</summary>
 internal sealed class DeliveryLog(
-    ModelledFile<WebhooksContext> file, SharedWebhooks shared, TimeProvider clock, ILogger<DeliveryLog> log)
+    SqliteFile<WebhooksContext> file, SharedWebhooks shared, TimeProvider clock, ILogger<DeliveryLog> log)
 {
     private const int KeptEach = 1000;
 
@@ -46,9 +46,7 @@ internal sealed class DeliveryLog(
     /// <summary>Makes the undelivered incident alerts of a receiver match the given ones.</summary>
     /// <param name="queued">The alerts that this node is going to send.</param>
     /// <param name="rejected">The ids of the dead letters that are still due.</param>
-    public void ListIncidentAlerts(string webhookId, IReadOnlyList<OutgoingMessage> queued, string[] rejected)
-    {
-        if (queued.Count == 0 && !HasUndeliveredAlerts(webhookId)) return;
+    public void ListIncidentAlerts(string webhookId, IReadOnlyList<OutgoingMessage> queued, string[] rejected) =>
         file.Use(outbox =>
         {
             var ids = queued.Select(static message => message.Id).ToArray();
@@ -70,7 +68,6 @@ internal sealed class DeliveryLog(
 
             if (outbox.SaveChanges() > 0) RemoveOld(outbox, webhookId);
         });
-    }
 
     /// <summary>Keeps the most recent delivered messages and dead letters of a receiver.</summary>
     public static void RemoveOld(WebhooksContext outbox, string webhookId)
@@ -82,8 +79,4 @@ internal sealed class DeliveryLog(
             if (edge > 0) rows.Where(row => row.Id <= edge).ExecuteDelete();
         }
     }
-
-    private bool HasUndeliveredAlerts(string webhookId) => file.Run(outbox => outbox.Number(
-        "SELECT 1 FROM Deliveries WHERE WebhookId = $0 AND Origin = $1 AND State <> $2",
-        webhookId, (int)DeliveryOrigin.Incident, (int)DeliveryState.Delivered)) is not null;
 }

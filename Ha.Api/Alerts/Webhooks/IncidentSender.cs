@@ -8,7 +8,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Runs one <see cref="IncidentChannel"/> for each receiver, so that a slow one delays no other.</summary>
 internal sealed class IncidentSender(
-    ModelledFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
+    SqliteFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
     WebhookOptions options) : BackgroundService
 {
     private const int MinPollMs = 50;
@@ -63,7 +63,7 @@ internal sealed class IncidentSender(
     {
         try
         {
-            receivers = file.Run(StoredReceivers.Read);
+            receivers = file.Use(static known => known.Webhooks.AsNoTracking().ToList());
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {

@@ -5,7 +5,6 @@ using Ha.Api.Infrastructure.Journal;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
-using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Alerts.Webhooks;
 
@@ -15,7 +14,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// and puts them in when it is elected itself.
 /// </summary>
 internal sealed class Outbox(
-    ModelledFile<WebhooksContext> file, AgentClient agent, WebhookOptions options, OutboxSignal signal,
+    SqliteFile<WebhooksContext> file, AgentClient agent, WebhookOptions options, OutboxSignal signal,
     KnownSecrets secrets, TimeProvider clock)
     : IJournalSink
 {
@@ -33,7 +32,7 @@ internal sealed class Outbox(
 
     public JournalMark ReadMark()
     {
-        if ((taken ?? file.Run(JournalMarks.Read)) is { } mark) return mark;
+        if ((taken ?? file.Use(StoredMark)) is { } mark) return mark;
         // A database without a mark is new or was lost, so the journal's past has been sent already.
         notBefore ??= clock.GetUtcNow().AddSeconds(-options.OverlapSeconds);
         return JournalMark.Beginning;
@@ -56,8 +55,7 @@ internal sealed class Outbox(
             || clock.GetElapsedTime(other.ArrivedTimestamp).TotalSeconds > options.OverlapSeconds).Count();
         if (count == 0) return;
         var released = held.Take(count).ToList();
-        if (file.Run(StoredReceivers.Read).Exists(GetsEvents)) file.Use(outbox => Store(outbox, released, sends));
-        else file.Run(database => MoveMark(database, released));
+        file.Use(outbox => Store(outbox, released, sends));
         for (var i = 0; i < count; i++) held.Dequeue();
         if (sends) signal.Raise();
     }
@@ -66,8 +64,9 @@ internal sealed class Outbox(
     {
         using var transaction = outbox.Database.BeginTransaction();
         Enqueue(outbox, released, sends);
+        var mark = outbox.Marks.SingleOrDefault() ?? outbox.Marks.Add(new() { Id = 1 }).Entity;
+        (mark.Position, mark.EventId) = JournalMark.Of(released[^1].Entry);
         outbox.SaveChanges();
-        MoveMark((SqliteConnection)outbox.Database.GetDbConnection(), released);
         transaction.Commit();
     }
 
@@ -115,11 +114,8 @@ internal sealed class Outbox(
         return row;
     }
 
-    private static void MoveMark(SqliteConnection database, List<Held> released)
-    {
-        var (position, eventId) = JournalMark.Of(released[^1].Entry);
-        database.Execute("REPLACE INTO Marks (Id, Position, EventId) VALUES (1, $0, $1)", position, eventId);
-    }
+    private static JournalMark? StoredMark(WebhooksContext outbox) =>
+        outbox.Marks.Select(static mark => new JournalMark(mark.Position, mark.EventId)).SingleOrDefault();
 }
 
 /// <summary>An event on its way into the outbox.</summary>

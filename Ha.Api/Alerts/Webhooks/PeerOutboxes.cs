@@ -6,7 +6,7 @@ using Ha.Core.Contracts;
 namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Requests the outbox summaries of the other nodes through the agents, and answers their requests.</summary>
-internal sealed class PeerOutboxes(ModelledFile<WebhooksContext> file, AgentClient agent, ILogger<PeerOutboxes> log)
+internal sealed class PeerOutboxes(SqliteFile<WebhooksContext> file, AgentClient agent, ILogger<PeerOutboxes> log)
     : BackgroundService
 {
     private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(2);

@@ -7,7 +7,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Reports to the agent that this ha-api is running, and to which receivers it fails to deliver.</summary>
 internal sealed class SenderReporter(
-    ModelledFile<WebhooksContext> file, IncidentSender incidents, DueAlerts alerts, AgentClient agent,
+    SqliteFile<WebhooksContext> file, IncidentSender incidents, DueAlerts alerts, AgentClient agent,
     TimeProvider clock) : BackgroundService
 {
     private static readonly TimeSpan StartPoll = TimeSpan.FromMilliseconds(200);
@@ -50,13 +50,10 @@ internal sealed class SenderReporter(
         var since = Math.Max(receiver.ChangedAtMicroseconds, tested.ToMicroseconds());
         try
         {
-            var last = file.Run(outbox => outbox.Rows(
-                    """
-                    SELECT State, Attempts FROM Deliveries WHERE WebhookId = $0 AND LastAttemptMicroseconds > $1
-                    ORDER BY LastAttemptMicroseconds DESC LIMIT 1
-                    """, receiver.Id, since)
-                .Select(static row => new { State = (DeliveryState)row.GetInt32(0), Attempts = row.GetInt32(1) })
-                .FirstOrDefault());
+            var last = file.Use(outbox => outbox.Deliveries
+                .Where(row => row.WebhookId == receiver.Id && row.LastAttemptMicroseconds > since)
+                .OrderByDescending(static row => row.LastAttemptMicroseconds)
+                .Select(static row => new { row.State, row.Attempts }).FirstOrDefault());
             // Only the sender can deliver the next event, which ends the failure after a dead letter.
             return last is { State: DeliveryState.Pending, Attempts: >= AttemptResult.FailingAfter }
                 || (last is { State: DeliveryState.Dead } && SenderElection.SendsEvents(agent.State));

@@ -9,7 +9,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>Webhooks belong to the cluster: each node stores all of them, so that any node can send.</summary>
 internal sealed class SharedWebhooks(
-    ModelledFile<WebhooksContext> file, AgentClient agent, OutboxSignal outbox, TimeProvider clock,
+    SqliteFile<WebhooksContext> file, AgentClient agent, OutboxSignal outbox, TimeProvider clock,
     ILogger<SharedWebhooks> log) : RecordReplicator<WebhookRecord>(agent, PeerTopics.WebhookRecords, clock)
 {
     private const string Placeholder = "wh-request";
@@ -19,9 +19,9 @@ internal sealed class SharedWebhooks(
         [new(Placeholder, "", "", false, null, EventSeverity.Info, "[]", 0, 0)], new() { [Placeholder] = 0 },
         Asks: true)));
 
-    protected override Replica<WebhookRecord> Read() => file.Run(static known => new Replica<WebhookRecord>(
-        [.. StoredReceivers.Read(known).Select(WebhookRecord.Of)],
-        [.. known.Rows("SELECT Id FROM RemovedWebhooks").Select(static row => row.GetString(0))]));
+    protected override Replica<WebhookRecord> Read() => file.Use(static known => new Replica<WebhookRecord>(
+        [.. known.Webhooks.AsNoTracking().AsEnumerable().Select(WebhookRecord.Of)],
+        [.. known.Removed.Select(static row => row.Id)]));
 
     protected override bool Merge(Replica<WebhookRecord> theirs) =>
         Merge(theirs, static (own, other) => own.Merge(other));

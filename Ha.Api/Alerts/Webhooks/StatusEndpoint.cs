@@ -64,7 +64,7 @@ internal static class StatusEndpoint
     }
 
     private static async Task<Ok<Page<WebhookStatus>>> ListAsync(
-        ModelledFile<WebhooksContext> file, AgentClient agent, PeerOutboxes peers, DueAlerts alerts,
+        SqliteFile<WebhooksContext> file, AgentClient agent, PeerOutboxes peers, DueAlerts alerts,
         CancellationToken cancel)
     {
         var webhooks = file.Use(static outbox =>

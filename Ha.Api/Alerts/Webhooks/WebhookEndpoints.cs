@@ -52,17 +52,17 @@ internal static class WebhookEndpoints
 
     internal static ProblemResult Unknown(string id) => new(ProblemType.NotFound, $"Webhook '{id}' does not exist.");
 
-    private static Ok<Page<Webhook>> List(ModelledFile<WebhooksContext> file) => TypedResults.Ok(file.Use(outbox =>
+    private static Ok<Page<Webhook>> List(SqliteFile<WebhooksContext> file) => TypedResults.Ok(file.Use(outbox =>
         new Page<Webhook>([.. outbox.Webhooks.AsNoTracking().OrderBy(row => row.CreatedAtMicroseconds).ToList()
             .Select(row => Show(outbox, row))], null)));
 
-    private static Results<Ok<Webhook>, ProblemResult> Find(string id, ModelledFile<WebhooksContext> file) =>
+    private static Results<Ok<Webhook>, ProblemResult> Find(string id, SqliteFile<WebhooksContext> file) =>
         file.Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id) is { } row
             ? Show(outbox, row) : null)
             is { } found ? TypedResults.Ok(found) : Unknown(id);
 
     private static Results<Created<Webhook>, ProblemResult> Create(
-        WebhookSettings settings, ModelledFile<WebhooksContext> file, TargetGuard guard, IdempotencyKeys keys,
+        WebhookSettings settings, SqliteFile<WebhooksContext> file, TargetGuard guard, IdempotencyKeys keys,
         HttpContext context, TimeProvider clock, SharedWebhooks shared)
     {
         var errors = WebhookValidation.Check(settings, stored: null, guard);
@@ -104,7 +104,7 @@ internal static class WebhookEndpoints
     }
 
     private static Results<Ok<Webhook>, ProblemResult> Replace(
-        string id, WebhookSettings settings, ModelledFile<WebhooksContext> file, TargetGuard guard,
+        string id, WebhookSettings settings, SqliteFile<WebhooksContext> file, TargetGuard guard,
         WebhookSender sender, SharedWebhooks shared, TimeProvider clock)
     {
         var result = file.Use<Results<Ok<Webhook>, ProblemResult>>(outbox =>
@@ -135,7 +135,7 @@ internal static class WebhookEndpoints
     }
 
     private static Results<NoContent, ProblemResult> Remove(
-        string id, ModelledFile<WebhooksContext> file, WebhookSender sender, SharedWebhooks shared, TimeProvider clock)
+        string id, SqliteFile<WebhooksContext> file, WebhookSender sender, SharedWebhooks shared, TimeProvider clock)
     {
         var removed = file.Use(outbox =>
         {
@@ -155,7 +155,7 @@ internal static class WebhookEndpoints
     }
 
     private static async Task<Results<Ok<WebhookTestResult>, ProblemResult>> TestAsync(
-        string id, ModelledFile<WebhooksContext> file, DeliveryAttempts attempts, DueAlerts alerts, AgentClient agent,
+        string id, SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DueAlerts alerts, AgentClient agent,
         TimeProvider clock, CancellationToken cancel)
     {
         var webhook = file.Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id));

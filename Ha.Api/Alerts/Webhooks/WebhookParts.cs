@@ -14,7 +14,7 @@ internal static class WebhookParts
     {
         parts.AddSingleton(provider => provider.GetRequiredService<ApiOptions>().Webhooks);
         parts.AddSingleton<ReceiverLookup>(AuditReceivers.Find);
-        ModelledFile<WebhooksContext>.AddTo(parts, "webhooks.db", WebhooksMigrations.All);
+        parts.AddDatabase<WebhooksContext>("webhooks.db", WebhooksMigrations.All);
         parts.AddSingleton(static provider => new TargetGuard(provider.GetRequiredService<WebhookOptions>(),
             () => VirtualAddresses(provider.GetRequiredService<AgentClient>().State.Snapshot))
         {

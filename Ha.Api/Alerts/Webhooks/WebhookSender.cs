@@ -1,7 +1,6 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
-using Microsoft.Data.Sqlite;
 using Polly;
 using Polly.Retry;
 
@@ -12,7 +11,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// or the webhook changes.
 /// </summary>
 internal sealed class WebhookSender(
-    ModelledFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
+    SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
     WebhookOptions options, OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
@@ -40,7 +39,7 @@ internal sealed class WebhookSender(
         {
             try
             {
-                foreach (var id in file.Run(Waiting)) StartWorker(id, stoppingToken);
+                foreach (var id in file.Use(Waiting)) StartWorker(id, stoppingToken);
             }
             catch (Exception error) when (SqliteFault.IsStorageFault(error))
             {
@@ -54,11 +53,11 @@ internal sealed class WebhookSender(
         await Task.WhenAll(last);
     }
 
-    private static List<string> Waiting(SqliteConnection outbox) =>
+    private static List<string> Waiting(WebhooksContext outbox) =>
     [
-        .. StoredReceivers.Read(outbox).Where(receiver => receiver.Enabled && outbox.Number(
-                "SELECT 1 FROM Deliveries WHERE WebhookId = $0 AND State = $1 AND Origin <> $2",
-                receiver.Id, (int)DeliveryState.Pending, (int)DeliveryOrigin.Incident) is not null)
+        .. outbox.Webhooks.Where(receiver => receiver.Enabled && outbox.Deliveries.Any(row =>
+                row.WebhookId == receiver.Id && row.State == DeliveryState.Pending
+                && row.Origin != DeliveryOrigin.Incident))
             .Select(static receiver => receiver.Id),
     ];
 

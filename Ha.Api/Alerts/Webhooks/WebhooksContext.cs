@@ -14,11 +14,14 @@ internal sealed class WebhooksContext(DbContextOptions<WebhooksContext> options)
 
     public DbSet<RemovedWebhook> Removed => Set<RemovedWebhook>();
 
+    public DbSet<OutboxMark> Marks => Set<OutboxMark>();
+
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         modelBuilder.Entity<WebhookRow>(row => row.UseTpcMappingStrategy().ToTable("Webhooks").HasKey(w => w.Id));
         modelBuilder.Entity<ServiceWebhookRow>().ToTable("ServiceWebhooks");
         modelBuilder.Entity<RemovedWebhook>(row => row.ToTable("RemovedWebhooks").HasKey(w => w.Id));
+        modelBuilder.Entity<OutboxMark>().ToTable("Marks").Property(m => m.Id).ValueGeneratedNever();
         modelBuilder.Entity<DeliveryRow>(row =>
         {
             row.ToTable("Deliveries").HasKey(d => d.Id);
@@ -154,6 +157,16 @@ internal sealed class DeliveryRow
         LastStatus = LastStatus,
         LastError = LastError,
     };
+}
+
+/// <summary>How far the journal was read. One row.</summary>
+internal sealed class OutboxMark
+{
+    public required int Id { get; init; }
+
+    public long Position { get; set; }
+
+    public string EventId { get; set; } = "";
 }
 
 /// <summary>Why a message is sent. The values are stored.</summary>

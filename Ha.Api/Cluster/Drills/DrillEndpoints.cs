@@ -60,7 +60,7 @@ internal static class DrillEndpoints
             : new ProblemResult(ProblemType.AgentRefused, "The local agent did not confirm the start of the drill.");
     }
 
-    private static Results<Ok<Page<DrillReport>>, ProblemResult> List(string? limit, ModelledFile<HistoryContext> file)
+    private static Results<Ok<Page<DrillReport>>, ProblemResult> List(string? limit, SqliteFile<HistoryContext> file)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var max = QueryValues.Limit(limit, Usual, MaxDrills, errors);
@@ -68,13 +68,13 @@ internal static class DrillEndpoints
         return TypedResults.Ok(new Page<DrillReport>([.. Read(file, max)], null));
     }
 
-    private static Results<Ok<DrillReport>, ProblemResult> Find(string id, ModelledFile<HistoryContext> file) =>
+    private static Results<Ok<DrillReport>, ProblemResult> Find(string id, SqliteFile<HistoryContext> file) =>
         Read(file, MaxDrills).FirstOrDefault(report => report.Id == id) is { } found ? TypedResults.Ok(found)
             : new ProblemResult(ProblemType.NotFound,
                 $"Drill '{id}' is not among the last {MaxDrills} drills on this node.");
 
     // A drill has a start event and, unless its node died, an end event.
-    private static IEnumerable<DrillReport> Read(ModelledFile<HistoryContext> file, int most) => file.Use(history =>
+    private static IEnumerable<DrillReport> Read(SqliteFile<HistoryContext> file, int most) => file.Use(history =>
             Last(history, EventKind.DrillBegan, most).Concat(Last(history, EventKind.DrillEnded, most)).ToList())
         .Select(static row => DrillReport.Of(row.ToEvent())).OfType<DrillReport>()
         .GroupBy(static other => other.Id).Select(static one => one.MaxBy(static report => report.EndedAt.HasValue)!)

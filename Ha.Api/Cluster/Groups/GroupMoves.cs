@@ -25,7 +25,7 @@ internal static class GroupMoves
             .WithProblems(ProblemType.UnknownGroup, ProblemType.StorageUnavailable);
 
     private static Results<Ok<Page<GroupMove>>, ProblemResult> List(
-        string id, AgentClient agent, ModelledFile<HistoryContext> file)
+        string id, AgentClient agent, SqliteFile<HistoryContext> file)
     {
         var group = PathId.Decode(id);
         if (agent.State.Snapshot is not { } cluster) return StateReading.NoState;

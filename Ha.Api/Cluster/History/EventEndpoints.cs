@@ -29,7 +29,7 @@ internal static class EventEndpoints
     }
 
     private static Results<Ok<Page<ClusterEvent>>, ProblemResult> List(
-        [AsParameters] EventQueryText text, ModelledFile<HistoryContext> file, ApiOptions options, HttpRequest request)
+        [AsParameters] EventQueryText text, SqliteFile<HistoryContext> file, ApiOptions options, HttpRequest request)
     {
         var mask = MaskFilter.MaskOf(request.HttpContext);
         if (mask is not null && text.Subject is { } subjects)
@@ -77,7 +77,7 @@ internal static class EventEndpoints
         ];
     }
 
-    private static Results<Ok<ClusterEvent>, ProblemResult> Find(string id, ModelledFile<HistoryContext> file)
+    private static Results<Ok<ClusterEvent>, ProblemResult> Find(string id, SqliteFile<HistoryContext> file)
     {
         var eventId = PathId.Decode(id);
         return file.Use(history => history.Events.AsNoTracking().SingleOrDefault(row => row.EventId == eventId))

@@ -96,9 +96,9 @@ internal sealed class HistoryMark
 {
     public required int Id { get; init; }
 
-    public required long Position { get; init; }
+    public long Position { get; set; }
 
-    public required string EventId { get; init; }
+    public string EventId { get; set; } = "";
 
     /// <summary>Identifies this database instance; row ids and cursors are invalid in any other.</summary>
     public required string Epoch { get; init; }

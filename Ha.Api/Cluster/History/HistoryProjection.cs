@@ -8,7 +8,7 @@ using Microsoft.Data.Sqlite;
 namespace Ha.Api.Cluster.History;
 
 /// <summary>Copies each journal event into the history once, and applies the age and count limits.</summary>
-internal sealed class HistoryProjection(ModelledFile<HistoryContext> file, ApiOptions options, TimeProvider clock)
+internal sealed class HistoryProjection(SqliteFile<HistoryContext> file, ApiOptions options, TimeProvider clock)
     : IJournalSink
 {
     // Each removal is bounded, so that a shortened retention does not lock the database for long.
@@ -19,14 +19,6 @@ internal sealed class HistoryProjection(ModelledFile<HistoryContext> file, ApiOp
     internal const string Surplus =
         "SELECT RowId FROM Events WHERE RowId <= (SELECT max(RowId) FROM Events) - $0 ORDER BY RowId LIMIT 10000";
 
-    // An ignored conflict would use up a row id.
-    internal const string Insert =
-        """
-        INSERT INTO Events (EventId, Node, AtMicroseconds, MonotonicMicroseconds, Kind, Severity, Subject, Sentence,
-            TransitionId, Data)
-        SELECT $0, $1, $2, $3, $4, $5, $6, $7, $8, $9 WHERE NOT EXISTS (SELECT 1 FROM Events WHERE EventId = $0)
-        """;
-
     private static readonly TimeSpan RetentionInterval = TimeSpan.FromMinutes(1);
     private const int RetentionAfterEvents = 1000;
     private long? retentionDoneAt;
@@ -35,7 +27,7 @@ internal sealed class HistoryProjection(ModelledFile<HistoryContext> file, ApiOp
 
     public static void AddTo(IServiceCollection parts)
     {
-        ModelledFile<HistoryContext>.AddTo(parts, "history.db", HistoryMigrations.All);
+        parts.AddDatabase<HistoryContext>("history.db", HistoryMigrations.All);
         parts.AddSingleton<HistoryProjection>();
         parts.AddSingleton<IHostedService>(provider => new JournalFollower(provider.GetRequiredService<AgentClient>(),
             provider.GetRequiredService<HistoryProjection>(), provider.GetRequiredService<TimeProvider>(),
@@ -46,14 +38,14 @@ internal sealed class HistoryProjection(ModelledFile<HistoryContext> file, ApiOp
 
     public JournalMark ReadMark()
     {
-        var mark = file.Run(JournalMarks.Read);
+        var mark = file.Use(static history => history.Marks.AsNoTracking().SingleOrDefault());
         hasMark = mark is not null;
-        return mark ?? JournalMark.Beginning;
+        return mark is null ? JournalMark.Beginning : new(mark.Position, mark.EventId);
     }
 
     public void Take(IReadOnlyList<JournalEntry> entries)
     {
-        if (entries.Count > 0) file.Run(history => Append(history, entries));
+        if (entries.Count > 0) file.Use(history => Append(history, entries));
         sinceRetention += entries.Count;
         if (sinceRetention < RetentionAfterEvents && retentionDoneAt is { } done
             && clock.GetElapsedTime(done) < RetentionInterval) return;
@@ -61,32 +53,27 @@ internal sealed class HistoryProjection(ModelledFile<HistoryContext> file, ApiOp
         file.Run(RemoveOld);
     }
 
-    private void Append(SqliteConnection history, IReadOnlyList<JournalEntry> entries)
-    {
-        using var transaction = history.BeginTransaction();
-        // The follower retries from the start of the journal. Going on would leave out all earlier events.
-        if (hasMark && JournalMarks.Read(history) is null)
-            throw new IOException("The history was deleted while events were being read.");
-        foreach (var row in entries.Select(static entry => EventRow.Of(entry.Event)))
-        {
-            history.Execute(Insert, row.EventId, row.Node, row.AtMicroseconds, row.MonotonicMicroseconds,
-                (int)row.Kind, (int)row.Severity, row.Subject, row.Sentence, row.TransitionId, row.Data);
-        }
+    internal static IQueryable<string> Present(HistoryContext history, string[] ids) =>
+        history.Events.Select(static row => row.EventId).Where(id => ids.Contains(id));
 
-        var (position, eventId) = JournalMark.Of(entries[^1]);
-        history.Execute(
-            """
-            INSERT INTO Marks (Id, Position, EventId, Epoch) VALUES (1, $0, $1, $2)
-            ON CONFLICT (Id) DO UPDATE SET Position = $0, EventId = $1
-            """, position, eventId, Guid.NewGuid().ToString("N")[..8]);
+    private void Append(HistoryContext history, IReadOnlyList<JournalEntry> entries)
+    {
+        using var transaction = history.Database.BeginTransaction();
+        var mark = history.Marks.SingleOrDefault();
+        // The follower retries from the start of the journal. Going on would leave out all earlier events.
+        if (hasMark && mark is null) throw new IOException("The history was deleted while events were being read.");
+        var present = Present(history, [.. entries.Select(static entry => entry.Event.Id)]).ToHashSet();
+        history.Events.AddRange(
+            entries.Where(entry => present.Add(entry.Event.Id)).Select(static entry => EventRow.Of(entry.Event)));
+        mark ??= history.Marks.Add(new() { Id = 1, Epoch = Guid.NewGuid().ToString("N")[..8] }).Entity;
+        (mark.Position, mark.EventId) = JournalMark.Of(entries[^1]);
+        history.SaveChanges();
         transaction.Commit();
         hasMark = true;
     }
 
-    private void RemoveOld(SqliteConnection history)
-    {
+    private int RemoveOld(SqliteConnection history) =>
         history.Execute($"DELETE FROM Events WHERE RowId IN ({TooOld})",
-            clock.GetUtcNow().AddDays(-options.HistoryDays).ToMicroseconds());
-        history.Execute($"DELETE FROM Events WHERE RowId IN ({Surplus})", options.HistoryEvents);
-    }
+            clock.GetUtcNow().AddDays(-options.HistoryDays).ToMicroseconds())
+        + history.Execute($"DELETE FROM Events WHERE RowId IN ({Surplus})", options.HistoryEvents);
 }

@@ -7,7 +7,7 @@ namespace Ha.Api.Cluster.Operations;
 
 /// <summary>Maps idempotency keys to their requests for at least a day.</summary>
 internal sealed class IdempotencyKeys(
-    ModelledFile<OperationsContext> file, TimeProvider clock, ILogger<IdempotencyKeys> log)
+    SqliteFile<OperationsContext> file, TimeProvider clock, ILogger<IdempotencyKeys> log)
 {
     private const int RemovedAtOnce = 1000;
     private static readonly TimeSpan KeptFor = TimeSpan.FromDays(2);

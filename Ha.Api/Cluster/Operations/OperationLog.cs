@@ -2,7 +2,6 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
-using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Cluster.Operations;
 
@@ -11,7 +10,7 @@ namespace Ha.Api.Cluster.Operations;
 /// held in memory.
 /// </summary>
 internal sealed class OperationLog(
-    AgentClient agent, ModelledFile<OperationsContext> file, ApiOptions options, TimeProvider clock,
+    AgentClient agent, SqliteFile<OperationsContext> file, ApiOptions options, TimeProvider clock,
     ILogger<OperationLog> log)
     : BackgroundService
 {
@@ -27,7 +26,7 @@ internal sealed class OperationLog(
 
     public static void AddTo(IServiceCollection parts)
     {
-        ModelledFile<OperationsContext>.AddTo(parts, "operations.db", OperationsMigrations.All);
+        parts.AddDatabase<OperationsContext>("operations.db", OperationsMigrations.All);
         parts.AddRunning<OperationLog>();
         parts.AddSingleton<IdempotencyKeys>().AddSingleton<CommandSender>();
     }
@@ -100,7 +99,7 @@ internal sealed class OperationLog(
             lock (gate) MergeState();
             try
             {
-                if (!loaded) file.Run(LoadUnfinished);
+                if (!loaded) file.Use(LoadUnfinished);
                 loaded = true;
                 Save();
                 storageFails = false;
@@ -116,15 +115,12 @@ internal sealed class OperationLog(
         }
     }
 
-    private void LoadUnfinished(SqliteConnection kept)
+    private void LoadUnfinished(OperationsContext kept)
     {
-        var found = kept.Rows(
-                """
-                SELECT Json, Generation FROM Operations WHERE Final = 0 ORDER BY RequestedAtMicroseconds DESC LIMIT $0
-                """, MaxInMemory)
-            .Select(static row => new TrackedOperation(OperationRow.Parse(row.GetString(0)), row.GetInt64(1))).ToList();
+        var rows = kept.Operations.AsNoTracking().Where(static row => !row.Final)
+            .OrderByDescending(static row => row.RequestedAtMicroseconds).Take(MaxInMemory).ToList();
         lock (gate)
-            foreach (var tracked in found) known.TryAdd(tracked.Operation.Id, tracked);
+            foreach (var row in rows) known.TryAdd(row.Id, new TrackedOperation(row.ToOperation(), row.Generation));
     }
 
     // The gate is held, also while the state is read: an older snapshot must not overwrite a newer one.
@@ -164,23 +160,19 @@ internal sealed class OperationLog(
         List<TrackedOperation> changed;
         lock (gate) changed = [.. unsaved.Select(id => known[id])];
         if (changed.Count == 0) return;
-        file.Run(kept =>
+        file.Use(kept =>
         {
-            using var transaction = kept.BeginTransaction();
+            using var transaction = kept.Database.BeginTransaction();
             foreach (var row in changed.Select(OperationRow.Of))
             {
-                kept.Execute(
-                    """
-                    INSERT INTO Operations (Id, RequestedAtMicroseconds, Final, Generation, Json)
-                    VALUES ($0, $1, $2, $3, $4) ON CONFLICT (Id) DO UPDATE SET Final = $2, Generation = $3, Json = $4
-                    """, row.Id, row.RequestedAtMicroseconds, row.Final, row.Generation, row.Json);
+                if (kept.Operations.Find(row.Id) is { } stored)
+                    (stored.Final, stored.Generation, stored.Json) = (row.Final, row.Generation, row.Json);
+                else kept.Operations.Add(row);
             }
 
-            kept.Execute(
-                """
-                DELETE FROM Operations
-                WHERE Id IN (SELECT Id FROM Operations WHERE RequestedAtMicroseconds < $0 LIMIT $1)
-                """, clock.GetUtcNow().AddDays(-options.HistoryDays).ToMicroseconds(), RemovedAtOnce);
+            kept.SaveChanges();
+            var oldest = clock.GetUtcNow().AddDays(-options.HistoryDays).ToMicroseconds();
+            kept.Operations.Where(row => row.RequestedAtMicroseconds < oldest).Take(RemovedAtOnce).ExecuteDelete();
             transaction.Commit();
         });
         lock (gate)

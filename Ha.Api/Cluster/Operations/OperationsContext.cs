@@ -36,17 +36,14 @@ internal sealed class OperationRow
     public required long RequestedAtMicroseconds { get; init; }
 
     /// <summary>Whether the operation has ended.</summary>
-    public required bool Final { get; init; }
+    public required bool Final { get; set; }
 
     /// <summary>The agent's generation when the operation was last seen.</summary>
-    public required long Generation { get; init; }
+    public required long Generation { get; set; }
 
-    public required string Json { get; init; }
+    public required string Json { get; set; }
 
-    public CommandSnapshot ToOperation() => Parse(Json);
-
-    public static CommandSnapshot Parse(string json) =>
-        JsonSerializer.Deserialize(json, HaJson.Default.CommandSnapshot)!;
+    public CommandSnapshot ToOperation() => JsonSerializer.Deserialize(Json, HaJson.Default.CommandSnapshot)!;
 
     public static OperationRow Of(TrackedOperation tracked) => new()
     {

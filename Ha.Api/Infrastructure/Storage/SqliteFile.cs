@@ -13,6 +13,7 @@ internal class SqliteFile(string path, ImmutableArray<Migration> migrations, Tim
     private const int BusyTimeoutSeconds = 2;
 
     private readonly Lock gate = new();
+    private readonly string connectionString = ConnectionStringOf(path);
     private FileIdentity? prepared;
 
     public string Path => path;
@@ -23,7 +24,7 @@ internal class SqliteFile(string path, ImmutableArray<Migration> migrations, Tim
     /// <summary>How often this instance has created an empty database.</summary>
     public int Creations { get; private set; }
 
-    protected string ConnectionString { get; } = new SqliteConnectionStringBuilder
+    public static string ConnectionStringOf(string path) => new SqliteConnectionStringBuilder
     {
         DataSource = path, DefaultTimeout = BusyTimeoutSeconds, Pooling = true,
     }.ToString();
@@ -31,27 +32,21 @@ internal class SqliteFile(string path, ImmutableArray<Migration> migrations, Tim
     /// <summary>Runs one unit of work, waiting at most two seconds for another writer.</summary>
     /// <exception cref="SqliteException">The database cannot be used; damage is repaired before the next
     /// use.</exception>
-    public T Run<T>(Func<SqliteConnection, T> work) => Guarded(_ =>
+    public T Run<T>(Func<SqliteConnection, T> work) => Guarded(() =>
     {
         using var database = Open();
         return work(database);
     });
 
-    public void Run(Action<SqliteConnection> work) => Run(database =>
-    {
-        work(database);
-        return 0;
-    });
-
     /// <summary>Closing the connections checkpoints the write-ahead log.</summary>
     public void Dispose() => ReleaseConnections();
 
-    protected T Guarded<T>(Func<FileIdentity, T> work)
+    protected T Guarded<T>(Func<T> work)
     {
-        var file = EnsurePrepared();
+        EnsurePrepared();
         try
         {
-            return work(file);
+            return work();
         }
         catch (Exception error) when (SqliteFault.IsDamage(error))
         {
@@ -60,30 +55,30 @@ internal class SqliteFile(string path, ImmutableArray<Migration> migrations, Tim
         }
     }
 
-    protected virtual void ReleaseConnections()
+    private void ReleaseConnections()
     {
-        using var pooled = new SqliteConnection(ConnectionString);
+        using var pooled = new SqliteConnection(connectionString);
         SqliteConnection.ClearPool(pooled);
     }
 
     private SqliteConnection Open()
     {
-        var database = new SqliteConnection(ConnectionString);
+        var database = new SqliteConnection(connectionString);
         database.Open();
         return database;
     }
 
-    private FileIdentity EnsurePrepared()
+    private void EnsurePrepared()
     {
         if (!gate.TryEnter(TimeSpan.FromSeconds(BusyTimeoutSeconds)))
             throw new IOException($"Database {path} is being made ready; that takes longer than usual.");
         try
         {
             var found = FileIdentity.Of(path);
-            if (prepared is { } known && found == known) return known;
+            if (prepared is { } known && found == known) return;
             if (prepared is not null) log.DatabaseGone(path);
             PrepareOrReplace(isNew: found is null);
-            return prepared ?? throw new IOException($"Database {path} is gone again; something removes it.");
+            if (prepared is null) throw new IOException($"Database {path} is gone again; something removes it.");
         }
         finally
         {
@@ -144,6 +139,26 @@ internal class SqliteFile(string path, ImmutableArray<Migration> migrations, Tim
         File.Delete(path + "-wal");
         File.Delete(path + "-shm");
     }
+}
+
+/// <summary>The database of an EF Core context.</summary>
+internal sealed class SqliteFile<TContext>(
+    string path, ImmutableArray<Migration> migrations, IDbContextFactory<TContext> contexts, TimeProvider clock,
+    ILogger log) : SqliteFile(path, migrations, clock, log) where TContext : DbContext
+{
+    /// <inheritdoc cref="SqliteFile.Run{T}"/>
+    public T Use<T>(Func<TContext, T> work) => Guarded(() =>
+    {
+        using var context = contexts.CreateDbContext();
+        context.Database.OpenConnection(); // all statements use the same file, even if it is replaced meanwhile
+        return work(context);
+    });
+
+    public void Use(Action<TContext> work) => Use(context =>
+    {
+        work(context);
+        return 0;
+    });
 }
 
 internal static class SqliteFault

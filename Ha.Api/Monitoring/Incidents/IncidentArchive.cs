@@ -11,7 +11,8 @@ namespace Ha.Api.Monitoring.Incidents;
 /// afterwards, so that a full disk affects no request.
 /// </summary>
 internal sealed class IncidentArchive(
-    IncidentFeed feed, AgentClient agent, ArchiveFile file, TimeProvider clock, ILogger<IncidentArchive> log)
+    IncidentFeed feed, AgentClient agent, SqliteFile<IncidentsContext> file, TimeProvider clock,
+    ILogger<IncidentArchive> log)
     : BackgroundService
 {
     // Also the resolution with which new addresses and the end of a lost incident are known.
@@ -120,7 +121,7 @@ internal sealed class IncidentArchive(
             if (!exists && content == ArchiveContent.Empty) return;
             var before = exists ? stored ?? Load() : ArchiveContent.Empty;
             var next = content;
-            if (next != before) file.Save(before, next);
+            if (next != before) file.Use(archive => archive.Save(before, next));
             (stored, isFailing) = (next, false);
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
@@ -132,7 +133,7 @@ internal sealed class IncidentArchive(
 
     private ArchiveContent Load()
     {
-        var loaded = file.Load();
+        var loaded = file.Use(static archive => archive.Load());
         Apply(own => loaded.With(own.Incidents.Values, clock.GetUtcNow()).With(own.Starts.Values));
         return loaded;
     }

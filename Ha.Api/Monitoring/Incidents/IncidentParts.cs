@@ -1,4 +1,5 @@
 using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Storage;
 
 namespace Ha.Api.Monitoring.Incidents;
 
@@ -7,6 +8,6 @@ internal static class IncidentParts
     public static void AddTo(IServiceCollection parts)
     {
         parts.AddRunning<IncidentArchive>().AddRunning<SharedIncidents>().AddRunning<SharedObservationStarts>();
-        parts.AddSingleton<ArchiveFile>();
+        parts.AddDatabase<IncidentsContext>("incidents.db", IncidentsMigrations.All);
     }
 }

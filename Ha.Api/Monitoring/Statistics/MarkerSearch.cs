@@ -3,12 +3,11 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Core.Contracts;
-using Microsoft.Data.Sqlite;
 
 namespace Ha.Api.Monitoring.Statistics;
 
 /// <summary>Finds the markers of a period in the incident archive and the event history.</summary>
-internal sealed class MarkerSearch(IncidentArchive archive, ModelledFile<HistoryContext> history)
+internal sealed class MarkerSearch(IncidentArchive archive, SqliteFile<HistoryContext> history)
 {
     public const int MaxPerKind = 100;
 
@@ -60,24 +59,11 @@ internal sealed class MarkerSearch(IncidentArchive archive, ModelledFile<History
         }
     }
 
-    // Plain SQL, because compiling a LINQ query would delay the first chart after each start.
-    private List<StatisticsMarker> Changes(long from) => history.Use(db =>
-    {
-        using var command = ((SqliteConnection)db.Database.GetDbConnection()).CreateCommand();
-        // The addition keeps SQLite from scanning the events of all kinds in the index of times.
-        command.CommandText =
-            """
-            SELECT AtMicroseconds, Sentence FROM Events WHERE Kind IN ($adopted, $reloaded) AND AtMicroseconds >= $from
-            ORDER BY AtMicroseconds + 0 DESC LIMIT $limit
-            """;
-        command.Parameters.AddWithValue("$adopted", (int)EventKind.ConfigurationAdopted);
-        command.Parameters.AddWithValue("$reloaded", (int)EventKind.ServiceReloaded);
-        command.Parameters.AddWithValue("$from", from);
-        command.Parameters.AddWithValue("$limit", MaxEvents);
-        using var row = command.ExecuteReader();
-        List<StatisticsMarker> markers = [];
-        while (row.Read())
-            markers.Add(new(UnixTime.FromMicroseconds(row.GetInt64(0)), MarkerKind.Configuration, row.GetString(1)));
-        return markers;
-    });
+    // The addition keeps SQLite from scanning the events of all kinds in the index of times.
+    private List<StatisticsMarker> Changes(long from) => history.Use(db => db.Events
+        .Where(row => (row.Kind == EventKind.ConfigurationAdopted || row.Kind == EventKind.ServiceReloaded)
+            && row.AtMicroseconds >= from)
+        .OrderByDescending(static row => row.AtMicroseconds + 1).Take(MaxEvents)
+        .Select(static row => new StatisticsMarker(
+            UnixTime.FromMicroseconds(row.AtMicroseconds), MarkerKind.Configuration, row.Sentence, null)).ToList());
 }
