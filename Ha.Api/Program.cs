@@ -64,12 +64,13 @@ internal static class Program
         RequestLogEndpoint.AddTo(parts);
         WebhookParts.AddTo(parts);
         AlertSetupParts.AddTo(parts);
+        OpenApiDocument.AddTo(parts);
 
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseStateHeaders();
         app.UseProblems();
-        app.UseOpenApiDocument(parts);
+        app.UseOpenApiDocument();
         app.UseAuthentication();
         app.Use(AuditLog.NoteAsync);
         app.Use(ConnectionSlot.NoteAsync);

@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.DependencyInjection;
-using Swashbuckle.AspNetCore.Swagger;
 
 namespace Ha.Api.Tests;
 
@@ -10,7 +9,4 @@ public sealed class FootprintTests(SharedApi shared)
 {
     [Fact]
     public void DataProtection_IsNotRegistered() => Assert.Null(shared.Api.Parts.GetService<IDataProtectionProvider>());
-
-    [Fact]
-    public void OpenApiGenerator_IsNotRegistered() => Assert.Null(shared.Api.Parts.GetService<ISwaggerProvider>());
 }

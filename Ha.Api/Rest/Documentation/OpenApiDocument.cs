@@ -1,7 +1,6 @@
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Http.Json;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Microsoft.OpenApi;
 using Swashbuckle.AspNetCore.SwaggerGen;
@@ -23,43 +22,10 @@ internal static class OpenApiDocument
         [typeof(ConfigurationCheck)] = "DocumentCheck",
     };
 
-    /// <summary>The first request for the documentation loads the generator, in a container of its own.</summary>
-    /// <param name="parts">The API's services. The generator omits the parameters of these types.</param>
-    public static void UseOpenApiDocument(this WebApplication app, IServiceCollection parts) => app.Use(next =>
-    {
-        var documentation = new Lazy<RequestDelegate>(() => Build(app, parts, next));
-        return context => IsForDocumentation(context) ? documentation.Value(context) : next(context);
-    });
+    // In a branch, because Swashbuckle's middleware creates a generator for every request that passes it.
+    public static void UseOpenApiDocument(this WebApplication app) => app.UseWhen(IsForDocumentation, Serve);
 
-    private static RequestDelegate Build(WebApplication app, IServiceCollection parts, RequestDelegate next)
-    {
-        var own = new ServiceCollection().Add(parts).AddSingleton(app.Services.GetRequiredService<ILoggerFactory>())
-            .AddSingleton(app.Services.GetRequiredService<EndpointDataSource>());
-        AddGenerator(own);
-        var services = own.BuildServiceProvider();
-        app.Lifetime.ApplicationStopped.Register(services.Dispose);
-        var pipeline = new ApplicationBuilder(services);
-        Serve(pipeline);
-        pipeline.Run(unknown => RunWith(unknown, app.Services, next));
-        var documentation = pipeline.Build();
-        return context => RunWith(context, services, documentation);
-    }
-
-    private static async Task RunWith(HttpContext context, IServiceProvider services, RequestDelegate handle)
-    {
-        await using var scope = services.CreateAsyncScope();
-        (var outer, context.RequestServices) = (context.RequestServices, scope.ServiceProvider);
-        try
-        {
-            await handle(context);
-        }
-        finally
-        {
-            context.RequestServices = outer;
-        }
-    }
-
-    private static void AddGenerator(IServiceCollection parts)
+    public static void AddTo(IServiceCollection parts)
     {
         // Use the JSON options of the responses; the generator would read those of MVC, which is not used.
         parts.AddTransient<ISerializerDataContractResolver>(provider => new JsonSerializerDataContractResolver(
