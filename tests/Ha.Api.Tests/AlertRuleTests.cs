@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Ha.Api.Alerts.Webhooks;
-using Ha.Api.Infrastructure.Hosting;
 using static Ha.Api.Tests.AlertPair;
 
 namespace Ha.Api.Tests;
@@ -119,10 +118,25 @@ public sealed class AlertRuleTests
     [Fact]
     public void UnreachableReceiver_IsRetriedWithinSeconds_HoweverLongTheOutage()
     {
-        var state = Enumerable.Range(0, 2000).Aggregate(RetryState.None,
-            static (last, _) => last.After("a/opened", new(null, "Network is unreachable"), new()));
+        var failed = new FailedAttempt(new(null, "Network is unreachable"), DeliveryOrigin.Incident, Failures: 2000);
 
-        Assert.InRange(state.Wait.TotalSeconds, 3, 5);
+        Assert.InRange(failed.Backoff(new()).TotalSeconds, 3, 5);
+        Assert.Equal(TimeSpan.Zero, (failed with { Elapsed = TimeSpan.FromSeconds(20) }).Backoff(new()));
+    }
+
+    [Theory]
+    [InlineData(false, 1, 1)]
+    [InlineData(false, 4, 8)]
+    [InlineData(false, 2000, 900)]
+    [InlineData(true, 1, 1)]
+    [InlineData(true, 2000, 30)]
+    public void Backoff_DoublesUpToItsLimit_UnlessTheReceiverRequestsAnother(bool isIncident, int failures, int seconds)
+    {
+        Assert.InRange(Backoff(null), 0.75 * seconds, seconds);
+        Assert.Equal((120, 900), (Backoff(TimeSpan.FromMinutes(2)), Backoff(TimeSpan.FromDays(1))));
+
+        double Backoff(TimeSpan? retryAfter) => new FailedAttempt(new(new(503, retryAfter), "error"),
+            isIncident ? DeliveryOrigin.Incident : DeliveryOrigin.Event, failures).Backoff(new()).TotalSeconds;
     }
 
     [Theory]
@@ -169,11 +183,11 @@ public sealed class AlertRuleTests
     [Fact]
     public void Receiver_IsFailingOnlyAfterThreeFailuresInARow()
     {
-        var (state, options) = (RetryState.None, new WebhookOptions());
+        var state = FailureCounts.None;
         List<bool> failing = [];
         foreach (var status in new[] { 503, 200, 503, 503, 503, 200 })
         {
-            state = state.After("a/opened", new(new(status, null), status == 200 ? null : "error"), options);
+            state = state.After("a/opened", new(new(status, null), status == 200 ? null : "error"));
             failing.Add(state.IsFailing);
         }
 

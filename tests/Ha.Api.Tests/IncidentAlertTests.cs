@@ -122,6 +122,26 @@ public sealed class IncidentAlertTests
     }
 
     [Fact]
+    public async Task AlertDuringABackoff_IsListed_AndWaitsUntilTheReceiverIsCorrected()
+    {
+        await using var pair = await StartAsync("--Webhooks:LongestRetrySeconds=600");
+        var id = await pair.AddAsync(WebhookFormat.Signed, WebhookContent.Incidents);
+        pair.Mock.Respond = request => request.Target == "/hook" ? new(503, RetryAfter: "600") : new(200);
+        var first = Incident("a");
+        pair.ShowIncidents(first);
+        await Until.TrueAsync(async () => await DeliveriesAsync(pair.S1, id) is [{ Attempts: 1 }], "s1 backs off");
+        pair.ShowIncidents(first, Incident("b"));
+        await Until.TrueAsync(async () => await DeliveriesAsync(pair.S1, id) is [_, _], "s1 lists both alerts");
+
+        using var changed = await pair.S2.Client.PutAsJsonAsync($"{Route}/{id}",
+            new WebhookSettings { Url = $"{pair.Mock.Origin}/corrected" }, ApiJson.Shared.WebhookSettings);
+        changed.EnsureSuccessStatusCode();
+        await KnowsAsync(pair.S1, id, "b");
+
+        Assert.Equal(["a/opened", "a/opened", "b/opened"], pair.Ids);
+    }
+
+    [Fact]
     public async Task RetryThatHasJustArrived_IsNotRepeated_WhenContactIsGained()
     {
         var (arrived, released) = (new TaskCompletionSource(), new TaskCompletionSource());

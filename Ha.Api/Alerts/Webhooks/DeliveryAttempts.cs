@@ -1,12 +1,31 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Core.Contracts;
+using Polly;
+using Polly.Retry;
 
 namespace Ha.Api.Alerts.Webhooks;
 
-/// <summary>Makes one attempt to deliver a message, within a time limit.</summary>
+/// <summary>Makes and repeats the attempts to deliver events and incident alerts, by webhook or by mail.</summary>
 internal sealed class DeliveryAttempts(
     WebhookRequest request, MailRequest mail, WebhookOptions options, TimeProvider clock)
 {
+    private readonly ResiliencePipeline<FailedAttempt?> retries =
+        new ResiliencePipelineBuilder<FailedAttempt?> { TimeProvider = clock }
+            .AddRetry(new RetryStrategyOptions<FailedAttempt?>
+            {
+                MaxRetryAttempts = int.MaxValue, // the message's expiry is the limit
+                ShouldHandle = static tried => ValueTask.FromResult(tried.Outcome.Result is not null),
+                // Polly's own backoff has one upper limit, but here that depends on the message and the response.
+                DelayGenerator = tried => ValueTask.FromResult(tried.Outcome.Result?.Backoff(options)),
+            })
+            .Build();
+
+    /// <summary>Repeats an attempt, with backoff, until it returns no failure.</summary>
+    public async Task RetryAsync(
+        Func<CancellationToken, ValueTask<FailedAttempt?>> attempt, CancellationToken cancel) =>
+        await retries.ExecuteAsync(attempt, cancel);
+
+    /// <summary>Makes one attempt, within a time limit.</summary>
     /// <param name="sending">Called when the connection is ready, just before the message leaves.</param>
     /// <exception cref="OperationCanceledException">The caller canceled the attempt.</exception>
     public async Task<AttemptResult> SendAsync(

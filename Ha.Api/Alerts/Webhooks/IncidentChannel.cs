@@ -1,26 +1,28 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>
-/// Sends the incident alerts of one receiver. It has no queue: each step recomputes what is due, and it needs no
-/// successful write to the disk.
+/// Sends the incident alerts of one receiver. It has no queue: each attempt recomputes what is due, and it needs
+/// no successful write to the disk.
 /// </summary>
 internal sealed class IncidentChannel(
     DueAlerts alerts, DeliveryLedger ledger, SyncWait sync, DeliveryAttempts attempts, DeliveryLog deliveries,
     WebhookOptions options, TimeProvider clock, ILogger<IncidentChannel> log)
 {
+    private const int MinPollMs = 50;
+    private const int MaxPollMs = 1000;
+
     private readonly Lock gate = new();
-    private volatile RetryState retries = RetryState.None;
+    private volatile FailureCounts retries = FailureCounts.None;
     private volatile bool isReset;
     private volatile bool hasGainedContact;
     private CancellationTokenSource? doubtfulAttempt;
+    private CancellationTokenSource? backoff;
     private long? sentAt;
     private SharedWebhook? settings;
     private DateTimeOffset lastSuccess;
-    private long lastAttempt;
     private string? listed;
     private bool hasStorageFault;
 
@@ -28,8 +30,15 @@ internal sealed class IncidentChannel(
 
     private TimeSpan ResponseTime => TimeSpan.FromSeconds(options.AttemptSeconds) / 5;
 
-    /// <summary>Retries everything that is due at the next step, including dead letters.</summary>
-    public void Reset() => isReset = true;
+    public static TimeSpan UntilNextPoll(WebhookOptions options) =>
+        Polling.UntilNext(TimeSpan.FromMilliseconds(Math.Clamp(options.FirstRetryMs, MinPollMs, MaxPollMs)));
+
+    /// <summary>Retries everything that is due at once, including dead letters.</summary>
+    public void Reset()
+    {
+        isReset = true;
+        EndBackoff();
+    }
 
     /// <summary>A partition has healed or a node has joined, so the next attempt has no backoff.</summary>
     public void OnContactGained()
@@ -44,9 +53,63 @@ internal sealed class IncidentChannel(
         }
     }
 
-    /// <summary>Makes at most one attempt. Returns true if it succeeded. Steps must not overlap.</summary>
-    public async Task<bool> StepAsync(WebhookRow receiver, string label, CancellationToken cancel)
+    /// <summary>Sends until no alert is due from this node. Calls must not overlap.</summary>
+    /// <param name="latest">Reads the receiver again; null once it is deleted.</param>
+    public async Task SendAsync(LabelledReceiver receiver, Func<LabelledReceiver?> latest, CancellationToken cancel)
     {
+        for (var current = receiver; await NextAsync(current, cancel) is not null; current = latest())
+        {
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+            lock (gate) backoff = ended;
+            try
+            {
+                await RetryAsync(latest, ended.Token, cancel);
+            }
+            catch (OperationCanceledException) when (ended.IsCancellationRequested && !cancel.IsCancellationRequested)
+            {
+                // The next attempt follows at once.
+            }
+            finally
+            {
+                lock (gate) backoff = null;
+            }
+        }
+    }
+
+    // Ending the backoff does not cancel an attempt, because the receiver may already have its message.
+    private async Task RetryAsync(Func<LabelledReceiver?> latest, CancellationToken ended, CancellationToken cancel)
+    {
+        using var exclusive = new SemaphoreSlim(1);
+        var retrying = attempts.RetryAsync(_ => StepAsync(mayAttempt: true), ended);
+        // During a backoff, the list of deliveries stays current, and a change can end the wait.
+        while (await Task.WhenAny(retrying, Task.Delay(UntilNextPoll(options), clock, ended)) != retrying
+            && !ended.IsCancellationRequested) await StepAsync(mayAttempt: false);
+        await retrying;
+
+        async ValueTask<FailedAttempt?> StepAsync(bool mayAttempt)
+        {
+            await exclusive.WaitAsync(CancellationToken.None); // at most for the time limit of one attempt
+            try
+            {
+                return await NextAsync(latest(), cancel) is { } next && mayAttempt && !ended.IsCancellationRequested
+                    ? await DeliverAsync(next, cancel) : null;
+            }
+            finally
+            {
+                exclusive.Release();
+            }
+        }
+    }
+
+    /// <summary>Lists what is due, and returns the alert that this node may send now, if any.</summary>
+    private async Task<NextAlert?> NextAsync(LabelledReceiver? current, CancellationToken cancel)
+    {
+        if (current is not var (receiver, label))
+        {
+            EndBackoff();
+            return null;
+        }
+
         // Before the alerts are derived, so that they reflect what arrived during the wait.
         var settled = sync.Settled();
         var due = alerts.For(receiver);
@@ -55,31 +118,42 @@ internal sealed class IncidentChannel(
 
         var queued = due is not null && alerts.IsLocalSender(receiver, label) ? WithoutDeadLetters(due) : [];
         await ListAsync(receiver, queued, cancel);
-        if (settled is null || queued is not [var next, ..] || clock.GetElapsedTime(lastAttempt) < retries.Wait
-            || !sync.HasTurn(SenderElection.PlaceOf(settled, alerts.SenderOf(receiver, label))))
-            return false;
-        var message = (await alerts.RenderAsync(receiver, [next], cancel))[0];
+        return settled is not null && queued is [var next, ..]
+            && sync.HasTurn(SenderElection.PlaceOf(settled, alerts.SenderOf(receiver, label)))
+                ? new(current, next, SyncWait.IsIsolated(settled)) : null;
+    }
+
+    private async Task<FailedAttempt?> DeliverAsync(NextAlert next, CancellationToken cancel)
+    {
+        var (receiver, label) = next.Receiver;
+        var message = (await alerts.RenderAsync(receiver, [next.Alert], cancel))[0];
         var startedAt = clock.GetTimestamp();
         hasGainedContact = false;
-        if (await AttemptAsync(receiver, message, SyncWait.IsIsolated(settled), cancel) is not { } result) return false;
+        if (await AttemptAsync(receiver, message, next.IsIsolated, cancel) is not { } result) return null;
 
-        if (result.IsSuccess) alerts.NoteDelivered(receiver, label, next);
-        retries = retries.After(message.Id, result, options);
-        lastAttempt = result.Response is null ? startedAt : clock.GetTimestamp(); // a timeout counts as backoff
-        var state = result.IsSuccess ? DeliveryState.Delivered
-            : result.IsGone || retries.IsDeadLetter(message.Id) ? DeliveryState.Dead : DeliveryState.Pending;
-        TryStore(() => deliveries.Record(receiver.Id, message.Id, result, state));
-        return result.IsSuccess;
+        if (result.IsSuccess) alerts.NoteDelivered(receiver, label, next.Alert);
+        retries = retries.After(message.Id, result);
+        TryStore(() => deliveries.Record(receiver.Id, message.Id, result, retries.StateOf(message.Id, result)));
+        return result.IsSuccess ? null : new(result, DeliveryOrigin.Incident, retries.Failures,
+            result.Response is null ? clock.GetElapsedTime(startedAt) : TimeSpan.Zero); // a timeout counts as backoff
     }
 
     private void UpdateRetries(WebhookRow receiver, List<IncidentAlert> due)
     {
         var (current, success) = (SharedWebhook.Of(receiver), alerts.LastSuccess(receiver.Id)?.KeptUntil);
-        if (isReset || due.Count == 0 || current != settings) (retries, isReset) = (RetryState.None, false);
+        var endsBackoff = true;
+        if (isReset || due.Count == 0 || current != settings) (retries, isReset) = (FailureCounts.None, false);
         else if (success > lastSuccess) retries = retries.Recovered();
-        else if (hasGainedContact) (retries, hasGainedContact) = (retries.WithoutWait(), false);
+        else if (hasGainedContact) hasGainedContact = false;
+        else endsBackoff = false;
         retries = retries.Keeping(due.Select(static alert => alert.MessageId));
         (settings, lastSuccess) = (current, success ?? lastSuccess);
+        if (endsBackoff) EndBackoff();
+    }
+
+    private void EndBackoff()
+    {
+        lock (gate) _ = backoff?.CancelAsync();
     }
 
     // Without its opening, the rest of an incident is not sent either.
@@ -153,4 +227,9 @@ internal sealed class IncidentChannel(
 
         return !hasStorageFault;
     }
+
+    private sealed record NextAlert(LabelledReceiver Receiver, IncidentAlert Alert, bool IsIsolated);
 }
+
+/// <param name="Label">The receiver's name in the reports of the nodes.</param>
+internal sealed record LabelledReceiver(WebhookRow Row, string Label);

@@ -11,9 +11,6 @@ internal sealed class IncidentSender(
     SqliteFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
     WebhookOptions options) : BackgroundService
 {
-    private const int MinPollMs = 50;
-    private const int MaxPollMs = 1000;
-
     private readonly Signal changed = new();
     private readonly ConcurrentDictionary<string, (IncidentChannel Channel, Task Step)> channels = new();
     private volatile List<WebhookRow>? receivers;
@@ -38,14 +35,13 @@ internal sealed class IncidentSender(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var poll = TimeSpan.FromMilliseconds(Math.Clamp(options.FirstRetryMs, MinPollMs, MaxPollMs));
         feed.Changed += changed.Raise;
         sync.Started += OnContactGained;
         while (!stoppingToken.IsCancellationRequested)
         {
-            ReadReceivers();
+            receivers = ReadReceivers();
             await StartStepsAsync(receivers ?? [], stoppingToken);
-            await changed.WaitAsync(Polling.UntilNext(poll), stoppingToken)
+            await changed.WaitAsync(IncidentChannel.UntilNextPoll(options), stoppingToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
@@ -59,17 +55,21 @@ internal sealed class IncidentSender(
         foreach (var (channel, _) in channels.Values) channel.OnContactGained();
     }
 
-    private void ReadReceivers()
+    private List<WebhookRow>? ReadReceivers()
     {
         try
         {
-            receivers = file.Use(static known => known.Webhooks.AsNoTracking().ToList());
+            return file.Use(static known => known.Webhooks.AsNoTracking().ToList());
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {
-            // The last list stays in use, and WebhookSender logs the fault.
+            return receivers; // the last list stays in use, and WebhookSender logs the fault
         }
     }
+
+    private LabelledReceiver? Latest(string id) =>
+        ReadReceivers() is { } all && all.Find(receiver => receiver.Id == id) is { } found
+            ? new(found, SenderElection.LabelOf(found, all)) : null;
 
     private async Task StartStepsAsync(List<WebhookRow> all, CancellationToken stop)
     {
@@ -80,20 +80,17 @@ internal sealed class IncidentSender(
             var (channel, step) = channels.GetOrAdd(receiver.Id, _ => (newChannel(), Task.CompletedTask));
             if (!step.IsCompleted) continue;
             await step; // a defect must not pass unnoticed
-            var label = SenderElection.LabelOf(receiver, all);
+            var labelled = new LabelledReceiver(receiver, SenderElection.LabelOf(receiver, all));
             channels[receiver.Id] =
-                (channel, Task.Run(() => SendAsync(channel, receiver, label, stop), CancellationToken.None));
+                (channel, Task.Run(() => SendAsync(channel, labelled, stop), CancellationToken.None));
         }
     }
 
-    private async Task SendAsync(IncidentChannel channel, WebhookRow receiver, string label, CancellationToken stop)
+    private async Task SendAsync(IncidentChannel channel, LabelledReceiver receiver, CancellationToken stop)
     {
         try
         {
-            // Each step uses the latest settings, and none follows once the receiver is deleted.
-            var current = receiver;
-            while (current is not null && await channel.StepAsync(current, label, stop))
-                current = receivers?.Find(other => other.Id == receiver.Id);
+            await channel.SendAsync(receiver, () => Latest(receiver.Row.Id), stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -1,8 +1,6 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
-using Polly;
-using Polly.Retry;
 
 namespace Ha.Api.Alerts.Webhooks;
 
@@ -12,7 +10,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// </summary>
 internal sealed class WebhookSender(
     SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
-    WebhookOptions options, OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
+    OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AfterStorageFault = TimeSpan.FromSeconds(1);
@@ -103,48 +101,29 @@ internal sealed class WebhookSender(
             .OrderBy(row => row.Id).FirstOrDefault() is { } delivery ? (webhook, delivery) : null;
     }
 
-    private async Task DeliverAsync(WebhookRow webhook, DeliveryRow delivery, CancellationToken cancel)
+    private Task DeliverAsync(WebhookRow webhook, DeliveryRow delivery, CancellationToken cancel)
     {
         var deadline = UnixTime.FromMicroseconds(delivery.DeadlineMicroseconds);
-        var longest = TimeSpan.FromSeconds(options.LongestRetrySeconds);
-        var rejections = 0;
-        // The result is null if another node has delivered the message.
-        var pipeline = new ResiliencePipelineBuilder<AttemptResult?> { TimeProvider = clock }
-            .AddRetry(new RetryStrategyOptions<AttemptResult?>
-            {
-                MaxRetryAttempts = int.MaxValue, // the deadline is the limit
-                BackoffType = DelayBackoffType.Exponential,
-                UseJitter = true,
-                Delay = TimeSpan.FromMilliseconds(options.FirstRetryMs),
-                MaxDelay = longest,
-                DelayGenerator = tried => ValueTask.FromResult(tried.Outcome.Result?.RetryAfter(longest)),
-                ShouldHandle = tried => ValueTask.FromResult(
-                    tried.Outcome.Result is { IsSuccess: false, IsGone: false } failed
-                        && (rejections = failed.IsRejection ? rejections + 1 : 0) < AttemptResult.MaxRejections
-                        && clock.GetUtcNow() < deadline),
-                OnRetry = tried =>
-                {
-                    deliveries.Record(webhook.Id, delivery.MessageId, tried.Outcome.Result!, DeliveryState.Pending);
-                    return default;
-                },
-            })
-            .Build();
-        var result = await pipeline.ExecuteAsync(async attempt =>
+        var counts = FailureCounts.None;
+        return attempts.RetryAsync(async attempt =>
         {
             var isDelivered = await duplicates.IsDeliveredAsync(webhook, delivery, attempt);
             if (WasChanged(webhook)) Restart(webhook.Id); // cancels this attempt
-            return isDelivered ? null : await attempts.SendAsync(webhook, delivery.MessageId, delivery.Body, attempt);
-        }, cancel);
-        if (result is null)
-        {
-            file.Use(outbox => outbox.Deliveries.Where(row => row.Id == delivery.Id).ExecuteDelete());
-            return;
-        }
+            if (isDelivered)
+            {
+                file.Use(outbox => outbox.Deliveries.Where(row => row.Id == delivery.Id).ExecuteDelete());
+                return null;
+            }
 
-        if (result.IsSuccess) duplicates.NoteDelivered(webhook, delivery);
-        else cancel.ThrowIfCancellationRequested();
-        deliveries.Record(
-            webhook.Id, delivery.MessageId, result, result.IsSuccess ? DeliveryState.Delivered : DeliveryState.Dead);
+            var result = await attempts.SendAsync(webhook, delivery.MessageId, delivery.Body, attempt);
+            if (result.IsSuccess) duplicates.NoteDelivered(webhook, delivery);
+            else attempt.ThrowIfCancellationRequested();
+            counts = counts.After(delivery.MessageId, result);
+            var state = counts.StateOf(delivery.MessageId, result);
+            if (state == DeliveryState.Pending && clock.GetUtcNow() >= deadline) state = DeliveryState.Dead;
+            deliveries.Record(webhook.Id, delivery.MessageId, result, state);
+            return state == DeliveryState.Pending ? new(result, delivery.Origin, counts.Failures) : null;
+        }, cancel);
     }
 
     // Another node may have deleted the webhook, or replaced its address or key, since the last attempt.
