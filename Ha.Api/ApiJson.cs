@@ -72,18 +72,22 @@ internal sealed partial class ApiJson : JsonSerializerContext
     /// <summary>Gives REST and the hub the same JSON conventions.</summary>
     public static void AddTo(IServiceCollection parts)
     {
-        parts.ConfigureHttpJsonOptions(json => Resolve(Spelled(json.SerializerOptions)));
+        parts.ConfigureHttpJsonOptions(json => Spelled(json.SerializerOptions).TypeInfoResolver = Resolver);
         // Throw, so that ProblemPages can report the cause.
         parts.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
-        parts.Configure<JsonHubProtocolOptions>(json => Resolve(Spelled(json.PayloadSerializerOptions)));
+        parts.Configure<JsonHubProtocolOptions>(
+            json => Spelled(json.PayloadSerializerOptions).TypeInfoResolver = Resolver);
     }
 
     /// <summary>The options of REST answers, with a change to the metadata of each type.</summary>
     public static JsonSerializerOptions With(Action<JsonTypeInfo> modifier) => Spelled(new JsonSerializerOptions
     {
-        TypeInfoResolver = JsonTypeInfoResolver.Combine(HaJson.Default, Default, new DefaultJsonTypeInfoResolver())
-            .WithAddedModifier(modifier),
+        TypeInfoResolver = Resolver.WithAddedModifier(modifier),
     });
+
+    // One instance, because equal options share their metadata only if they have the same resolver.
+    private static IJsonTypeInfoResolver Resolver =>
+        field ??= JsonTypeInfoResolver.Combine(HaJson.Default, Default, new DefaultJsonTypeInfoResolver());
 
     private static JsonSerializerOptions Spelled(JsonSerializerOptions json)
     {
@@ -97,11 +101,5 @@ internal sealed partial class ApiJson : JsonSerializerContext
         json.Encoder = Encoder;
         foreach (var converter in HaJson.Default.Options.Converters) json.Converters.Add(converter);
         return json;
-    }
-
-    private static void Resolve(JsonSerializerOptions json)
-    {
-        json.TypeInfoResolverChain.Insert(0, HaJson.Default);
-        json.TypeInfoResolverChain.Insert(1, Default);
     }
 }
