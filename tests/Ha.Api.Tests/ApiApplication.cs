@@ -26,6 +26,7 @@ internal sealed class ApiApplication : IAsyncDisposable
     private readonly string[] settings;
     private WebApplication app;
     private bool isBorrowed;
+    private string? openApi;
 
     static ApiApplication() => AppDomain.CurrentDomain.ProcessExit += static (_, _) =>
     {
@@ -128,6 +129,9 @@ internal sealed class ApiApplication : IAsyncDisposable
             $"{path}: {(int)response.StatusCode} {await response.Content.ReadAsStringAsync()}");
         return (await response.Content.ReadFromJsonAsync(type))!;
     }
+
+    /// <summary>The OpenAPI document. It is read once, because each request generates it again.</summary>
+    public async Task<string> OpenApiAsync() => openApi ??= await Anonymous.GetStringAsync("/openapi/v1.json");
 
     /// <summary>Reads an answer that has to be a problem, as all problems have to be.</summary>
     public static async Task<Problem> ProblemAsync(HttpResponseMessage response, HttpStatusCode status, string code)

@@ -18,7 +18,7 @@ public sealed class DashboardCommandTests(SharedApi shared)
     [MemberData(nameof(Commands))]
     public async Task Button_HasAnEndpointThatKnowsAllItSends(string name)
     {
-        using var document = JsonDocument.Parse(await shared.Api.Anonymous.GetStringAsync("/openapi/v1.json"));
+        using var document = JsonDocument.Parse(await shared.Api.OpenApiAsync());
         var command = Build(typeof(ClusterCommand).GetMethod(name)!);
         var parts = command.Path.Split('?');
         var path = document.RootElement.GetProperty("paths").EnumerateObject()

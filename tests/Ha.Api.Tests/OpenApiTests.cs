@@ -142,7 +142,7 @@ public sealed class OpenApiTests(SharedApi shared)
     }
 
     private static async Task<JsonDocument> DocumentAsync(ApiApplication api) =>
-        JsonDocument.Parse(await api.Anonymous.GetStringAsync("/openapi/v1.json"));
+        JsonDocument.Parse(await api.OpenApiAsync());
 
     private static IEnumerable<(string Path, string Verb, JsonElement Operation)> Operations(JsonElement root) =>
         from path in root.GetProperty("paths").EnumerateObject()

@@ -18,7 +18,7 @@ public sealed partial class ReleasedInterfaceTests(SharedApi shared)
     [Fact]
     public async Task Rest_KeepsItsRoutesParametersFieldsAndEnumValues()
     {
-        var document = JsonNode.Parse(await shared.Api.Anonymous.GetStringAsync("/openapi/v1.json"))!;
+        var document = JsonNode.Parse(await shared.Api.OpenApiAsync())!;
 
         ReleasedInterface.AssertKept("rest", document["paths"]!.AsObject().SelectMany(path => path.Value!.AsObject()
             .SelectMany(method => OfOperation($"{method.Key.ToUpperInvariant()} {path.Key}", method.Value!))));

@@ -16,7 +16,7 @@ public sealed class RouteAliasTests(SharedApi shared)
     [Fact]
     public async Task OpenApi_MarksOnlyTheOldRoutesAsDeprecated_AndGivesBothTheSameContract()
     {
-        var paths = JsonNode.Parse(await shared.Api.Anonymous.GetStringAsync("/openapi/v1.json"))!["paths"]!.AsObject();
+        var paths = JsonNode.Parse(await shared.Api.OpenApiAsync())!["paths"]!.AsObject();
         var deprecated = paths.SelectMany(static path => path.Value!.AsObject()
                 .Select(method => (Path: path.Key, Method: method.Key, Operation: method.Value!)))
             .Where(static route => (bool?)route.Operation["deprecated"] == true).ToList();

@@ -6,7 +6,6 @@ namespace Ha.Api.Tests;
 internal static class Until
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(240);
-    private static readonly TimeSpan Inspect = TimeSpan.FromMilliseconds(10);
 
     public static async Task TrueAsync(Func<Task<bool>> condition, string what)
     {
@@ -14,7 +13,8 @@ internal static class Until
         while (!await condition())
         {
             if (watch.Elapsed > Limit) throw new TimeoutException($"Not within {Limit.TotalSeconds} s: {what}");
-            await Task.Delay(Inspect);
+            // Many conditions cost a request, so a long wait checks less often.
+            await Task.Delay(TimeSpan.FromMilliseconds(Math.Clamp(watch.ElapsedMilliseconds / 4, 10, 100)));
         }
     }
 

@@ -319,7 +319,7 @@ public sealed class LoadBalancerRouteTests : IClassFixture<SharedApi>
     [Fact]
     public async Task OpenApi_DescribesPreviewsRawBodiesAndOptionalFields()
     {
-        var document = JsonNode.Parse(await api.Anonymous.GetStringAsync("/openapi/v1.json"))!;
+        var document = JsonNode.Parse(await api.OpenApiAsync())!;
         var paths = document["paths"]!;
 
         Assert.Equal("""["id"]""",
