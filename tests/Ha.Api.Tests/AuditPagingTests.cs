@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests;
 
 /// <summary>The replicated audit log as REST clients see it.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class AuditPagingTests
 {
     private const string Audit = "/api/v1/audit";

@@ -4,6 +4,7 @@ using Ha.Api.Infrastructure.Storage;
 namespace Ha.Api.Tests;
 
 /// <summary>Every node ends up with each audit log entry exactly once.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class AuditReplicationTests : IDisposable
 {
     private readonly AuditCluster cluster = new();

@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests;
 
 /// <summary>Each audit log entry names its target and the change, and contains no secret.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class AuditTargetTests : IAsyncLifetime
 {
     private ApiApplication api = null!;

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests;
 
 /// <summary>A command is carried out once, and its operation is told to its end, whoever restarts meanwhile.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class CommandOnceTests
 {
     private const string Takeovers = "/api/v1/takeovers";

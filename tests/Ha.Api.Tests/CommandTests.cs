@@ -223,6 +223,7 @@ public sealed class CommandTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task AgentThatDoesNotAnswer_LeavesTheOutcomeOpen()
     {
         await using var api = await ApiApplication.StartAsync();

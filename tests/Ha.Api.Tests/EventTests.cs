@@ -101,6 +101,7 @@ public sealed class EventTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task DatabaseDeletedWhileRunning_IsRebuiltFromTheJournalWithoutARestart()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -196,6 +197,7 @@ public sealed class EventTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Retention_RemovesTheOldest()
     {
         await using var api = await ApiApplication.StartAsync(["--Api:HistoryEvents=1000"],

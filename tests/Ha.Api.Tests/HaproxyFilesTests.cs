@@ -5,6 +5,7 @@ using Ha.Core.Primitives;
 namespace Ha.Api.Tests;
 
 /// <summary>Where the files of HAProxy differ between the nodes, and from what is loaded.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class HaproxyFilesTests : IDisposable
 {
     private const string Path = "/api/v1/haproxy/differences";

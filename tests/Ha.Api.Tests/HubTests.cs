@@ -38,6 +38,7 @@ public sealed class HubTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SignsOfLife_ReportWhenTheAgentDiesAndComesBack()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -86,6 +87,7 @@ public sealed class HubTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ClientThatDoesNotRead_HoldsUpNobody()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -102,6 +104,7 @@ public sealed class HubTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ClientAfterTheLast_IsNotified_AndGetsInWhenAnotherLeaves()
     {
         await using var api = await ApiApplication.StartAsync();

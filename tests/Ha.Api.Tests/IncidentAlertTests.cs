@@ -13,6 +13,7 @@ using static Ha.Api.Tests.AlertPair;
 namespace Ha.Api.Tests;
 
 /// <summary>What receivers get from two nodes. A last message proves that no duplicate preceded it.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class IncidentAlertTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ha.Api.Tests;
 
+[Trait(Category.Name, Category.Ci)]
 public sealed class JournalFollowerTests
 {
     [Theory]

@@ -11,6 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Ha.Api.Tests;
 
 /// <summary>Much at once, and clients that say nothing: others are served all the same.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class LimitTests
 {
     private const string Configuration = "/api/v1/configuration";

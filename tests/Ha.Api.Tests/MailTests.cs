@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests;
 
 /// <summary>Mail against a real SMTP server, aiosmtpd (see mail-server.py).</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class MailTests : IDisposable
 {
     private const string Reply = "the words of the server";

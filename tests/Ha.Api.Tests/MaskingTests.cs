@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests;
 
 /// <summary>A token without the permission <c>configure</c> reads no secret, and no alert shows one.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class MaskingTests : IAsyncLifetime
 {
     private const string Configuration = "/api/v1/configuration";

@@ -13,6 +13,7 @@ public sealed class ReplicationTests
     private static readonly ImmutableArray<Right> Both = [Right.Operate, Right.Configure];
 
     [Theory]
+    [Trait(Category.Name, Category.Ci)]
     [InlineData(false)]
     [InlineData(true)]
     public void RandomEditsPartitionsAndRestarts_UndoNoRevocation(bool withReleasedNode) =>
@@ -130,6 +131,7 @@ public sealed class ReplicationTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void MoreRemovalsThanFitIntoAReply_AllReachTheOtherNode()
     {
         using var s1 = new CurrentNode("s1");

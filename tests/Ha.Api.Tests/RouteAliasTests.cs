@@ -68,6 +68,7 @@ public sealed class RouteAliasTests(SharedApi shared)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task RateLimit_IsSharedByBothNames()
     {
         await using var api = await ApiApplication.StartAsync(["--Api:RequestBurst=20", "--Api:RequestsPerSecond=1"]);

@@ -89,6 +89,7 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task NewToken_ReplacesTheOldOneWhileRunning()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -178,6 +179,7 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task DamagedCertificate_IsRecreated()
     {
         await using var api = await ApiApplication.StartAsync(["--urls=https://127.0.0.1:0"]);

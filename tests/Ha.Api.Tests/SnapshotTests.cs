@@ -107,6 +107,7 @@ public sealed class SnapshotTests(SharedApi shared)
     }
 
     [Theory]
+    [Trait(Category.Name, Category.Ci)]
     [InlineData("this is not JSON")]
     [InlineData("{\"snapshot\":{\"version\":1}}")]
     [InlineData(null)]

@@ -29,7 +29,7 @@ public sealed class StopSignalsTests
         {
             var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => received.TrySetResult());
-            using var kill = Process.Start("kill", ["-TERM", $"{Environment.ProcessId}"]);
+            using var kill = Process.Start("sh", ["-c", $"kill -TERM {Environment.ProcessId}"]);
             await received.Task;
             await kill.WaitForExitAsync(cancellationToken);
         }

@@ -11,6 +11,7 @@ public sealed class TokenCommandTests : IDisposable
     public void Dispose() => Directory.Delete(root, recursive: true);
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Renewal_ReachesEveryNode_AndOneThatWasCutOffFollowsLater()
     {
         await using var s1 = await ApiApplication.StartAsync();

@@ -48,6 +48,7 @@ public sealed class VerdictTests(SharedApi shared)
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task AgentStops_HealthIsUnknownBecauseTheStateIsStale()
     {
         await using var api = await ApiApplication.BorrowAsync();

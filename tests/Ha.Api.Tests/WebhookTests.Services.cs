@@ -10,6 +10,7 @@ public sealed partial class WebhookTests
     private const string Token = AlertServiceTests.Token;
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ServiceCredentials_AreUsedAfterAnEdit_ButNeverReturnedOrLogged()
     {
         await using var mock = await ServiceMock.StartAsync();

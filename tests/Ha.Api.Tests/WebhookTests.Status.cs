@@ -6,6 +6,7 @@ namespace Ha.Api.Tests;
 public sealed partial class WebhookTests
 {
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Status_ShowsTheFailuresOfAnotherNode_AndThatNodeWhenItStopsReporting()
     {
         await using var receiver = await Receiver.StartAsync();

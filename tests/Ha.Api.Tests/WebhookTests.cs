@@ -82,6 +82,7 @@ public sealed partial class WebhookTests(SharedApi shared) : IClassFixture<Share
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task MessageThatCannotBeDelivered_BecomesADeadLetterAndCanBeSentAgain()
     {
         await using var receiver = await Receiver.StartAsync();

@@ -317,6 +317,7 @@ public sealed class LoadBalancerRouteTests : IClassFixture<SharedApi>
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task OpenApi_DescribesPreviewsRawBodiesAndOptionalFields()
     {
         var document = JsonNode.Parse(await api.OpenApiAsync())!;

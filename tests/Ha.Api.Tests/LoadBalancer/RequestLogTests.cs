@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Ha.Api.Tests.LoadBalancer;
 
 /// <summary>The request log of two nodes, from HAProxy's datagrams to REST.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class RequestLogTests : IAsyncLifetime
 {
     private const string Log = "/api/v1/services/shop/requests";

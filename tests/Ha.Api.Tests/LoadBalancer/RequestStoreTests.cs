@@ -79,6 +79,7 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void RandomSearches_ReturnWhatAFilterOfAllRequestsDoes_PageByPage()
     {
         var random = new Random(58);

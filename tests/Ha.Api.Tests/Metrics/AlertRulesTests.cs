@@ -19,6 +19,7 @@ public sealed partial class AlertRulesTests
     ];
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public Task Rules_FireOnlyForTheAffectedCluster() => PromtoolAsync("", "test", "rules", Cases);
 
     [Fact]
@@ -32,6 +33,7 @@ public sealed partial class AlertRulesTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task Scrape_PassesPromtool_AndHasEveryMetricOfTheRulesAndTheDashboard()
     {
         var text = await ReleasedInterfaceTests.ScrapeEveryKindOfSeriesAsync();
@@ -42,6 +44,7 @@ public sealed partial class AlertRulesTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public Task DashboardQueries_AreValid_AndSelectOneCluster()
     {
         Assert.All(Queries.SelectMany(static query => Selector().Matches(query)), static selector =>

@@ -3,6 +3,7 @@ using Ha.Core.Catalog;
 namespace Ha.Api.Tests.Metrics;
 
 /// <summary>The counters at /metrics while the agent and ha-api restart.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class CounterScrapeTests
 {
     private const string Failovers = "ha_failovers_total";

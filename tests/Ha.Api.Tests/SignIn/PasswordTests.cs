@@ -40,6 +40,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task WeakHash_IsReplacedAtSignIn_ButNeverOverridesAPasswordChange()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -59,6 +60,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SignOutPasswordChangeDisablingAndDeletion_EndSessionsOnTheOtherNode()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -105,6 +107,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ResetAndDemotion_WinOverLaterChangesOnTheOtherSideOfAPartition()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -137,6 +140,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task AuthenticatorCode_IsRequiredAndWorksOnceInTheCluster_AndGuessesAreLimited()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -171,6 +175,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task FailedAttempts_LookAlikeAndAreAuditedAndLimited_WithoutLockingOutOtherBrowsers()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -220,6 +225,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task SessionsChallengesAndTokens_Expire()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -243,6 +249,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task AdministratorWithFewerPermissions_CannotGrantOrTakeOverTheOthers()
     {
         await using var api = await ApiApplication.StartAsync();
@@ -264,6 +271,7 @@ public sealed class PasswordTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task InvalidOrDuplicateUsers_AreRejected()
     {
         await using var api = await ApiApplication.StartAsync();

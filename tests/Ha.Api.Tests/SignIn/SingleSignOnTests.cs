@@ -6,6 +6,7 @@ using static Ha.Api.Tests.SignIn.SignInSteps;
 namespace Ha.Api.Tests.SignIn;
 
 /// <summary>The API alone decides whether a provider's user gets in, and with which role.</summary>
+[Trait(Category.Name, Category.Ci)]
 public sealed class SingleSignOnTests : IAsyncLifetime
 {
     private const string Path = "/api/v1/single-sign-on";

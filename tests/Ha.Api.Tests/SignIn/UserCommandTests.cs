@@ -13,6 +13,7 @@ public sealed class UserCommandTests
     private const string Key = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXQ";
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task AddResetAndRemoveTotp_ApplyOnEveryNodeBeforeTheCommandEnds()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -41,6 +42,7 @@ public sealed class UserCommandTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task ChangeThatAPeerReplicatesFirst_IsAuditedWithItsDifferences()
     {
         await using var api = await ApiApplication.StartAsync(withAgent: false);
@@ -64,6 +66,7 @@ public sealed class UserCommandTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task NodeThatCannotStoreAChange_DoesNotConfirmIt_AndWritesItLater()
     {
         await using var s1 = await StartNodeAsync("s1");
@@ -80,6 +83,7 @@ public sealed class UserCommandTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task WithoutAnAgent_TheChangeIsUnconfirmedButTheLocalApiAppliesIt()
     {
         await using var api = await ApiApplication.StartAsync(withAgent: false);
