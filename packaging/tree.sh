@@ -91,6 +91,7 @@ copy_documentation() {
     cp -r "$root"/docs/{getting-started,concepts,operating,reference,internals} "$root"/docs/*.json "$target/"
     # The rest of the source is not installed, so a link that leaves docs/ becomes plain text.
     sed -i -E 's#\[([^]]*)\]\(\.\./\.\./[^)]*\)#\1#g' "$target"/*/*.md
+    sed -E 's#\[([^]]*)\]\(\.\./[^)]*\)#\1#g' "$root/docs/README.md" >"$target/README.md"
     cp "$root"/packaging/examples/* "$target/examples/"
     cp "$root"/packaging/monitoring/* "$target/monitoring/"
     write_licences "$root" "$target/licences"
