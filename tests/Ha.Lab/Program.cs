@@ -15,6 +15,9 @@ return args switch
     ["troubles", .. var rest] => TroublesCommand.Run(rest),
     ["host-init", .. var rest] => HostInit.Run(rest),
     ["hello-server", var address] => HelloServer.Run(address),
+    ["container-services", var virtualIp] => ContainerDemo.PrintServices(virtualIp),
+    ["container-gateway", var virtualIp, .. var addresses] when addresses.Length > 0 =>
+        ContainerDemo.RunGateway(virtualIp, addresses),
     ["probe", .. var rest] => RunProbe(rest),
     _ => Usage(),
 };

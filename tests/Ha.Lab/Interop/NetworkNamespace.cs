@@ -8,10 +8,11 @@ internal static class NetworkNamespace
     /// <summary>
     /// Runs <paramref name="body"/> on a thread of its own inside a namespace and waits for it.
     /// </summary>
-    /// <param name="name">Its name, or a path such as <c>/proc/PID/ns/net</c>.</param>
+    /// <param name="name">Its name, or a path such as <c>/proc/PID/ns/net</c>; null: the current namespace.</param>
     /// <param name="body">The work.</param>
-    internal static T Run<T>(string name, Func<T> body)
+    internal static T Run<T>(string? name, Func<T> body)
     {
+        if (name is null) return body();
         var result = default(T)!;
         ExceptionDispatchInfo? failure = null;
         var thread = new Thread(() =>

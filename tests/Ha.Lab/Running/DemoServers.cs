@@ -24,15 +24,24 @@ internal sealed class DemoServers : IDisposable
     private readonly List<Task> workers = [];
 
     internal DemoServers(Laboratory lab)
+        : this(Laboratory.VirtualAddress, lab.Gateway.Namespace)
     {
-        Command.Run(["ip", "-n", lab.Gateway.Namespace, "-batch", "-"], string.Concat(DemoService.All
-            .SelectMany(static service => service.Hosts).Select(static host => $"addr add {host}/24 dev eth0\n")));
+    }
+
+    /// <param name="virtualIp">Determines the servers' subnet.</param>
+    /// <param name="inNamespace">The gateway's network namespace; null: that of this process.</param>
+    internal DemoServers(string virtualIp, string? inNamespace)
+    {
+        string[] ip = inNamespace is null ? ["ip"] : ["ip", "-n", inNamespace];
+        Command.Run([.. ip, "-batch", "-"], string.Concat(DemoService.All
+            .SelectMany(service => service.Hosts(virtualIp))
+            .Select(static host => $"addr replace {host}/24 dev eth0\n")));
         foreach (var service in DemoService.All)
         {
             var body = Encoding.ASCII.GetBytes($"{service.Id}\n".PadRight(service.ResponseBytes));
-            foreach (var host in service.Hosts)
+            foreach (var host in service.Hosts(virtualIp))
             {
-                var listener = NetworkNamespace.Run(lab.Gateway.Namespace,
+                var listener = NetworkNamespace.Run(inNamespace,
                     static () => new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp));
                 listeners.Add(listener);
                 listener.Bind(new IPEndPoint(IPAddress.Parse(host), service.Port));

@@ -26,16 +26,15 @@ internal sealed record DemoService(
         new("media", 8003, "cdn", 2, Rate: 12, ResponseMs: 110, ResponseBytes: 30_000),
     ];
 
-    /// <summary>The addresses of its servers, which are further addresses of the gateway.</summary>
-    internal IEnumerable<string> Hosts =>
-        Enumerable.Range(1, Servers).Select(number => $"192.168.1.{(Port % 10 * 10) + 20 + number}");
+    /// <summary>The addresses of its servers: further addresses of the gateway, in the virtual IP's /24.</summary>
+    internal IEnumerable<string> Hosts(string virtualIp) => Enumerable.Range(1, Servers)
+        .Select(number => $"{virtualIp[..virtualIp.LastIndexOf('.')]}.{(Port % 10 * 10) + 20 + number}");
 
     /// <summary>Adds all services to a node's cluster configuration, so that the first start needs no change.</summary>
     internal static void Configure(LabNode node)
     {
         var document = JsonNode.Parse(node.Read(ConfigurationFile))!;
-        document["services"] = new JsonArray([.. All.Select(static service =>
-            JsonSerializer.SerializeToNode(service.Definition(), HaJson.Default.ServiceDefinition))]);
+        document["services"] = new JsonArray([.. All.Select(static service => service.Json(Laboratory.VirtualAddress))]);
         node.Write(ConfigurationFile, document.ToJsonString(), ClusterFiles.SecretMode);
     }
 
@@ -43,14 +42,17 @@ internal sealed record DemoService(
     internal double Load(TimeSpan elapsed) => 1 + (0.45 * Math.Sin((elapsed.TotalSeconds / 31) + (Port % 10 * 0.5)))
         + (0.3 * Math.Sin((elapsed.TotalSeconds / 9) + (Port % 10)));
 
-    private ServiceDefinition Definition() => new()
+    internal JsonNode Json(string virtualIp) =>
+        JsonSerializer.SerializeToNode(Definition(virtualIp), HaJson.Default.ServiceDefinition)!;
+
+    private ServiceDefinition Definition(string virtualIp) => new()
     {
         Id = Id,
-        Listen = [$"{Laboratory.VirtualAddress}:{Port}"],
+        Listen = [$"{virtualIp}:{Port}"],
         Check = new() { Type = ServerCheckType.Http, Path = "/health" },
         Servers =
         [
-            .. Hosts.Select((host, index) =>
+            .. Hosts(virtualIp).Select((host, index) =>
                 new ServiceServer { Address = $"{host}:{Port}", Name = $"{ServerPrefix}{index + 1}" }),
         ],
     };

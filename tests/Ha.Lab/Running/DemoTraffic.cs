@@ -14,12 +14,20 @@ internal sealed class DemoTraffic : IDisposable
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
     private readonly CancellationTokenSource stop = new();
+    private readonly IPAddress address;
     private readonly HttpClient http;
     private readonly Task sending;
 
     internal DemoTraffic(Laboratory lab)
+        : this(Laboratory.VirtualAddress, lab.Client.Namespace)
     {
-        var address = IPAddress.Parse(Laboratory.VirtualAddress);
+    }
+
+    /// <param name="virtualIp">The address of the services.</param>
+    /// <param name="fromNamespace">The client's network namespace; null: that of this process.</param>
+    internal DemoTraffic(string virtualIp, string? fromNamespace)
+    {
+        address = IPAddress.Parse(virtualIp);
         http = new(new SocketsHttpHandler
         {
             UseProxy = false,
@@ -29,7 +37,7 @@ internal sealed class DemoTraffic : IDisposable
             PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2),
             ConnectTimeout = TimeSpan.FromSeconds(1),
             ConnectCallback = async (context, cancel) => new NetworkStream(await PortForward.ConnectAsync(
-                lab.Client.Namespace, new(address, context.DnsEndPoint.Port), cancel), ownsSocket: true),
+                fromNamespace, new(address, context.DnsEndPoint.Port), cancel), ownsSocket: true),
         }) { Timeout = TimeSpan.FromSeconds(2) };
         sending = Task.WhenAll(DemoService.All.Select(service => Task.Run(() => SendAsync(service))));
     }
@@ -74,8 +82,7 @@ internal sealed class DemoTraffic : IDisposable
     {
         try
         {
-            using var response = await http.GetAsync(
-                $"http://{Laboratory.VirtualAddress}:{service.Port}{path}", stop.Token);
+            using var response = await http.GetAsync($"http://{address}:{service.Port}{path}", stop.Token);
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
         {

@@ -13,7 +13,7 @@ internal sealed class PortForward : IDisposable
     private const int MaxConnections = 256;
     private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(1);
     private readonly TcpListener listener;
-    private readonly string networkNamespace;
+    private readonly string? networkNamespace;
     private readonly IPEndPoint[] targets;
     private readonly SemaphoreSlim free = new(MaxConnections);
     private readonly CancellationTokenSource stop = new();
@@ -25,16 +25,25 @@ internal sealed class PortForward : IDisposable
     /// <param name="viaNamespace">Namespace from which the targets are reached.</param>
     /// <param name="targets">Tried in turn, the one that answered last first.</param>
     internal PortForward(int port, string viaNamespace, params IPEndPoint[] targets)
+        : this(new IPEndPoint(IPAddress.Loopback, port), viaNamespace, targets)
+    {
+    }
+
+    private PortForward(IPEndPoint local, string? viaNamespace, IPEndPoint[] targets)
     {
         networkNamespace = viaNamespace;
         this.targets = targets;
-        listener = new TcpListener(IPAddress.Loopback, port);
+        listener = new TcpListener(local);
         listener.Start();
         accepting = AcceptAsync();
     }
 
     /// <summary>The port of this machine.</summary>
     internal int Port => ((IPEndPoint)listener.LocalEndpoint).Port;
+
+    /// <summary>Listens on all addresses of a container, whose engine publishes the port on 127.0.0.1.</summary>
+    internal static PortForward InContainer(int port, params IPEndPoint[] targets) =>
+        new(new IPEndPoint(IPAddress.Any, port), viaNamespace: null, targets);
 
     public void Dispose()
     {
@@ -48,7 +57,7 @@ internal sealed class PortForward : IDisposable
     /// <summary>A connection into the lab.</summary>
     /// <exception cref="SocketException">The target does not answer.</exception>
     internal static async Task<Socket> ConnectAsync(
-        string viaNamespace, IPEndPoint target, CancellationToken cancellation)
+        string? viaNamespace, IPEndPoint target, CancellationToken cancellation)
     {
         var socket = NetworkNamespace.Run(viaNamespace,
             () => new Socket(target.AddressFamily, SocketType.Stream, ProtocolType.Tcp));

@@ -12,9 +12,9 @@ namespace Ha.Lab.Running;
 /// </summary>
 internal sealed class ReferenceRun : IDisposable
 {
-    private const int DashboardPort = 8080;
-    private const int ServicePort = 8088;
-    private const int FirstApiPort = 8443;
+    internal const int DashboardPort = 8080;
+    internal const int ServicePort = 8088;
+    internal const int FirstApiPort = 8443;
     private const string TokenFile = "/etc/ha.d/api-token";
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
