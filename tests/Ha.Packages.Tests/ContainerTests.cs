@@ -1,12 +1,19 @@
 using Ha.Lab;
+using Ha.Lab.Clusters;
+using Ha.Lab.Running;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>The reference cluster in containers, as docker/README.md tells it.</summary>
+/// <summary>The demo in containers, as docker/README.md describes it. The package under test is not rebuilt.</summary>
 public sealed class ContainerTests : IDisposable
 {
+    private const string S1 = "ha-appliance_s1_1";
+    private const string S2 = "ha-appliance_s2_1";
+    private const string Gateway = "ha-appliance_gateway_1";
+
+    private static readonly string[] Containers = [S1, S2, Gateway];
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(90);
-    private static readonly string Compose = Path.Combine(PodmanMachine.Repository, "docker/compose.yml");
+    private static readonly string ComposeFile = Path.Combine(PodmanMachine.Repository, "compose.yaml");
 
     private readonly PodmanMachine machine = new();
 
@@ -15,45 +22,73 @@ public sealed class ContainerTests : IDisposable
     [Fact]
     public void ComposeUp_ServesTheClient_AlsoWhenANodeDies()
     {
-        machine.MakeDebian("docker.io/library/debian:12-slim");
-        machine.Build("docker/Dockerfile", "ha-appliance");
-        machine.Run("own", "podman", "network", "create", "--subnet", "10.77.0.0/24", "--ip-range", "10.77.0.0/26",
-            "docker_default");
-        machine.Run("own", "podman-compose", "-f", Compose, "up", "-d", "--no-build");
+        machine.MakeDebian("localhost/debian");
+        machine.MakePrograms("localhost/programs");
+        machine.Build("docker/Dockerfile", "ha-appliance", "BASE=localhost/debian", "PROGRAMS=localhost/programs");
+        Podman("network", "create", "--subnet", "10.77.1.0/24", "--ip-range", "10.77.1.128/26", "ha-appliance_default");
 
+        var token = Up();
         WaitUntilServedBy("s1");
-        var status = machine.Run("own", "podman", "exec", "docker_s1_1", "ha-agent", "status", "--verbose");
-        Assert.Contains("Node s2  ONLINE", status, StringComparison.Ordinal);
-        LabClock.WaitUntil(() => machine.Try("own", "curl", "-sf", "http://127.0.0.1:8080/").ExitCode == 0, Soon,
-            () => Log("docker_s1_1"));
-        Assert.Equal("false\n", machine.Run("own", "podman", "inspect", "--format", "{{.HostConfig.Privileged}}",
-            "docker_s1_1"));
+        Assert.Contains("Node s2  ONLINE", Agent(S1, "status", "--verbose"), StringComparison.Ordinal);
+        Assert.Contains("written by ha-agent setup", Agent(S2, "config", "history"), StringComparison.Ordinal);
+        Assert.All(Containers, container =>
+            Assert.Equal("false\n", Podman("inspect", "--format", "{{.HostConfig.Privileged}}", container)));
 
-        machine.Run("own", "podman", "kill", "docker_s1_1");
+        Podman("kill", S1);
         WaitUntilServedBy("s2");
-        machine.Run("own", "podman", "start", "docker_s1_1");
-        LabClock.WaitUntil(() => machine.Run("own", "podman", "exec", "docker_s2_1", "ha-agent", "status", "--verbose")
-            .Contains("Node s1  ONLINE", StringComparison.Ordinal), Soon, () => Log("docker_s1_1"));
-        machine.Run("own", "podman", "stop", "--time", "60", "docker_s2_1");
+        Podman("start", S1);
+        Eventually(() => Agent(S2, "status", "--verbose").Contains("Node s1  ONLINE", StringComparison.Ordinal));
+        Podman("stop", "--time", "60", S2);
         WaitUntilServedBy("s1");
+
+        Compose("down");
+        Assert.Equal(token, Up());
+        WaitUntilServedBy("s1", "s2");
     }
 
-    // Docker's defaults expose both defects, and podman's do not.
+    // Docker's defaults expose both defects, and podman's do not. Without maxconn, HAProxy sizes its tables by the
+    // limit of open files, which is a billion under some Docker versions.
     [Fact]
     public void OneServiceBuildsTheImage_AndHaproxyHasAConnectionLimit()
     {
-        static IEnumerable<string> FirstWords(string file) =>
-            File.ReadLines(file).Select(static line => line.Trim().Split(' ')[0]);
+        static IEnumerable<string> FirstWords(string text) =>
+            text.Split('\n').Select(static line => line.Trim().Split(' ')[0]);
 
-        Assert.Single(FirstWords(Compose), "build:");
-        Assert.Contains("maxconn", FirstWords(Path.Combine(PodmanMachine.Repository, "docker/haproxy.cfg")));
+        Assert.Single(FirstWords(File.ReadAllText(ComposeFile)), "build:");
+        Assert.Contains("maxconn", FirstWords(ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg")));
     }
 
-    // The client prints each answer, one a second.
-    private void WaitUntilServedBy(string node) => LabClock.WaitUntil(
-        () => machine.Run("own", "podman", "logs", "--tail", "1", "docker_client_1").Trim() == $"hello from {node}",
-        Soon, () => Log("docker_client_1") + Log("docker_s1_1") + Log("docker_s2_1"));
+    /// <returns>The token, once the gateway has printed it.</returns>
+    private string Up()
+    {
+        Compose("up", "-d", "--no-build");
+        Eventually(() => Podman("logs", Gateway).Contains("Dashboard ", StringComparison.Ordinal));
+        var token = Podman("exec", S1, "cat", "/etc/ha-appliance/api-token").Trim();
+        Assert.Contains(token, Podman("logs", Gateway), StringComparison.Ordinal);
+        return token;
+    }
 
-    private string Log(string container) =>
-        machine.Try("own", "podman", "logs", "--tail", "40", container).ToString();
+    private void WaitUntilServedBy(params string[] nodes)
+    {
+        Eventually(() => nodes.Contains(Get("http://127.0.0.1:8088/").Output));
+        string[] urls =
+        [
+            "http://127.0.0.1:8080/", "https://127.0.0.1:8443/swagger",
+            .. DemoService.All.Select(static service => $"http://10.77.1.100:{service.Port}/"),
+        ];
+        Assert.All(urls, url => Eventually(() => Get(url).ExitCode == 0));
+    }
+
+    private CommandResult Get(string url) => machine.Try(
+        "own", "curl", "-skfL", "--max-time", "10", "-o", "/dev/null", "-w", "%header{x-served-by}", url);
+
+    private void Eventually(Func<bool> condition) => LabClock.WaitUntil(condition, Soon, () =>
+        string.Concat(Containers.Select(container => machine.Try("own", "podman", "logs", "--tail", "40", container))));
+
+    private string Agent(string container, params string[] words) => Podman(["exec", container, "ha-agent", .. words]);
+
+    private string Podman(params string[] words) => machine.Run(["own", "podman", .. words]);
+
+    private void Compose(params string[] words) =>
+        machine.Run(["own", "podman-compose", "-p", "ha-appliance", "-f", ComposeFile, .. words]);
 }

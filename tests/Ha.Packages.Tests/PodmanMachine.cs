@@ -65,9 +65,25 @@ internal sealed class PodmanMachine : IDisposable
         Run("host", "podman", "import", files, image);
     }
 
-    /// <summary>Builds an image from a Dockerfile of this repository.</summary>
-    public void Build(string dockerfile, string image) => Run("host", "podman", "build", "--pull=never",
-        "--network=host", "--tag", image, "--file", Path.Combine(Repository, dockerfile), Repository);
+    /// <summary>An image with the result of the Dockerfile's build stage, from the programs under test.</summary>
+    public void MakePrograms(string image)
+    {
+        Run("host", "bash", "-ec", """
+            cd "$1"
+            tar --create --file "$2" --transform 's,^packages,out,;s,^publish/Ha.Lab/release,out/ha-lab,' \
+                packages/ha-appliance_*.deb publish/Ha.Lab/release
+            """, "bash", Artifacts, In("programs.tar"));
+        Run("host", "podman", "import", In("programs.tar"), image);
+        File.Delete(In("programs.tar"));
+    }
+
+    /// <summary>Builds an image from a Dockerfile of this repository; each argument is <c>NAME=VALUE</c>.</summary>
+    public void Build(string dockerfile, string image, params string[] arguments) => Run(
+    [
+        "host", "podman", "build", "--pull=never", "--network=host", "--tag", image,
+        .. arguments.Select(static argument => $"--build-arg={argument}"),
+        "--file", Path.Combine(Repository, dockerfile), Repository,
+    ]);
 
     /// <summary>Runs a program on it; a non-zero exit is an error.</summary>
     public string Run(params string[] words)
