@@ -10,11 +10,10 @@ x-node: &node
   cap_drop: [ALL]
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE, IPC_LOCK, CHOWN, DAC_OVERRIDE, FOWNER, KILL, NET_BIND_SERVICE, SETGID, SETUID,
     SETPCAP, SYS_CHROOT]
-  # The agent cannot set these itself, because /proc/sys is read-only in a container.
+  # A node must not route, and draining uses accept_local. /proc/sys is read-only inside a container.
   sysctls:
     - net.ipv4.ip_forward=0
     - net.ipv4.conf.default.accept_local=1
-    - net.ipv4.conf.all.promote_secondaries=1
   # As after a boot, a restarted node must find no old sockets and PID files.
   tmpfs: ["/run:mode=755"]
   stop_grace_period: 1m
@@ -30,12 +29,10 @@ services:
       dockerfile: docker/Dockerfile
     pull_policy: build
     hostname: s1
-    networks: { default: { ipv4_address: 10.77.1.202 } }
     volumes: ["shared:/etc/ha-appliance", "s1-ha:/etc/ha.d", "s1-haproxy:/etc/haproxy", "s1-state:/var/lib"]
   s2:
     <<: *node
     hostname: s2
-    networks: { default: { ipv4_address: 10.77.1.203 } }
     volumes: ["shared:/etc/ha-appliance", "s2-ha:/etc/ha.d", "s2-haproxy:/etc/haproxy", "s2-state:/var/lib"]
   # The backend servers and the clients. It also publishes the ports, so that they outlive either node.
   gateway:
@@ -45,7 +42,6 @@ services:
     hostname: gateway
     cap_drop: [ALL]
     cap_add: [NET_ADMIN, NET_BIND_SERVICE]
-    networks: { default: { ipv4_address: 10.77.1.2 } }
     volumes: ["shared:/etc/ha-appliance:ro"]
     environment:
       HA_DASHBOARD_PORT: "${HA_DASHBOARD_PORT:-8080}"
@@ -65,7 +61,7 @@ volumes:
   s2-haproxy:
   s2-state:
 
-# docker/common.sh has the same addresses.
+# The range keeps the engine off the fixed addresses of docker/common.sh.
 networks:
   default:
-    ipam: { config: [{ subnet: 10.77.1.0/24 }] }
+    ipam: { config: [{ subnet: 10.77.1.0/24, gateway: 10.77.1.1, ip_range: 10.77.1.128/26 }] }

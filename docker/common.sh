@@ -1,7 +1,7 @@
 # Shared by the first processes of the demo's containers. Sourced, not run.
 # shellcheck shell=bash disable=SC2034
 
-# compose.yaml has the same addresses.
+# compose.yaml has the same subnet.
 network=10.77.1
 vip=$network.100
 declare -A address=([gateway]=$network.2 [s1]=$network.202 [s2]=$network.203)
@@ -33,10 +33,9 @@ wait_for() {
     done
 }
 
-# podman-compose 1.0 ignores ipv4_address.
-ensure_address() {
+# The engine's address can change with each start, and podman-compose 1.0 rejects ipv4_address.
+add_fixed_address() {
     local own=${address[$HOSTNAME]}
-    if [ -n "$(ip -oneline address show to "$own")" ]; then return; fi
-    ip address add "$own/24" dev eth0
+    ip address replace "$own/24" dev eth0
     ip route replace "$network.0/24" dev eth0 src "$own"
 }
