@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Infrastructure.Storage;
+using Ha.Api.LoadBalancing.Requests;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Api.Tests.Statistics;
 
@@ -126,6 +127,45 @@ public sealed class ReleasedStateTests
         Assert.Equal([IncidentKind.Failure, IncidentKind.Switchover, IncidentKind.Drill, IncidentKind.Failure],
             archive.Incidents.Values.OrderBy(static one => one.Id).Select(static one => one.Incident.Kind));
         Assert.Equal(2, archive.Starts.Count);
+    }
+
+    [Fact]
+    public async Task OfEc1721ea_UsersReceiversAndTheirHistory_AreThere()
+    {
+        await using var api = await ApiApplication.StartAsync(
+            ["--Api:HistoryDays=36500"], withAgent: false, before: api => Restore(api, "ec1721ea"));
+        using var signIn = await api.Anonymous.PostAsync(
+            "/auth/v1/password", CommandTests.Json("""{"name":"anna","password":"correct horse battery"}"""));
+        using var anna = api.NewClient((string?)JsonNode.Parse(await signIn.Content.ReadAsStringAsync())!["token"]);
+
+        Assert.Equal(["anna", "oscar"], (await ItemsAsync("accounts")).Select(static user => $"{user!["name"]}"));
+        Assert.Equal(["chat", "pager"], (await ItemsAsync("webhooks")).Select(static one => $"{one!["name"]}").Order());
+        Assert.Equal(188, (await ItemsAsync("events?limit=500")).Count);
+        Assert.Equal(17, (await ItemsAsync("operations")).Count);
+        Assert.Equal(11, (await ItemsAsync("audit")).Count(static entry => (long)entry!["id"]! <= 11));
+
+        async Task<JsonArray> ItemsAsync(string path) =>
+            JsonNode.Parse(await anna.GetStringAsync($"/api/v1/{path}"))!["items"]!.AsArray();
+    }
+
+    [Fact]
+    public void OfEc1721ea_RequestLogStatisticsAndIncidents_AreThere()
+    {
+        using var node = new StatisticsNode("s1") { Now = 1798710000 };
+        var directory = Directory.CreateDirectory(Path.GetDirectoryName(node.Path)!).FullName;
+        foreach (var name in (string[])["statistics.db", "incidents.db"])
+            File.Copy(Path.Combine(StateOf("ec1721ea"), name), Path.Combine(directory, name));
+        using var incidents = DatabaseFiles.At<IncidentsContext>(
+            Path.Combine(directory, "incidents.db"), IncidentsMigrations.All, node);
+        using var log = new RequestStore(new() { StateDirectory = Path.GetDirectoryName(StateOf("ec1721ea"))! }, node);
+
+        var own = Assert.Single(log.Search(new() { Service = "old", Limit = 9 }, "s1", null, default).Items);
+        var copied = Assert.Single(log.Search(new() { Service = "closed", Limit = 9 }, "s1", "s2", default).Items);
+
+        Assert.Equal(("s1", "192.168.1.10", 301, "/moved?page=2"), (own.Node, own.Client, own.Status, own.Path));
+        Assert.Equal(("s2", 503), (copied.Node, copied.Status));
+        Assert.Equal(["s1", "s2"], node.Store.Origins().Order());
+        Assert.Equal(7, incidents.Use(static stored => stored.Load()).Incidents.Count);
     }
 
     private static string StateOf(string release) =>

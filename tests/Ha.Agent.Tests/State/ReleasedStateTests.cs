@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.ManagedFiles.Files;
@@ -6,8 +7,10 @@ using Ha.Agent.Monitoring.Incidents;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Journal;
 using Ha.Agent.Node.State;
+using Ha.Agent.Safety.Witness;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using static Ha.Core.Contracts.IncidentKind;
@@ -92,6 +95,51 @@ public sealed class ReleasedStateTests : IDisposable
     }
 
     [Fact]
+    public void EveryServiceField_IsValid_AndIsWrittenBackUnchanged()
+    {
+        Restore("ec1721ea");
+        var stored = File.ReadAllBytes(ConfigurationFiles.DocumentPath(State));
+
+        var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
+        var document = ConfigurationText.Read(stored);
+
+        Assert.Equal(12, start.History.Records.Select(static one => one.Version).Distinct().Count());
+        Assert.StartsWith("95002c2ce973", start.Active!.Hash, StringComparison.Ordinal);
+        Assert.Equal(["shop", "closed", "portal", "old", "grpc", "db", "vault"],
+            document.Services.Select(static service => service.Id));
+        Assert.Equal(stored, ConfigurationText.Write(document));
+    }
+
+    [Fact]
+    public void Witness_HasTheKeyOfItsCluster()
+    {
+        Restore("ec1721ea");
+        var witness = new WitnessDirectory(node.File("var/lib/ha-witness"));
+        var configured = JsonNode.Parse(File.ReadAllText(ConfigurationFiles.DocumentPath(State)))!["fencing"]!;
+
+        var credential = witness.Read(Assert.Single(witness.Clusters()))!;
+
+        Assert.Equal(("s1+s2", (string?)configured["witness"]!["sharedKey"]),
+            (credential.Name, Convert.ToHexStringLower(credential.Key!)));
+    }
+
+    [Fact]
+    public void FilesAndIncidents_OfTheReleaseWithAWitness_AreRead()
+    {
+        Restore("ec1721ea");
+        var blobs = new BlobStore(Path.Join(State, StoreDisk.Blobs));
+        var store = new RevisionStore(new StoreDisk(State, blobs));
+        using var incidents = new IncidentFile(State, node.File("run"));
+
+        var files = store.ReadContent(store.ReadHead("haproxy")!.Manifest).Files;
+
+        Assert.Contains(files, static file => file.Path == "/etc/haproxy/ha-appliance/certs/portal.pem");
+        Assert.All(files, file => Assert.Equal(file.Hash, BlobStore.HashOf(blobs.Read(file.Hash))));
+        Assert.Equal([(Switchover, 1), (Failure, 1), (Drill, 2), (Failure, 1), (Drill, 0), (Failure, 1), (Failure, 2)],
+            incidents.Read()!.Value.Stored.State.Incidents.Select(static one => (one.Kind, one.Outages.Length)));
+    }
+
+    [Fact]
     public void ManagedFiles_AreRead_InEveryVersion_WithTheCertificateThatWasServed()
     {
         Restore("0ed38202");
@@ -139,6 +187,7 @@ public sealed class ReleasedStateTests : IDisposable
     [InlineData("046c8d14", 1797726554)]
     [InlineData("db4ea691", 1798279193)]
     [InlineData("0ed38202", 1798553215)]
+    [InlineData("ec1721ea", 1798709821)]
     public void Node_IsTheSame_InALaterGeneration(string release, uint generation)
     {
         Restore(release);
@@ -154,6 +203,8 @@ public sealed class ReleasedStateTests : IDisposable
     [InlineData("046c8d14", 134, "haproxy stopped on s2 in 11 ms")]
     [InlineData("db4ea691", 82, "lb stopped on s2 in 11 ms")]
     [InlineData("0ed38202", 138, "Monitor of haproxy on s2 succeeded.")]
+    [InlineData("ec1721ea", 188,
+        "Node s2 applied version 12.0 of the cluster configuration (previously 11.0), created by root (cli).")]
     public void Journal_IsReadToItsEnd_AndGoesOnThere(string release, int count, string last)
     {
         Restore(release);
