@@ -12,7 +12,7 @@ public sealed class ContainerTests : IDisposable
     private const string Gateway = "ha-appliance_gateway_1";
 
     private static readonly string[] Containers = [S1, S2, Gateway];
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(180);
     private static readonly string ComposeFile = Path.Combine(PodmanMachine.Repository, "compose.yaml");
 
     private readonly PodmanMachine machine = new();

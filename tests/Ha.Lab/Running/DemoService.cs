@@ -34,7 +34,8 @@ internal sealed record DemoService(
     internal static void Configure(LabNode node)
     {
         var document = JsonNode.Parse(node.Read(ConfigurationFile))!;
-        document["services"] = new JsonArray([.. All.Select(static service => service.Json(Laboratory.VirtualAddress))]);
+        document["services"] =
+            new JsonArray([.. All.Select(static service => service.Json(Laboratory.VirtualAddress))]);
         node.Write(ConfigurationFile, document.ToJsonString(), ClusterFiles.SecretMode);
     }
 
