@@ -18,6 +18,7 @@
 #                                  that many seeds of changes during partitions, crashes and full disks
 #   ./test.sh keepalived [200] [--from N]
 #                                  that many generated pairs, whose owners are compared with keepalived's
+#   ./test.sh oldest-sdk           builds the last commit with the oldest SDK that global.json accepts; needs micromamba
 #   ./test.sh golden               rewrites the golden files of the messages and the generated reference pages
 # Exit codes: 0 all tests passed, 1 a test or the build failed, 2 usage.
 set -euo pipefail
@@ -123,6 +124,18 @@ run_troubles() {
     exec dotnet "$lab" troubles "$@"
 }
 
+# Its compilers reject code that later ones accept, such as a line of a Razor code block that begins with '<'.
+build_with_oldest_sdk() (
+    version=$(sed -n 's/.*"version": "\([^"]*\)".*/\1/p' global.json)
+    folder=$(mktemp -d)
+    trap 'rm -rf "$folder"' EXIT
+    export DOTNET_ROOT=$folder/sdk/lib/dotnet
+    step "installing the SDK $version" micromamba create --yes --prefix "$folder/sdk" --override-channels \
+        --channel conda-forge "dotnet-sdk=$version" dotnet-aspnetcore || return
+    git clone --quiet "$root" "$folder/source" || return
+    PATH=$DOTNET_ROOT:$PATH step "building with it" compile build "$folder/source" --disable-build-servers
+)
+
 update_golden_files() {
     local project
     need_dotnet
@@ -143,6 +156,7 @@ faults | troubles) run_troubles "${@:2}" ;;
 keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
 model) run_model "${@:2}" ;;
+oldest-sdk) exit_with_result build_with_oldest_sdk ;;
 seeds) run_seeds "${@:2}" ;;
 -h | --help) usage && exit ;;
 esac

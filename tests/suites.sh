@@ -260,6 +260,7 @@ run_suites() {
     if [ -n "${HA_LAB_NATIVE:-}" ]; then summarize native - "the programs and packages, compiled ahead of time"; fi
     if selected packages; then summarize releases - "earlier releases, unless they were cached"; fi
     if [ "$tier" = release ]; then
+        run_seeded oldest-sdk
         run_seeded faults --seed $((SRANDOM % 1000000 + 1))
         run_seeded model 2000
         run_seeded merges 20000 --from $((SRANDOM % 1000000000 + 1))
