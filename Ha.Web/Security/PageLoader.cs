@@ -26,8 +26,8 @@ internal sealed class PageLoader(RequestDelegate next)
 
         var script = metadata.GetMetadata<ResourceAssetCollection>()?[Script] ?? Script;
         context.Response.ContentType = "text/html; charset=utf-8";
-        return context.Response.WriteAsync(
-            $"<!DOCTYPE html><script src=\"/{script}\"></script><noscript>The dashboard needs JavaScript.</noscript>",
-            context.RequestAborted);
+        // dotnet watch inserts its script before </body>.
+        return context.Response.WriteAsync($"<!DOCTYPE html><script src=\"/{script}\"></script>"
+            + "<noscript>The dashboard needs JavaScript.</noscript></body>", context.RequestAborted);
     }
 }

@@ -244,4 +244,6 @@
         .withServerTimeout(6000).withKeepAliveInterval(2000),
     },
   });
+  // After an edit under dotnet watch, Blazor would fetch the page without the session's key.
+  Blazor._internal.hotReloadApplied = reload;
 })();
