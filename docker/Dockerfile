@@ -1,8 +1,6 @@
 # The image of the demo's containers, built from source for this machine's architecture. See docker/README.md.
 ARG BASE=docker.io/library/debian:12-slim
 ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
-# An image with the same /out can replace the build stage.
-ARG PROGRAMS=build
 
 FROM ${SDK} AS sdk
 
@@ -22,15 +20,13 @@ RUN PATH="$DOTNET_ROOT:$PATH" PACKAGE_COMPRESSION=none ./package.sh --deb \
     && mv artifacts/publish/Ha.Lab/release /out/ha-lab \
     && rm -rf artifacts /root/.nuget /root/.local
 
-FROM ${PROGRAMS} AS programs
-
 FROM ${BASE}
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
         ca-certificates curl haproxy iproute2 lego nftables openssl procps \
     && rm -rf /var/lib/apt/lists/*
-RUN --mount=type=bind,from=programs,source=/out,target=/out dpkg --install /out/ha-appliance_*.deb
-COPY --from=programs /out/ha-lab /opt/demo/ha-lab
+RUN --mount=type=bind,from=build,source=/out,target=/out dpkg --install /out/ha-appliance_*.deb
+COPY --from=build /out/ha-lab /opt/demo/ha-lab
 COPY --chmod=755 docker/common.sh docker/gateway docker/node /opt/demo/
 ENV HA_API_TOKEN_FILE=/etc/ha-appliance/api-token
 CMD ["/opt/demo/node"]

@@ -24,7 +24,7 @@ public sealed class ContainerTests : IDisposable
     {
         machine.MakeDebian("localhost/debian");
         machine.MakePrograms("localhost/programs");
-        machine.Build("docker/Dockerfile", "ha-appliance", "BASE=localhost/debian", "PROGRAMS=localhost/programs");
+        machine.Build(LastStageOn("localhost/programs"), "ha-appliance", "BASE=localhost/debian");
         Podman("network", "create", "--subnet", "10.77.1.0/24", "--ip-range", "10.77.1.128/26", "ha-appliance_default");
 
         var token = Up();
@@ -56,6 +56,15 @@ public sealed class ContainerTests : IDisposable
 
         Assert.Single(FirstWords(File.ReadAllText(ComposeFile)), "build:");
         Assert.Contains("maxconn", FirstWords(ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg")));
+    }
+
+    /// <summary>Writes a copy of the Dockerfile in which an image replaces the compilation.</summary>
+    private static string LastStageOn(string programs)
+    {
+        var stages = File.ReadAllText(Path.Combine(PodmanMachine.Repository, "docker/Dockerfile")).Split("\nFROM ");
+        var copy = Path.Combine(PodmanMachine.Repository, "artifacts/containers/Dockerfile");
+        File.WriteAllText(copy, string.Join("\nFROM ", stages[0], $"{programs} AS build", stages[^1]));
+        return copy;
     }
 
     /// <returns>The token, once the gateway has printed it.</returns>
