@@ -232,7 +232,5 @@ public sealed partial class WebhookTests(SharedApi shared) : IClassFixture<Share
     private static Outbox OutboxOf(ApiApplication api) => (Outbox)api.Parts.GetService(typeof(Outbox))!;
 
     private static long MarkOf(ApiApplication api) =>
-        ((Ha.Api.Infrastructure.Storage.SqliteFile<WebhooksContext>)api.Parts.GetService(
-            typeof(Ha.Api.Infrastructure.Storage.SqliteFile<WebhooksContext>))!)
-        .Use(static outbox => outbox.Marks.SingleOrDefault()?.Position ?? 0);
+        DatabaseOf(api).Use(static outbox => outbox.Marks.SingleOrDefault()?.Position ?? 0);
 }

@@ -50,7 +50,9 @@ internal sealed class Outbox(
 
     private void Release()
     {
-        var sends = SenderElection.SendsEvents(agent.State);
+        if (held.Count == 0) return;
+        // A database without receivers may have been lost, so the events wait for a peer to refill it.
+        var sends = SenderElection.SendsEvents(agent.State) && file.Use(static outbox => outbox.Webhooks.Any());
         var count = sends ? held.Count : held.TakeWhile((other, at) => held.Count - at > MaxHeldBack
             || clock.GetElapsedTime(other.ArrivedTimestamp).TotalSeconds > options.OverlapSeconds).Count();
         if (count == 0) return;

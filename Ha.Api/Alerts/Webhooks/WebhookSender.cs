@@ -16,7 +16,7 @@ internal sealed class WebhookSender(
     private static readonly TimeSpan AfterStorageFault = TimeSpan.FromSeconds(1);
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, (Task Work, CancellationTokenSource Restart)> workers = [];
+    private readonly Dictionary<string, Worker> workers = [];
 
     /// <summary>Retries a changed webhook's pending messages immediately, with the new settings.</summary>
     public void Restart(string webhookId)
@@ -37,7 +37,7 @@ internal sealed class WebhookSender(
         {
             try
             {
-                foreach (var id in file.Use(Waiting)) StartWorker(id, stoppingToken);
+                foreach (var receiver in file.Use(Waiting)) StartWorker(SharedWebhook.Of(receiver), stoppingToken);
             }
             catch (Exception error) when (SqliteFault.IsStorageFault(error))
             {
@@ -51,25 +51,27 @@ internal sealed class WebhookSender(
         await Task.WhenAll(last);
     }
 
-    private static List<string> Waiting(WebhooksContext outbox) =>
+    private static List<WebhookRow> Waiting(WebhooksContext outbox) =>
     [
-        .. outbox.Webhooks.Where(receiver => receiver.Enabled && outbox.Deliveries.Any(row =>
-                row.WebhookId == receiver.Id && row.State == DeliveryState.Pending
-                && row.Origin != DeliveryOrigin.Incident))
-            .Select(static receiver => receiver.Id),
+        .. outbox.Webhooks.AsNoTracking().Where(receiver => receiver.Enabled && outbox.Deliveries.Any(row =>
+            row.WebhookId == receiver.Id && row.State == DeliveryState.Pending
+            && row.Origin != DeliveryOrigin.Incident)),
     ];
 
-    private void StartWorker(string webhookId, CancellationToken stop)
+    private void StartWorker(SharedWebhook settings, CancellationToken stop)
     {
         lock (gate)
         {
-            if (workers.TryGetValue(webhookId, out var worker))
+            if (workers.TryGetValue(settings.Id, out var worker))
             {
+                // An edit on another node ends the backoff too.
+                if (worker.Settings.Differs(settings)) worker.Restart.Cancel();
                 if (!worker.Work.IsCompleted) return;
                 worker.Restart.Dispose();
             }
             var restart = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            workers[webhookId] = (Task.Run(() => WorkAsync(webhookId, restart.Token), CancellationToken.None), restart);
+            workers[settings.Id] =
+                new(settings, Task.Run(() => WorkAsync(settings.Id, restart.Token), CancellationToken.None), restart);
         }
     }
 
@@ -139,4 +141,6 @@ internal sealed class WebhookSender(
             return false; // a storage fault must not hold back an alert
         }
     }
+
+    private sealed record Worker(SharedWebhook Settings, Task Work, CancellationTokenSource Restart);
 }
