@@ -11,7 +11,7 @@ internal static class EarlyOwners
     public static IEnumerable<Detour> Find(ActiveConfiguration configuration, ClusterState state) =>
         from taker in state.Nodes
         where taker.Presence == NodePresence.Member
-        from @group in taker.Resources.Where(static report => report.IsTakenEarly)
+        from @group in taker.Resources.Where(static report => report.Phase().ServesEarly())
             .Select(report => configuration.GroupOf(report.Id)?.Id).OfType<string>().Distinct()
         from owner in state.Nodes
         where owner.Name != taker.Name && owner is { Presence: NodePresence.Member, IsSilent: false }

@@ -91,14 +91,13 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
         .Prepend((nodes.LocalName, ReportedObstacle)));
 
     private static int CountClaims(NodeReport? report) =>
-        report?.Resources.Count(static resource => resource.IsTakenEarly) ?? 0;
+        report?.Resources.Count(static resource => resource.Phase().ServesEarly()) ?? 0;
 
     private bool HoldsAddress()
     {
         foreach (var address in Scope.Addresses)
         {
-            if (local.Find(address) is { State: ResourceState.Started, Early: EarlyClaim.None, IsUnmanaged: false })
-                return true;
+            if (local.Find(address) is { Phase: ResourcePhase.Started, IsUnmanaged: false }) return true;
         }
 
         return false;
@@ -131,7 +130,7 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
         }
 
         if (step.At >= confirmBy || checkedVersion != step.SnapshotVersion) RevealUnwanted();
-        claims.RemoveAll(static claim => claim.Early == EarlyClaim.None);
+        claims.RemoveAll(static claim => !claim.Phase.IsClaim());
         if (claims.Count == 0) confirmBy = MonotonicTime.Never;
     }
 
@@ -153,7 +152,7 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
     private void RevealUnwanted()
     {
         checkedVersion = step.SnapshotVersion;
-        var held = claims.FindAll(static claim => claim is { Early: EarlyClaim.Held, IsIdle: true });
+        var held = claims.FindAll(static claim => claim is { Phase: ResourcePhase.Claimed, IsIdle: true });
         if (held.Count == 0) return;
         var actions = step.At >= confirmBy ? []
             : TransitionPlanner.Plan(running.Active, cluster.State(step.Now)).Graph.Actions;

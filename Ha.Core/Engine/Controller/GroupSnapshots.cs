@@ -98,9 +98,9 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
     private ResourceState StateOf(ResourceDefinition resource, ResourceReport? report) => report switch
     {
         null => ResourceState.Unknown,
-        { IsTakenEarly: true } => ResourceState.Started,
+        _ when report.Phase().ServesEarly() => ResourceState.Started,
         { State: not ResourceState.Stopped } when running.Active.EarlyTakeover.Addresses.Contains(resource.Id)
-            && nodes.Names.Any(node => cluster.ReportOf(node, resource.Id)?.IsTakenEarly == true) =>
+            && nodes.Names.Any(node => cluster.ReportOf(node, resource.Id)?.Phase().ServesEarly() == true) =>
             ResourceState.Unknown,
         _ => report.State,
     };

@@ -10,16 +10,6 @@ internal enum ResourceActivity
     AwaitingRetry = 2,
 }
 
-/// <summary>The progress of a virtual IP that this node takes without an action of the coordinator.</summary>
-internal enum EarlyClaim
-{
-    None = 0,
-    Claiming = 1,
-
-    /// <summary>The address is here, and no start of the coordinator has confirmed that.</summary>
-    Held = 2,
-}
-
 /// <summary>One resource as it is on this node.</summary>
 internal sealed class LocalResource(string group, ResourceDefinition definition)
 {
@@ -45,7 +35,9 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     public bool IsUnmanaged { get; set; }
 
     /// <summary>Its state; Unknown before the first probe.</summary>
-    public ResourceState State { get; set; }
+    public ResourcePhase Phase { get; set; }
+
+    public ResourceState State => Phase.OnHost();
 
     public LocalOperation? Busy { get; private set; }
 
@@ -87,8 +79,6 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     /// <summary>The connections that remain after the address has moved.</summary>
     public ClientDrain? Drain { get; set; }
 
-    public EarlyClaim Early { get; set; }
-
     public bool MayRun => State != ResourceState.Stopped || Busy is { Kind: OperationKind.Start };
 
     public bool IsActive => MayRun || Busy is { Kind: not OperationKind.Monitor };
@@ -105,12 +95,17 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
     {
         Invariant.Holds(Activity != ResourceActivity.Executing);
         Busy = operation;
-        if (operation.Kind is OperationKind.Stop or OperationKind.Probe) Early = EarlyClaim.None;
-        // A probe or monitor leaves the state as it is until its result is known.
-        if (operation.Kind == OperationKind.Start) State = ResourceState.Starting;
-        if (operation.Kind != OperationKind.Stop) return;
-        State = ResourceState.Stopping;
-        Watches.Clear();
+        Phase = (operation.Kind, Phase) switch
+        {
+            (OperationKind.Start, ResourcePhase.Claiming) => ResourcePhase.Claiming,
+            (OperationKind.Start, ResourcePhase.Claimed) => ResourcePhase.Confirming,
+            (OperationKind.Start, _) => ResourcePhase.Starting,
+            (OperationKind.Stop, _) => ResourcePhase.Stopping,
+            (OperationKind.Probe, ResourcePhase.Claimed) => ResourcePhase.Started,
+            // A probe or monitor leaves the state as it is until its result is known.
+            _ => Phase,
+        };
+        if (operation.Kind == OperationKind.Stop) Watches.Clear();
     }
 
     public void EndOperation()
@@ -153,16 +148,7 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
         }
     }
 
-    /// <summary>An early claim counts as stopped, so that the coordinator plans the start that confirms it.</summary>
-    public ResourceReport Report(MonotonicTime now)
-    {
-        var report = ReportState(now);
-        if (Early == EarlyClaim.None) return report;
-        if (Busy?.Token is null) report = report with { State = ResourceState.Stopped, Busy = null, ActiveForMs = 0 };
-        return report with { IsTakenEarly = Early == EarlyClaim.Held };
-    }
-
-    private ResourceReport ReportState(MonotonicTime now) => new()
+    public ResourceReport Report(MonotonicTime now) => new ResourceReport
     {
         Id = Definition.Id,
         State = State,
@@ -181,7 +167,7 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
         FormerGroup = IsOrphan ? Group : "",
         Replaces = Replaces is { MayRun: true } ? Replaces.Definition.Id : "",
         Drain = Drain,
-    };
+    }.InPhase(Phase);
 
     // A coordinator that does not know conditions would order the same start again and again: to it this is a failure.
     private ImmutableArray<FailureReport> ReportFailures(MonotonicTime now)
@@ -207,10 +193,7 @@ internal sealed class Watch(MonitorDefinition definition)
 /// <param name="IntervalMs">Interval of a recurring monitor, ms; 0 otherwise.</param>
 /// <param name="Token">Token of the order; null when the node acts on its own.</param>
 /// <param name="Attempt">From 1; a failed stop is tried again.</param>
-internal sealed record LocalOperation(long Number, OperationKind Kind, long IntervalMs, string? Token, int Attempt)
-{
-    public bool IsEarlyClaim => this is { Kind: OperationKind.Start, Token: null };
-}
+internal sealed record LocalOperation(long Number, OperationKind Kind, long IntervalMs, string? Token, int Attempt);
 
 internal sealed record PendingOrder(OperationKind Kind, long IntervalMs, string Token, bool Urgent)
 {
@@ -221,4 +204,7 @@ internal sealed record PendingOrder(OperationKind Kind, long IntervalMs, string 
 /// <param name="IsChange">False for a monitor that found what it had found before.</param>
 internal sealed record EndedOperation(
     LocalResource Resource, LocalOperation Operation, OperationOutcome Outcome, TimeSpan Duration, bool WillRetry,
-    bool IsChange);
+    bool IsChange)
+{
+    public bool IsClaim { get; init; }
+}

@@ -6,7 +6,7 @@ internal sealed partial class LocalResourceSet
     public void ClaimEarly(LocalResource resource, string owner, EffectList effects)
     {
         Invariant.Holds(resource is { State: ResourceState.Stopped, IsIdle: true, Definition.IsVip: true });
-        (resource.RunsAs, resource.Early) = (resource.Definition, EarlyClaim.Claiming);
+        (resource.RunsAs, resource.Phase) = (resource.Definition, ResourcePhase.Claiming);
         Begin(resource, new LocalOperation(0, OperationKind.Start, 0, Token: null, Attempt: 1), urgent: true, effects,
             owner);
     }
@@ -14,8 +14,8 @@ internal sealed partial class LocalResourceSet
     /// <summary>Reports an unconfirmed claim as running. The coordinator then resolves it like a split-brain.</summary>
     public void RevealClaim(LocalResource resource, MonotonicTime now)
     {
-        Invariant.Holds(resource is { Early: EarlyClaim.Held, IsIdle: true });
-        resource.Early = EarlyClaim.None;
+        Invariant.Holds(resource is { Phase: ResourcePhase.Claimed or ResourcePhase.Confirming, IsIdle: true });
+        SetState(resource, ResourceState.Started, now);
         resource.History.Record(
             OperationKind.Start, 0, OperationOutcome.Succeeded, failed: false, resource.RunsAs, "", now);
         Changed = true;
@@ -26,15 +26,13 @@ internal sealed partial class LocalResourceSet
         MonotonicTime now, EffectList effects)
     {
         var isHeld = done.Outcome == OperationOutcome.Succeeded;
-        SetState(resource, isHeld ? ResourceState.Started : ResourceState.Unknown, now);
+        (resource.Phase, resource.ActiveSince) = (isHeld ? ResourcePhase.Claimed : ResourcePhase.Unknown, now);
         Changed = true;
-        if (isHeld)
-        {
-            resource.Early = EarlyClaim.Held;
-            Continue(resource, now, effects);
-        }
+        if (isHeld) Continue(resource, now, effects);
         else Probe(resource, effects);
-
-        return new EndedOperation(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsChange: true);
+        return new(resource, operation, done.Outcome, done.Duration, WillRetry: false, IsChange: true)
+        {
+            IsClaim = true,
+        };
     }
 }

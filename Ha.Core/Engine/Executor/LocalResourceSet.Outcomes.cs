@@ -71,6 +71,6 @@ internal sealed partial class LocalResourceSet
     private static void SetState(LocalResource resource, ResourceState state, MonotonicTime now)
     {
         if (state == ResourceState.Started && resource.State != ResourceState.Started) resource.ActiveSince = now;
-        resource.State = state;
+        resource.Phase = (ResourcePhase)state;
     }
 }

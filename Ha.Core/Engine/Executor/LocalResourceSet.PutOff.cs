@@ -36,9 +36,8 @@ internal sealed partial class LocalResourceSet
                 break;
             case OperationKind.Start:
                 // An address that was taken early is here, although its start could not run.
-                var isHere = resource.Early == EarlyClaim.Held;
-                SetState(resource, isHere ? ResourceState.Started : ResourceState.Stopped, now);
-                if (isHere) RevealClaim(resource, now);
+                if (resource.Phase == ResourcePhase.Confirming) RevealClaim(resource, now);
+                else SetState(resource, ResourceState.Stopped, now);
                 resource.Detail = "";
                 resource.Condition.DeferStart(done.WaitsFor, now);
                 End(resource, operation, OperationOutcome.Cancelled);

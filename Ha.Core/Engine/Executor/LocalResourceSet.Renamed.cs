@@ -77,7 +77,7 @@ internal sealed partial class LocalResourceSet
             return;
         }
 
-        (resource.Replaces, resource.State) = (old, ResourceState.Stopped);
+        (resource.Replaces, resource.Phase) = (old, ResourcePhase.Stopped);
         resource.History.Record(
             OperationKind.Probe, 0, OperationOutcome.NotRunning, failed: false, resource.Definition, "", now);
     }

@@ -55,7 +55,7 @@ internal sealed partial class LocalResourceSet
         {
             FormerId = operation.Kind == OperationKind.Probe ? FormerIdOf(resource) : "",
             Counterpart = counterpart,
-            IsEarly = operation.IsEarlyClaim,
+            IsEarly = resource.Phase == ResourcePhase.Claiming,
         });
     }
 }

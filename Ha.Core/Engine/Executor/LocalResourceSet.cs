@@ -168,14 +168,9 @@ internal sealed partial class LocalResourceSet
     {
         if (FindBusy(done.Number) is not { Busy: { } operation } resource) return CompleteFormer(done);
         resource.EndOperation();
-        if (operation.IsEarlyClaim) return CompleteClaim(resource, operation, done, now, effects);
+        if (resource.Phase == ResourcePhase.Claiming) return CompleteClaim(resource, operation, done, now, effects);
         if (!done.WaitsFor.IsNone) return PutOff(resource, operation, done, now, effects);
-        if (operation.Kind == OperationKind.Start)
-        {
-            resource.Early = EarlyClaim.None;
-            resource.Condition.Forget();
-        }
-
+        if (operation.Kind == OperationKind.Start) resource.Condition.Forget();
         if (operation.Kind == OperationKind.Monitor) return CompleteMonitor(resource, operation, done, now, effects);
         Changed = true;
         var failed = OperationText.IsFailure(operation.Kind, done.Outcome);

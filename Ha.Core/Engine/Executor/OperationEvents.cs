@@ -29,7 +29,7 @@ internal sealed class OperationEvents(EngineOptions options, EngineStep step, Ev
     public void ReportResult(EndedOperation ended, OperationCompleted done)
     {
         var (id, node, operation) = (ended.Resource.Definition.Id, options.LocalNode, ended.Operation.Kind);
-        if (ended.Operation.IsEarlyClaim)
+        if (ended.IsClaim)
         {
             if (ended.Outcome == OperationOutcome.Succeeded) return;
             events.Warn(EventKind.EarlyTakeover, id, EarlyTakeoverMessages.EarlyTakeoverFailed(node, id, done.Output));

@@ -171,7 +171,7 @@ internal sealed class ResourceExecutor
         if (resource.Busy is not { Kind: OperationKind.Start } start) return;
         if (!Resources.AllProbed)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting before all probes have finished");
-        if (start.Token is null && resource.Early != EarlyClaim.Claiming)
+        if (start.Token is null && resource.Phase != ResourcePhase.Claiming)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting without a coordinator action");
         if (resource.StopFailure is not null)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting after a failed stop");

@@ -11,7 +11,7 @@ internal static class WarmStandby
         if (peerReport is null || !local.AnyActive) return false;
         foreach (var resource in local.All)
         {
-            if (resource is { IsActive: true, Early: EarlyClaim.None } && running.BelongsToOne(resource.Definition.Id))
+            if (resource.IsActive && !resource.Phase.IsClaim() && running.BelongsToOne(resource.Definition.Id))
                 return false;
         }
 
