@@ -12,6 +12,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 

@@ -3,6 +3,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
@@ -37,7 +38,7 @@ internal static class ImportKeepalived
         else if (!ImportCib.WriteFile(target, [.. text, (byte)'\n'], errors)) return ExitCode.Failed;
         report.WriteLine(Summary(import, target ??= "configuration"));
         var reading =
-            ConfigurationReader.Read(text, new ClusterFacts(import.Nodes, ClusterTexts.Deadtime, TimeSpan.Zero));
+            ConfigurationReader.Read(text, new ClusterFacts(import.Nodes, SetupTimers.Deadtime, TimeSpan.Zero));
         foreach (var finding in reading.Findings)
             errors.WriteLine($"{ValueText.Of(finding.Severity)}: {target}: {finding}");
         return reading.Document is null ? ExitCode.Configuration : ExitCode.Done;

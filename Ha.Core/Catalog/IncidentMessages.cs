@@ -46,4 +46,10 @@ public static class IncidentMessages
     /// <summary>An incident is no longer critical. It stays open while it has warnings.</summary>
     public static Message IncidentRecovered(string incident, string effect) =>
         Message.Of($"Cluster health is no longer critical (incident {incident}): {effect:text}.");
+
+    public static Message IncidentClientsReset(int connections, string node) =>
+        Message.Of($"{connections} client {(connections == 1 ? "connection" : "connections")} on {node} "
+            + $"{(connections == 1 ? "was" : "were")} reset");
+
+    public static Message EffectReset() => Message.Of($"connections were reset, and their clients had to reconnect");
 }

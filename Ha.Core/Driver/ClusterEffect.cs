@@ -66,6 +66,9 @@ public sealed class RunOperation(
     /// forwarded.
     /// </summary>
     public bool IsEarly { get; init; }
+
+    /// <summary>For a stop: no one has requested the move, so its drain has no deadline.</summary>
+    public bool IsUnplanned { get; init; }
 }
 
 /// <summary>Run one probe and reply with <see cref="CheckCompleted"/>. At most one per check is in progress.</summary>

@@ -6,14 +6,14 @@ namespace Ha.Simulation;
 /// <summary>Many seeds on all cores.</summary>
 public sealed class SeedBatch
 {
-    private const int FailuresKept = 20;
+    private const int FailuresKept = 200;
     private static readonly TimeSpan ProgressEvery = TimeSpan.FromSeconds(10);
     private readonly Stopwatch clock = new();
     private readonly Lock gate = new();
     private readonly List<SimulationResult> failures = [];
     private TimeSpan nextProgress = ProgressEvery;
 
-    /// <summary>The failed runs with the smallest seeds, at most twenty.</summary>
+    /// <summary>The failed runs with the smallest seeds, at most 200.</summary>
     public IReadOnlyList<SimulationResult> Failures => failures;
 
     /// <summary>Number of failed runs.</summary>

@@ -37,6 +37,9 @@ public enum ClusterMix
 
     /// <summary>The pair of setup with a witness and no watchdogs, and the faults that its guarantee covers.</summary>
     Witness = 8,
+
+    /// <summary>The clusters that setup generates, with clients, and single faults around each timer.</summary>
+    Guarantees = 9,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

@@ -53,6 +53,7 @@ public static class SimulationRun
     public static (SimulationProfile Profile, FaultPlan Plan) Draw(ulong seed, SeedOptions options)
     {
         options = options.Of(seed);
+        if (options.Mix == ClusterMix.Guarantees) return GuaranteeDraw.Draw(new SplitMix64(seed ^ 0x6A7E));
         if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
         if (options.Mix == ClusterMix.Witness) options = options with { Nodes = 2, Mode = SafetyMode.Arbiter };
         // Streams of their own: more draws in one do not change the other.
@@ -131,9 +132,10 @@ public static class SimulationRun
     public static SimulationResult Of(
         SimulationProfile profile, FaultPlan plan, ulong seed, TextWriter? live = null, long until = long.MaxValue)
     {
+        profile = profile.WithSetupGroups();
         var trace = new Trace(live);
         var world = new SimulatedWorld(profile, plan, seed, trace);
-        var violation = world.Run(until);
+        var violation = world.Run(until) ?? world.Clients?.Rule.CompareWithoutEarlyTakeover(plan, seed, until);
         return new SimulationResult
         {
             Seed = seed,

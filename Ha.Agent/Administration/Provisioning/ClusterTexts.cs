@@ -1,6 +1,7 @@
 using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 
 namespace Ha.Agent.Administration.Provisioning;
 
@@ -35,14 +36,6 @@ internal static class ClusterTexts
     /// <summary>Starts each generated file, so that a package purge can recognize it.</summary>
     public const string Mark = "# Written by ha-agent setup";
 
-    /// <summary>The lease of a virtual IP in seconds: the shortest that the kernel supports.</summary>
-    public const int Lease = 1;
-
-    /// <summary>
-    /// The shortest deadtime that is at least the lease and one second (docs/concepts/virtual-ips.md).
-    /// </summary>
-    public static readonly TimeSpan Deadtime = TimeSpan.FromSeconds(Lease + 1);
-
     /// <summary>The keepalive and the deadtime of <c>--fast</c>.</summary>
     public static readonly (TimeSpan Keepalive, TimeSpan Deadtime) FastTimers =
         (TimeSpan.FromMilliseconds(5), TimeSpan.FromMilliseconds(20));
@@ -58,9 +51,9 @@ internal static class ClusterTexts
 
     private static readonly string Times = $"""
         # Keep deadtime at least one second longer than the lease of each virtual IP (virtual-ips.md).
-        keepalive 500ms
+        keepalive {SetupTimers.Keepalive.TotalMilliseconds}ms
         warntime 1500ms
-        deadtime {(int)Deadtime.TotalSeconds}
+        deadtime {(int)SetupTimers.Deadtime.TotalSeconds}
         """;
 
     private const string FastTimes = """
@@ -85,7 +78,7 @@ internal static class ClusterTexts
 
         {TimesOf(cluster)}
         # At startup, wait this long for the other nodes before taking over their services.
-        initdead {cluster.Timers?.Initdead.TotalSeconds ?? 12}
+        initdead {(cluster.Timers?.Initdead ?? SetupTimers.Initdead).TotalSeconds}
 
         # Keep this equal to the option `failback` of the cluster configuration, which overrides it.
         auto_failback {(cluster.Failback ? "on" : "off")}
@@ -97,7 +90,7 @@ internal static class ClusterTexts
     {
         { TakesOverFast: true } => FastEarlyTimes,
         { Fast: true } => FastTimes,
-        { Timers: { } timers } when timers.Deadtime != Deadtime => Of(timers),
+        { Timers: { } timers } when timers.Deadtime != SetupTimers.Deadtime => Of(timers),
         _ => Times,
     };
 

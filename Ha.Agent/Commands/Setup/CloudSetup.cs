@@ -3,6 +3,7 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Node.State;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
@@ -31,7 +32,7 @@ internal static class CloudSetup
     {
         if (document.Resources.FirstOrDefault(static one => one.Type == CloudParameters.Type) is not { } first) return;
         var reading = ConfigurationReader.Read(
-            ConfigurationText.Write(document), new ClusterFacts(nodes, ClusterTexts.Deadtime, TimeSpan.Zero));
+            ConfigurationText.Write(document), new ClusterFacts(nodes, SetupTimers.Deadtime, TimeSpan.Zero));
         if (reading.Active is not { } active)
             throw NodeFiles.Refusal(reading.Findings.Select(static one => ConfigurationFiles.Located("--cloud", one)));
         if (nodes.FirstOrDefault(node => CloudParameters.InstanceOf(first.Parameters, node) is null) is { } unknown)

@@ -2,6 +2,7 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -44,7 +45,7 @@ internal static class ConvertCommand
 
         var code = ConfigurationCommands.Submit(
             paths, text, present.Version.ToString(), "converted by ha-agent setup", force: false, Timeout);
-        if (code == ExitCode.Done && deadtime > ClusterTexts.Deadtime)
+        if (code == ExitCode.Done && deadtime > SetupTimers.Deadtime)
         {
             Console.Out.WriteLine(
                 $"ha.cf is unchanged: a node failure is detected after {ValueText.Duration(deadtime)}. "

@@ -5,6 +5,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Model;
 

@@ -1,6 +1,7 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Systemd;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;

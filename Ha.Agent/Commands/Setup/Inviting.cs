@@ -6,6 +6,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Model;
 

@@ -8,6 +8,7 @@ using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Compatibility.Vrrp;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 
@@ -162,7 +163,7 @@ internal sealed class KeepalivedPlan
     {
         var name = VirtualIpNumbers.Lease.Name;
         return resource.Type != ClusterLayout.VipType || resource.Parameters.ContainsKey(name) ? resource
-            : resource with { Parameters = resource.Parameters.Add(name, $"{ClusterTexts.Lease}") };
+            : resource with { Parameters = resource.Parameters.Add(name, $"{SetupTimers.Lease}") };
     }
 
     private static SetupException Refusal(string reason) => new($"nothing was changed, because {reason}");
@@ -172,7 +173,7 @@ internal sealed class KeepalivedPlan
     private IEnumerable<string> FindMissing(AgentPaths paths)
     {
         var reading = ConfigurationReader.Read(ConfigurationText.Write(WithBridge(alone.Document)),
-            new ClusterFacts(alone.Nodes, ClusterTexts.Deadtime, TimeSpan.Zero));
+            new ClusterFacts(alone.Nodes, SetupTimers.Deadtime, TimeSpan.Zero));
         var active = reading.Active
             ?? throw NodeFiles.Refusal(
                 reading.Findings.Select(finding => ConfigurationFiles.Located(file.Path, finding)));

@@ -6,6 +6,7 @@ using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 

@@ -5,6 +5,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 
@@ -55,7 +56,7 @@ internal sealed class RequestedLayout(AgentPaths paths, TextWriter notes)
         return new ClusterLayout
         {
             Addresses = addresses,
-            Lease = ClusterTexts.Lease,
+            Lease = SetupTimers.Lease,
             Bgp = BgpSetup.Read(request),
             Cloud = request.CloudFile is { } file ? CloudSetup.Read(file) : null,
             WarmHaproxy = isWarm ? haproxy : null,

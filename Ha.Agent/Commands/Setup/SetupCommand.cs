@@ -4,6 +4,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.State;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -41,7 +42,7 @@ internal static class SetupCommand
         var text = ConfigurationText.Write(
             new RequestedLayout(paths, Console.Error).Of(request)
                 .NewDocument(node, request.Peers.Length + 1, request.Fast));
-        var reading = ConfigurationReader.Read(text, new ClusterFacts([node], ClusterTexts.Deadtime, TimeSpan.Zero));
+        var reading = ConfigurationReader.Read(text, new ClusterFacts([node], SetupTimers.Deadtime, TimeSpan.Zero));
         if (reading.Document is null)
             throw NodeFiles.Refusal(reading.Findings.Select(static item => ConfigurationFiles.Located("setup", item)));
         Console.Out.WriteLine(Encoding.UTF8.GetString(text));

@@ -5,6 +5,7 @@ using Ha.Agent.Safety.Arbiter;
 using Ha.Agent.Safety.Witness;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands.Witness;

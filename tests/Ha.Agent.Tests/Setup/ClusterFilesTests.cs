@@ -7,6 +7,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Model;
 

@@ -8,6 +8,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Model;
 using Ha.Core.Policy.Model;
 
@@ -185,7 +186,7 @@ public sealed class ClusterLayoutTests : IDisposable
         var layout = new RequestedLayout(paths, TextWriter.Null).Of(request);
         var text = ConfigurationText.Write(layout.NewDocument("s1", 2));
         var reading = ConfigurationReader.Read(
-            text, new ClusterFacts(["s1", "s2"], ClusterTexts.Deadtime, TimeSpan.FromMilliseconds(500)));
+            text, new ClusterFacts(["s1", "s2"], SetupTimers.Deadtime, TimeSpan.FromMilliseconds(500)));
         Assert.True(reading.Findings.IsEmpty, string.Join('\n', reading.Findings) + Encoding.UTF8.GetString(text));
         return (reading.Document!, reading.Active!);
     }

@@ -74,7 +74,8 @@ public static class ClusterFiles
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "examples", name));
 
     private static string GeneratedBySetup(LabNode node) =>
-        node.Lab.S1.Run(["/run/lab/ha-agent/ha-agent", .. SetupArguments, "--print"]);
+        node.Lab.S1.Run(["/run/lab/ha-agent/ha-agent", .. SetupArguments,
+            .. node.Lab.Nodes.Skip(2).SelectMany(static further => new[] { "--peer", further.Name }), "--print"]);
 
     private static string WithFailback(string text)
     {

@@ -179,17 +179,22 @@ public sealed class LabNode : LabHost
     /// Pauses the machine as a hypervisor does: no process runs, and its kernel answers nothing. Its clocks go on.
     /// </summary>
     /// <returns>Resumes it.</returns>
-    public Action Pause()
+    public Action Pause() => Suspend($"iifname \"{Port}\" drop", $"oifname \"{Port}\" drop");
+
+    /// <summary>Freezes all processes, and leaves the kernel responding. Returns what resumes them.</summary>
+    public Action Hang() => Suspend();
+
+    private Action Suspend(params string[] switchRules)
     {
         // A systemd host has a process namespace of its own.
         var network = NamespaceOf(initPid, "net");
         var group = new ControlGroup("freezer",
             ProcessIds.Where(pid => IsOnThisNode(pid) || NamespaceOf(pid, "net") == network));
-        var reconnect = Lab.Switch.Disturb($"iifname \"{Port}\" drop", $"oifname \"{Port}\" drop");
+        var reconnect = switchRules is [] ? null : Lab.Switch.Disturb(switchRules);
         group.Set("freezer.state", "FROZEN");
         return () =>
         {
-            reconnect();
+            reconnect?.Invoke();
             group.Set("freezer.state", "THAWED");
             group.Dispose();
         };

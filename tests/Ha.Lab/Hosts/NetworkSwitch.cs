@@ -56,6 +56,14 @@ public sealed class NetworkSwitch
     /// <summary>No ping of the host is answered; all else passes.</summary>
     public void CutPing(LabHost host) => Add($"iifname \"{host.Port}\" ip protocol icmp drop");
 
+    /// <summary>Answers ARP requests for a host's address from a cache, as an EVPN switch does.</summary>
+    internal void SuppressArp(LabHost host, string address)
+    {
+        Command.Run(["bridge", "-n", Namespace, "link", "set", "dev", host.Port, "neigh_suppress", "on"]);
+        Command.Run(["ip", "-n", Namespace, "neigh", "replace", address, "lladdr", host.HardwareAddress, "dev", "br0",
+            "nud", "stale"]);
+    }
+
     /// <summary>Drops each packet from and to the host with this probability, in per cent.</summary>
     public void Lose(LabHost host, int percent)
     {

@@ -25,6 +25,7 @@ internal static class TroublesCommand
             Console.Error.WriteLine("""
                 usage: ./test.sh faults [--seed N[/M]] [--minutes M] [--count N] [--only KIND,...]
                                         [--topology NAME] [--labs N] [--table FILE] [--shield]
+                       ./test.sh faults --guarantees all|CLUSTER,... [--seed N[/M]] [--minutes M] [--count N]
                        ./test.sh faults --list
                   --seed      repeat the fault sequence of seed N, starting at fault M. Default: a random seed
                   --minutes   start no new fault after this many minutes. Default: 15
@@ -35,6 +36,9 @@ internal static class TroublesCommand
                   --table     write the longest waits to FILE as a Markdown table, as in
                               docs/internals/fault-injection.md
                   --shield    give the lab CPU priority over other work; must be the last argument
+                  --guarantees
+                              judge single faults by the guarantees, on these clusters of setup: pair, witness,
+                              three, bgp, cloud
                   --list      list all kinds of faults and all topologies
                 """);
             return 2;
@@ -43,6 +47,7 @@ internal static class TroublesCommand
         Console.WriteLine($"Injecting faults with seed {options.Seed}");
         using var pauses = new MachinePauses();
         var until = LabClock.Now + (long)(options.Minutes * 60e9);
+        if (options.Shapes.Count > 0) return RunGuarantees(options, pauses, until);
         var (passed, failed) = RunSites(options, pauses, options.Kinds.Count == 0 ? until : (LabClock.Now + until) / 2);
         var next = options.First - 1;
         var verdicts = new ConcurrentBag<Verdict>();
@@ -68,6 +73,25 @@ internal static class TroublesCommand
                 else Interlocked.Increment(ref failed);
             }
         }
+    }
+
+    private static int RunGuarantees(TroublesOptions options, MachinePauses pauses, long until)
+    {
+        var (number, failed) = (options.First, 0);
+        var ring = new GuaranteeRing(pauses, static line => Console.WriteLine($"       {line}"));
+        for (; LabClock.Now < until && number - options.First < options.Count; number++)
+        {
+            var (plan, id) = (GuaranteePlan.Draw(options.Shapes, options.Seed, number), $"{options.Seed}/{number}");
+            Console.WriteLine($"{id} {plan}");
+            if (ring.Evaluate(plan, $"{id}/guarantees") is not [_, ..] broken) continue;
+            failed++;
+            broken.ForEach(static rule => Console.WriteLine($"FAILED {rule}"));
+            Console.WriteLine($"       reproduce: ./test.sh faults --seed {id} --count 1 --guarantees "
+                + string.Join(',', options.Shapes.Distinct()).ToLowerInvariant());
+        }
+
+        Console.WriteLine($"{number - options.First - failed} passed, {failed} failed");
+        return failed == 0 ? 0 : 1;
     }
 
     private static (int Passed, int Failed) RunSites(TroublesOptions options, MachinePauses pauses, long until)

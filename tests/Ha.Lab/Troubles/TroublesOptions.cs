@@ -33,6 +33,9 @@ internal sealed record TroublesOptions(
         private init;
     } = SiteFaults.All;
 
+    /// <summary>The clusters on which the guarantees are tried instead of the other faults; empty: none.</summary>
+    internal IReadOnlyList<ClusterShape> Shapes { get; private init; } = [];
+
     /// <summary>The fault of <see cref="SiteKinds"/> with that number, and the source of its choices.</summary>
     internal (SiteFault Fault, SplitMix64 Random) DrawSite(int number) =>
         (Trouble.Deal(SiteKinds, Seed, 7, number - 1), Trouble.From(Seed, 8, number));
@@ -89,6 +92,11 @@ internal sealed record TroublesOptions(
                 return this with { Table = value };
             case "--topology" when Topology.Named(value) is { } topology:
                 return this with { Topology = topology };
+            case "--guarantees":
+                var wanted = value.Split(',');
+                var shapes = GuaranteePlan.Shapes.Where(shape => wanted.Contains($"{shape}".ToLowerInvariant()));
+                return value == "all" ? this with { Shapes = GuaranteePlan.Shapes }
+                    : shapes.Distinct().Count() == wanted.Length ? this with { Shapes = [.. shapes] } : null;
             case "--only":
                 var names = value.Split(',');
                 var kinds = TroubleKinds.All.Where(kind => names.Contains(kind.Name)).ToList();

@@ -94,6 +94,9 @@ public enum FaultKind
     /// <summary>The machine is frozen with everything on it for the duration, watchdog included.</summary>
     MachineFrozen = 29,
 
+    /// <summary>No process runs, as on a host that thrashes, but the kernel responds.</summary>
+    Hung = 30,
+
     /// <summary>Operations on the node take amount times as long.</summary>
     SlowOperations = 40,
 

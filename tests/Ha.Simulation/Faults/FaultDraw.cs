@@ -128,7 +128,7 @@ internal sealed class FaultDraw
         FaultKind.WrongKey => new Fault(kind, at, AroundDeadtime(), AnyNode()),
         FaultKind.DiskFull => new Fault(kind, at, Seconds(5, 240), AnyNode()),
         FaultKind.DiskTorn => new Fault(kind, at, RestartDelay() + Seconds(0, 60), AnyNode()),
-        FaultKind.MachineFrozen => new Fault(kind, at, AroundDeadtime(), AnyNode()),
+        FaultKind.MachineFrozen or FaultKind.Hung => new Fault(kind, at, AroundDeadtime(), AnyNode()),
         FaultKind.ResourceDies => new Fault(kind, at, 0, AnyNode(), Amount: random.Next(0, 1000)),
         FaultKind.DeviceFails => OnDevice(kind, at, random.Next(100, 1001)),
         FaultKind.DeviceSlow => OnDevice(kind, at, random.Chance(1, 4) ? random.Next(60, 600) : random.Next(2, 60)),

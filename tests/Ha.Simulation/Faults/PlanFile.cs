@@ -45,7 +45,8 @@ public sealed record PlanFile
     public static PlanFile Of(SimulationResult result) => new()
     {
         Story = result.Violation?.ToString() ?? "every promise kept",
-        Seed = result.Seed, Cluster = result.Profile, Plan = result.Plan,
+        Seed = result.Seed, Plan = result.Plan,
+        Cluster = result.Profile.IsFromSetup ? result.Profile with { Groups = [] } : result.Profile,
     };
 
     /// <summary>Writes it.</summary>

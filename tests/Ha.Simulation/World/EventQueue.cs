@@ -59,6 +59,9 @@ public enum WorldEventKind : byte
 
     /// <summary>The response of a host to a probe reaches the agent that sent it.</summary>
     HostResponds = 18,
+
+    /// <summary>The clients use their connections, and open a new one.</summary>
+    ClientsSend = 19,
 }
 
 /// <summary>One entry of the world's queue.</summary>

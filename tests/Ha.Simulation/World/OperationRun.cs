@@ -42,6 +42,9 @@ public sealed class OperationRun
     /// <summary>The other node of an address that moves; null: it does not.</summary>
     public string? Counterpart { get; init; }
 
+    /// <summary>As <see cref="RunOperation.IsUnplanned"/>.</summary>
+    public bool IsUnplanned { get; init; }
+
     /// <summary>When it began, world microseconds.</summary>
     public required long BeganAt { get; init; }
 

@@ -49,7 +49,7 @@ public sealed class SimulatedHost
         var run = new OperationRun
         {
             Number = request.Number, Generation = generation, Resource = request.Resource, ResourceIndex = resource,
-            Kind = request.Kind, Counterpart = request.Counterpart, BeganAt = now,
+            Kind = request.Kind, Counterpart = request.Counterpart, IsUnplanned = request.IsUnplanned, BeganAt = now,
         };
         if (WhatIsMissing(request.Kind, resource) is { IsNone: false } missing)
         {

@@ -15,8 +15,8 @@ public sealed partial class SimulatedWorld
         for (var node = 0; node < nodes.Length; node++)
         {
             // Most clusters start together; the rest one after another, or some late enough that a peer waits initdead.
-            var delay = nodes.Length > 2 || plan.Faults.Length % 3 != 0 ? node * 3 * Micros.Millisecond
-                : node * 2 * Micros.From(Profile.Initdead);
+            var delay = Profile.IsFromSetup || nodes.Length > 2 || plan.Faults.Length % 3 != 0
+                ? node * 3 * Micros.Millisecond : node * 2 * Micros.From(Profile.Initdead);
             Queue.Schedule(delay, WorldEventKind.AgentStarts, node, 0);
         }
 
@@ -38,12 +38,14 @@ public sealed partial class SimulatedWorld
             Queue.Schedule(calm.Ends, WorldEventKind.Phase, (int)CalmPhase.Over, index);
         }
 
+        if (Clients is not null) Queue.Schedule(0, WorldEventKind.ClientsSend, 0, 0);
         Queue.Schedule(InspectEvery, WorldEventKind.Inspect, 0, 0);
     }
 
     private void Begin(Fault fault)
     {
         Trace.World(now, fault.Node, fault);
+        Clients?.Begin(fault);
         Network.Begin(now, fault);
         fencing.Begin(fault);
         if (!LeavesRacesFair(fault.Kind))
@@ -84,7 +86,7 @@ public sealed partial class SimulatedWorld
             case FaultKind.ResourceDies:
                 if (node.Host.Die(fault.Amount)) Coverage.Reach(CoverageMark.ResourceDied);
                 break;
-            case FaultKind.Pause or FaultKind.MachineFrozen:
+            case FaultKind.Pause or FaultKind.MachineFrozen or FaultKind.Hung:
                 if (node.State == AgentState.Running)
                 {
                     Coverage.Reach(fault.Duration > Micros.From(Profile.Deadtime)
@@ -174,7 +176,7 @@ public sealed partial class SimulatedWorld
                 node.HasOtherKey = false;
                 StartAgent(node);
                 break;
-            case FaultKind.Pause or FaultKind.MachineFrozen:
+            case FaultKind.Pause or FaultKind.MachineFrozen or FaultKind.Hung:
                 node.Resume(now);
                 break;
             case FaultKind.MediumFails:

@@ -16,7 +16,7 @@ public sealed partial class SimulatedWorld
     {
         var (peer, address) = (nodes[1 - node.Index], Checker.Cluster.IndexOf(probe.Resource));
         if (node.Host[address] != ResourceTruth.Stopped) return;
-        if (probe.AsksNeighbour && !Suffers(at, node, FaultKind.Isolate, FaultKind.Deaf, FaultKind.NoCarrier))
+        if (probe.AsksNeighbour && Receives(at, node) && Transmits(at, node))
         {
             Queue.Schedule(at + NeighbourDelay, WorldEventKind.HostResponds, node.Index, (int)node.Generation,
                 NeighbourResponded.Instance);
@@ -30,11 +30,23 @@ public sealed partial class SimulatedWorld
             new HostResponded(hasFailedService: !liveness.IsWhole(peer.Index, group.Id)));
     }
 
-    private bool Suffers(long at, SimulatedNode node, params ReadOnlySpan<FaultKind> kinds)
+    /// <summary>Whether the packets of hosts outside the cluster reach a node's kernel.</summary>
+    internal bool Receives(long at, SimulatedNode node) => IsAttached(at, node) && !Suffers(at, node, FaultKind.Deaf);
+
+    /// <summary>Whether a node's packets reach those hosts.</summary>
+    internal bool Transmits(long at, SimulatedNode node) =>
+        IsAttached(at, node) && !Suffers(at, node, FaultKind.OneWay);
+
+    private bool IsAttached(long at, SimulatedNode node) => !Suffers(at, node, FaultKind.Isolate, FaultKind.NoCarrier,
+        FaultKind.MediumDown, FaultKind.MachineFrozen, FaultKind.PowerLost);
+
+    /// <summary>Whether a fault affects the node as a whole, or the medium of its virtual IPs.</summary>
+    internal bool Suffers(long at, SimulatedNode node, params ReadOnlySpan<FaultKind> kinds)
     {
         foreach (var fault in plan.Faults)
         {
-            if (fault.Node == node.Index && fault.At <= at && at < fault.End && kinds.Contains(fault.Kind)) return true;
+            if (fault.At <= at && at < fault.End && (fault.Node < 0 || fault.Node == node.Index)
+                && fault is { Peer: < 0, Medium: <= 0 } && kinds.Contains(fault.Kind)) return true;
         }
 
         return false;

@@ -50,7 +50,8 @@ public sealed partial class SimulatedWorld
         if (!node.Host.End(run)) return null;
         Trace.Ended(now, node.Index, run);
         Checker.OperationEnded(now, node.Index, run);
-        LeaveClients(node, run);
+        if (Clients is null) LeaveClients(node, run);
+        else Clients.Complete(node.Index, run);
         return new OperationCompleted
         {
             Number = run.Number,

@@ -63,7 +63,11 @@ public sealed partial class SimulatedWorld
         heardGeneration = new uint[profile.Nodes, profile.Nodes];
         wasSilent = new bool[profile.Nodes, profile.Nodes];
         poweredOff = new bool[profile.Nodes];
+        if (profile.IsFromSetup) Clients = new SimulatedClients(this, areBusy: clients.Chance(1, 2));
     }
+
+    /// <summary>The clients of a cluster that setup has generated; otherwise null.</summary>
+    public SimulatedClients? Clients { get; }
 
     /// <summary>The cluster.</summary>
     public SimulationProfile Profile { get; }
@@ -160,6 +164,10 @@ public sealed partial class SimulatedWorld
             case WorldEventKind.ClientsGone:
                 EndDrain((SimulatedDrain)next.Item!);
                 break;
+            case WorldEventKind.ClientsSend:
+                Clients!.Send();
+                Queue.Schedule(now + SimulatedClients.Interval, WorldEventKind.ClientsSend, 0, 0);
+                break;
             case WorldEventKind.HostResponds:
                 if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, (ClusterInput)next.Item!);
                 break;
@@ -190,6 +198,7 @@ public sealed partial class SimulatedWorld
         // A new life knows nothing of what the last one heard.
         for (var sender = 0; sender < nodes.Length; sender++) heardGeneration[node.Index, sender] = 0;
         node.Start(now);
+        Clients?.ReportDrain(node.Index);
         views.Started(node.Index, node.Generation);
         lastDisturbance = now;
     }

@@ -2,8 +2,10 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Policy.Model;
+using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;
@@ -14,6 +16,9 @@ public sealed partial record SimulationProfile
     /// <summary>Whether what runs on every node is <c>builtin:haproxy</c> and no script.</summary>
     public bool ClonesAreHaproxy { get; init; }
 
+    /// <summary>Whether setup generates the configuration, which then defines the groups.</summary>
+    public bool IsFromSetup { get; init; }
+
     /// <summary>What a document must fit.</summary>
     public ClusterFacts Facts => new([.. Names.Take(Nodes)], Deadtime, Keepalive);
 
@@ -23,6 +28,7 @@ public sealed partial record SimulationProfile
     /// </summary>
     public ConfigurationDocument Document()
     {
+        if (IsFromSetup) return SetupDocument();
         var document = HaresourcesImport.Import(Groups, [.. Names.Take(Nodes)], AutoFailback);
         foreach (var tie in Ties) document = tie.AddTo(document);
         foreach (var check in Checks) document = check.AddTo(document);
@@ -54,6 +60,21 @@ public sealed partial record SimulationProfile
         var history = ConfigurationHistory.Empty.Adopt(
             document, "haresources", DateTimeOffset.UnixEpoch, "imported at the start");
         return new KeptState(history, DocumentCompiler.Compile(document, [.. Names.Take(Nodes)]));
+    }
+
+    /// <summary>The same cluster with the groups of setup's configuration, if it has that.</summary>
+    public SimulationProfile WithSetupGroups() => IsFromSetup ? this with { Groups = Kept().Active.Groups } : this;
+
+    private ConfigurationDocument SetupDocument()
+    {
+        var address = SortedText.Empty.Add("address", "192.168.1.100").Add("prefix", "24").Add("interface", "eth0");
+        var document = new ClusterLayout
+        {
+            Addresses = [new() { Id = "", Type = ClusterLayout.VipType, Parameters = address }],
+            Lease = SetupTimers.Lease, WarmHaproxy = ClusterLayout.Haproxy(unit: null),
+        }.NewDocument(NodeName(0), Nodes);
+        return Safety.HasArbiter ? document with { Fencing = Fencing() }
+            : EarlyTakeover is null ? EarlyTakeoverDefaults.Disable(document) : document;
     }
 
     private ConfiguredResource AsItsType(ConfiguredResource resource) =>

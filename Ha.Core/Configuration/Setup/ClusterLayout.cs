@@ -1,12 +1,10 @@
-using Ha.Agent.Administration.Provisioning;
-using Ha.Core.Configuration.Documents;
-using Ha.Core.Model;
-using Ha.Core.Policy.Model;
+using System.Net;
+using System.Net.Sockets;
 
-namespace Ha.Agent.Commands.Setup;
+namespace Ha.Core.Configuration.Setup;
 
 /// <summary>Virtual IPs and the services behind them, and the cluster configuration that runs them.</summary>
-internal sealed record ClusterLayout
+public sealed record ClusterLayout
 {
     public const string VipType = "builtin:vip";
 

@@ -1,9 +1,7 @@
-using Ha.Core.Configuration.Documents;
-
-namespace Ha.Agent.Administration.Provisioning;
+namespace Ha.Core.Configuration.Setup;
 
 /// <summary>The options that setup and <c>ha-agent early-takeover</c> write (docs/concepts/virtual-ips.md).</summary>
-internal static class EarlyTakeoverDefaults
+public static class EarlyTakeoverDefaults
 {
     public static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(300);
     public static readonly TimeSpan FastDelay = TimeSpan.FromMilliseconds(10);

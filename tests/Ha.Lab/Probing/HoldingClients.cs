@@ -1,0 +1,119 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Text;
+using Ha.Lab.Hosts;
+using Ha.Lab.Interop;
+using Ha.Lab.LoadBalancing;
+using Ha.Lab.Watching;
+
+namespace Ha.Lab.Probing;
+
+/// <summary>A connection that its client keeps using.</summary>
+/// <param name="Via">The address from which a node has reached the server.</param>
+internal sealed record HeldConnection(string Via, string Server, long OpenedAt)
+{
+    public long RespondedAt { get; set; } = OpenedAt;
+
+    public long? CutAt { get; set; }
+}
+
+/// <summary>Clients of <see cref="WebServers"/> that open 20 connections a second, and keep every tenth.</summary>
+internal sealed class HoldingClients : IDisposable
+{
+    private const int MaxAttempts = 6_000, KeptEvery = 10;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromMilliseconds(900);
+    private static readonly byte[] Request = "GET / HTTP/1.1\r\nHost: site.test\r\n\r\n"u8.ToArray();
+
+    private readonly CancellationTokenSource stop = new();
+    private readonly ConcurrentQueue<HeldConnection> held = new();
+    private readonly ConcurrentQueue<long> served = new();
+    private readonly IPEndPoint service;
+    private readonly Thread thread;
+
+    /// <param name="service">Port 443 gets TLS.</param>
+    internal HoldingClients(Laboratory lab, IPEndPoint service)
+    {
+        this.service = service;
+        thread = new(() => Task.WaitAll(NetworkNamespace.Run(lab.Client.Namespace, Open))) { IsBackground = true };
+        thread.Start();
+    }
+
+    internal IReadOnlyList<HeldConnection> Held => [.. held];
+
+    /// <summary>The longest time after an instant in which no new client was served.</summary>
+    internal Stretch LongestOutage(long from)
+    {
+        List<long> times = [from, .. served.Where(at => at > from).Order(), LabClock.Now];
+        return times.Zip(times.Skip(1), static (a, b) => new Stretch(a, b)).MaxBy(static gap => gap.Milliseconds);
+    }
+
+    public void Dispose()
+    {
+        stop.Cancel();
+        thread.Join();
+        stop.Dispose();
+    }
+
+    private List<Task> Open()
+    {
+        List<Task> clients = [];
+        while (clients.Count < MaxAttempts && !stop.Token.WaitHandle.WaitOne(Interval))
+        {
+            var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            clients.Add(Use(socket, isKept: clients.Count % KeptEvery == 0));
+        }
+
+        return clients;
+    }
+
+    private async Task Use(Socket socket, bool isKept)
+    {
+        HeldConnection? kept = null;
+        using var timeout = new CancellationTokenSource(AttemptTimeout);
+        try
+        {
+            await using var stream = await Connect(socket, timeout.Token);
+            var first = await Ask(stream, timeout.Token);
+            served.Enqueue(first.OpenedAt);
+            if (!isKept) return;
+            held.Enqueue(kept = first);
+            while (true)
+            {
+                await Task.Delay(5 * Interval, stop.Token);
+                kept.RespondedAt = (await Ask(stream, stop.Token)).OpenedAt;
+            }
+        }
+        catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
+        {
+            if (!stop.IsCancellationRequested) kept?.CutAt = LabClock.Now;
+        }
+        finally
+        {
+            socket.Dispose();
+        }
+    }
+
+    private async Task<Stream> Connect(Socket socket, CancellationToken timeout)
+    {
+        await socket.ConnectAsync(service, timeout);
+        if (service.Port != 443) return new NetworkStream(socket);
+        var tls = new SslStream(new NetworkStream(socket), leaveInnerStreamOpen: false,
+            static (_, certificate, _, _) => certificate?.Subject == "CN=site.test");
+        await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "site.test" }, timeout);
+        return tls;
+    }
+
+    // The response is small enough for one segment.
+    private static async Task<HeldConnection> Ask(Stream stream, CancellationToken timeout)
+    {
+        var buffer = new byte[1024];
+        await stream.WriteAsync(Request, timeout);
+        var lines = Encoding.ASCII.GetString(buffer, 0, await stream.ReadAsync(buffer, timeout)).Split("\r\n");
+        return Array.Find(lines, static line => line.StartsWith("x-peer: ", StringComparison.Ordinal)) is { } via
+            ? new(via.Split(' ')[1], lines[^1], LabClock.Now) : throw new IOException($"response: {lines[0]}");
+    }
+}

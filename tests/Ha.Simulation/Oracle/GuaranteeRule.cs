@@ -1,0 +1,81 @@
+using Ha.Simulation.Faults;
+using Ha.Simulation.World;
+
+namespace Ha.Simulation.Oracle;
+
+/// <summary>Guarantees 1 to 3 of docs/concepts/guarantees.md, for one fault at a time.</summary>
+public sealed class GuaranteeRule(SimulationProfile profile)
+{
+    /// <summary>A lost heartbeat is repeated, and a restarted agent joins, within this time.</summary>
+    private const long Latency = 50 * Micros.Millisecond;
+
+    private Fault? fault;
+    private int active;
+    private int servingAtEnd;
+    private long outage;
+    private bool hasCutActive;
+
+    private bool IsRequested => fault?.Kind is FaultKind.Command or FaultKind.GracefulStop;
+
+    private bool SparesActive => fault is not null && !IsRequested && fault.Node != active && fault.Peer != active
+        && fault.Kind != FaultKind.MediumDown;
+
+    private bool IsShort => fault is { Kind: not FaultKind.PowerLost } && fault.Duration < Micros.From(
+        profile.EarlyTakeover is null ? profile.Deadtime - (profile.Keepalive * 3 / 2) : profile.Deadtime) - Latency;
+
+    internal void Begin(Fault next, int serving) =>
+        (fault, active, servingAtEnd, outage, hasCutActive) = (next, serving, -1, 0, false);
+
+    internal void Taken(long now, int node)
+    {
+        if (SparesActive) Fail("G1 move", now, $"{Name(node)} takes the address");
+    }
+
+    internal void Drains(long now, int node, bool hasDeadline)
+    {
+        if (hasDeadline != IsRequested)
+            Fail("G2 deadline", now, $"the drain on {Name(node)} has {(hasDeadline ? "a" : "no")} deadline");
+    }
+
+    internal void Served(long now, int node)
+    {
+        if (now < fault?.End) servingAtEnd = node;
+    }
+
+    internal void Unserved(long now)
+    {
+        outage += SimulatedClients.Interval;
+        if (SparesActive) Fail("G1 outage", now, "a new client is not served");
+        if (now > fault?.End + Micros.From(3 * profile.Deadtime)) Fail("L1 clients", now, "the outage continues");
+    }
+
+    internal void Cut(long now, int node)
+    {
+        hasCutActive |= node == active;
+        var what = $"the connections on {Name(node)} are cut";
+        if (IsShort) Fail("G2 cut", now, what);
+        if (SparesActive && node != fault!.Node && node != fault.Peer) Fail("G1 cut", now, what);
+        if (now > fault?.End && fault is { Node: >= 0, Peer: < 0 } && node != fault.Node && node == servingAtEnd)
+            Fail("G1 displaced", now, what);
+    }
+
+    /// <summary>Runs the same plan as after <c>ha-agent early-takeover off</c>, and compares its last fault.</summary>
+    internal Violation? CompareWithoutEarlyTakeover(FaultPlan plan, ulong seed, long until)
+    {
+        if (profile.EarlyTakeover is null) return null;
+        var world = new SimulatedWorld(
+            profile with { EarlyTakeover = null, StallTolerance = null }, plan, seed, new Trace(null));
+        if (world.Run(until) is { } broken) return broken with { Sentence = $"with off: {broken.Sentence}" };
+        var off = world.Clients!.Rule;
+        if (off.active != active) return null;
+        // The phase of the heartbeats decides when a deadtime ends.
+        return outage > off.outage + Micros.From(profile.Keepalive)
+            ? new("G3 outage", world.Now, $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off: {fault}")
+            : hasCutActive && !off.hasCutActive ? new("G3 cut", world.Now, $"off cuts no connection: {fault}") : null;
+    }
+
+    private static string Name(int node) => SimulationProfile.NodeName(node);
+
+    private void Fail(string rule, long now, string what) => throw new ViolationException(new(rule, now,
+        $"{what} ({profile.Nodes} nodes, {profile.Mode}, {Name(active)} active): {fault}"));
+}

@@ -1,0 +1,169 @@
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Simulation.Faults;
+using Ha.Simulation.Oracle;
+
+namespace Ha.Simulation.World;
+
+/// <summary>
+/// Clients behind a router, which keep opening connections and never close one. The router follows the last
+/// announcement that reaches it. A host with the address resets a connection that it neither has nor forwards.
+/// </summary>
+/// <param name="areBusy">Whether the nodes' samples find client traffic during a partition.</param>
+public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
+{
+    /// <summary>The time between two packets of a client, in microseconds.</summary>
+    public const long Interval = 25 * Micros.Millisecond;
+
+    /// <summary>The parameter <c>drain</c>, shortened.</summary>
+    public const long Drain = 8 * Micros.Second;
+
+    private const string Address = "vip", Service = "haproxy";
+
+    /// <summary>An agent repeats an announcement, and its requests to routers, for this long.</summary>
+    private const long AnnouncementTime = 2_300 * Micros.Millisecond;
+
+    private readonly Holder[] holders = [.. world.Nodes.Select(static node => new Holder(node))];
+    private readonly int service = world.Checker.Cluster.IndexOf(Service);
+    private Holder? routed;
+
+    /// <summary>Judges what the clients experience.</summary>
+    public GuaranteeRule Rule { get; } = new(world.Profile);
+
+    private long Now => world.Now;
+
+    internal void Begin(Fault fault)
+    {
+        Rule.Begin(fault, routed?.Node.Index ?? -1);
+        if (fault.Kind == FaultKind.PowerLost) Remove(holders[fault.Node]);
+    }
+
+    internal void Complete(int node, OperationRun run)
+    {
+        if (!run.Resource.IsVip || run.Outcome != OperationOutcome.Succeeded) return;
+        var holder = holders[node];
+        if (run.Kind is OperationKind.Start or OperationKind.Announce)
+        {
+            holder.AnnouncesUntil = Now + AnnouncementTime;
+            Announce(holder);
+        }
+
+        if (run.Kind == OperationKind.Start)
+        {
+            if (!holder.IsOwner) Rule.Taken(Now, node);
+            holder.IsOwner = true;
+            SetDrain(holder, null);
+            if (run.Counterpart is { } former) holder.ForwardsTo = holders[SimulationProfile.NodeIndex(former)];
+        }
+        else if (run is { Kind: OperationKind.Stop, Counterpart: not null } && holder.IsOwner)
+        {
+            holder.IsOwner = false;
+            SetDrain(holder, run.IsUnplanned ? long.MaxValue : Now + Drain);
+            Rule.Drains(Now, node, hasDeadline: !run.IsUnplanned);
+        }
+        else if (run.Kind == OperationKind.Stop)
+        {
+            Remove(holder);
+        }
+    }
+
+    /// <summary>A restarted agent adopts a drain, and reports it again.</summary>
+    internal void ReportDrain(int node) => holders[node].Node.Input(Now, new ClientsDraining(
+        Address, holders[node].DrainsUntil is null ? null : new ClientDrain(1, DateTimeOffset.UnixEpoch)));
+
+    internal void Send()
+    {
+        foreach (var holder in holders) Advance(holder);
+        if (routed is { HasAddress: true } && Responds(routed) && routed.Node.Host[service] == ResourceTruth.Running
+            && !world.Suffers(Now, routed.Node, FaultKind.Hung))
+        {
+            routed.HasConnections = true;
+            Rule.Served(Now, routed.Node.Index);
+        }
+        else
+        {
+            Rule.Unserved(Now);
+        }
+
+        foreach (var holder in holders)
+        {
+            if (holder.HasConnections && (holder.Node.Host[service] != ResourceTruth.Running || IsReset(holder)))
+            {
+                holder.HasConnections = false;
+                Rule.Cut(Now, holder.Node.Index);
+            }
+        }
+    }
+
+    private void Advance(Holder holder)
+    {
+        if (holder.Node.State != AgentState.Running) return;
+        if (holder.IsOwner && Now < holder.AnnouncesUntil) Announce(holder);
+        if (holder.ForwardsTo is { } former && (!former.HasAddress
+            || holder.Node.Snapshot(Now)!.Nodes[former.Node.Index].State is NodeState.Dead or NodeState.Left))
+            holder.ForwardsTo = null;
+        if (holder.DrainsUntil is { } end && (Now >= end || !holder.HasConnections))
+        {
+            holder.HasConnections = false;
+            Remove(holder);
+        }
+
+        if (areBusy && holder.IsOwner && Now % Micros.From(ClientTrafficSeen.Interval) == 0)
+        {
+            var arrives = holder == routed && world.Receives(Now, holder.Node);
+            holder.Node.Input(Now, new ClientTrafficSeen(arrives ? [Address] : []));
+        }
+
+        // The router asks again when its entry leads nowhere.
+        if (holder.IsOwner && routed is { HasAddress: false } && Responds(holder)) routed = holder;
+    }
+
+    private void Announce(Holder holder)
+    {
+        if (world.Transmits(Now, holder.Node)) routed = holder;
+    }
+
+    private bool IsReset(Holder server)
+    {
+        var hop = routed;
+        for (var i = 0; i < holders.Length && hop is { HasAddress: true } && hop != server && Responds(hop); i++)
+        {
+            if (hop.ForwardsTo is null) return true;
+            hop = hop.ForwardsTo;
+        }
+
+        return false;
+    }
+
+    private bool Responds(Holder holder) => world.Receives(Now, holder.Node) && world.Transmits(Now, holder.Node);
+
+    private void Remove(Holder holder)
+    {
+        (holder.IsOwner, holder.ForwardsTo) = (false, null);
+        SetDrain(holder, null);
+    }
+
+    private void SetDrain(Holder holder, long? until)
+    {
+        if (holder.DrainsUntil == until) return;
+        holder.DrainsUntil = until;
+        ReportDrain(holder.Node.Index);
+    }
+
+    private sealed class Holder(SimulatedNode node)
+    {
+        public SimulatedNode Node => node;
+
+        public bool IsOwner { get; set; }
+
+        public long? DrainsUntil { get; set; }
+
+        public bool HasAddress => IsOwner || DrainsUntil is not null;
+
+        public bool HasConnections { get; set; }
+
+        public Holder? ForwardsTo { get; set; }
+
+        public long AnnouncesUntil { get; set; }
+    }
+}
