@@ -7,6 +7,7 @@ using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -18,6 +19,8 @@ namespace Ha.Agent.LoadBalancing;
 /// <summary>The managed files, and the certificates and load-balanced services that they hold.</summary>
 internal sealed class LoadBalancerFeature : Feature
 {
+    private static readonly TimeSpan MergeInterval = TimeSpan.FromSeconds(2);
+
     // Half of the thread pool, so that status and commands stay available.
     private readonly TaskScheduler requestThreads =
         new ConcurrentExclusiveSchedulerPair(TaskScheduler.Default, maxConcurrencyLevel: 3).ConcurrentScheduler;
@@ -28,6 +31,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly PeerWatch peerWatch;
     private readonly ServicePlanner planner;
     private readonly GeneratedFiles generated;
+    private readonly OnDemandThread merges;
 
     public LoadBalancerFeature(AgentContext agent, LocalServices local)
     {
@@ -65,6 +69,7 @@ internal sealed class LoadBalancerFeature : Feature
         Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
         planner = new ServicePlanner(host, Generator, facts);
         Merger = new ConfigurationMerger(editor, facts, () => Files.Overview.CanMerge);
+        merges = new("merges", Merge, agent.Reports.Warn);
         var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument)
         {
             HasFailed = set => Files.Overview[set].HasFailedConfiguration,
@@ -105,10 +110,14 @@ internal sealed class LoadBalancerFeature : Feature
 
     public override void Start() => Files.Start(generated);
 
-    public override void Observe(ClusterSnapshot snapshot) => Files.Observe(snapshot);
+    public override void Observe(ClusterSnapshot snapshot)
+    {
+        Files.Observe(snapshot);
+        if (snapshot.HasConfigurationConflict && !merges.IsStarted) merges.Wake();
+    }
 
     public override IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
-        .Concat(Merge())
+        .Concat(FindConflicts())
         .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
 
     /// <summary>The bridge calls this again if the change fails.</summary>
@@ -119,6 +128,7 @@ internal sealed class LoadBalancerFeature : Feature
 
     public override void Dispose()
     {
+        merges.Dispose();
         Files.Dispose();
         Certificates.Dispose();
         Requests.Dispose();
@@ -134,13 +144,16 @@ internal sealed class LoadBalancerFeature : Feature
     private Task<T> RunAsync<T>(Func<ControlRequest, string, T> respond, ControlCall call) => Task.Factory.StartNew(
         () => respond(call.Request, call.Actor), call.Cancellation, TaskCreationOptions.HideScheduler, requestThreads);
 
-    private IEnumerable<ServiceFinding> Merge()
+    private TimeSpan Merge()
     {
         Merger.Poll();
-        // During a divergence, the remedies would be rejected.
-        return local.Cluster() is { HasConfigurationConflict: false, View.Coordinator: var leader }
-            && leader == local.Node ? ConfigurationMerger.Findings(local.Node, editor.Current) : [];
+        return LoopClocks.UntilPoll(MergeInterval);
     }
+
+    // During a divergence, the remedies would be rejected.
+    private IEnumerable<ServiceFinding> FindConflicts() =>
+        local.Cluster() is { HasConfigurationConflict: false, View.Coordinator: var leader } && leader == local.Node
+            ? ConfigurationMerger.Findings(local.Node, editor.Current) : [];
 
     private LocalHaproxy? FindHaproxy(string resource) =>
         Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings

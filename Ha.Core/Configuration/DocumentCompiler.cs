@@ -14,7 +14,7 @@ public static class DocumentCompiler
         var index = new DocumentIndex(document);
         var units = Units(index);
         var definitions = document.Resources.ToDictionary(resource => resource.Id,
-            resource => ResourceCompiler.Define(resource, document.OperationDefaults), StringComparer.Ordinal);
+            resource => ResourceCompiler.DefineIn(document, resource), StringComparer.Ordinal);
         var options = document.Options ?? new ConfiguredOptions();
         var onNodes = document.Locations.Where(static location => location.Node is not null)
             .ToLookup(static location => location.Resource, StringComparer.Ordinal);

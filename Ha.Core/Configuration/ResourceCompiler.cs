@@ -62,6 +62,19 @@ internal static class ResourceCompiler
         };
     }
 
+    /// <summary>The same with what the rest of the configuration says about it.</summary>
+    public static ResourceDefinition DefineIn(ConfigurationDocument document, ConfiguredResource resource)
+    {
+        var definition = Define(resource, document.OperationDefaults);
+        return definition.Vip is not { IsRouted: true } vip ? definition : definition with
+        {
+            AddressKind = document.Bgp is not null ? AddressKind.Bgp
+                : document.Resources.Any(other => other.Type == CloudParameters.Type
+                    && other.Parameters.GetValueOrDefault(CloudParameters.Address) == vip.Address)
+                    ? AddressKind.Cloud : AddressKind.External,
+        };
+    }
+
     /// <summary>The resource as the policy engine sees it.</summary>
     public static ResourceModel Model(ConfiguredResource resource)
     {

@@ -28,6 +28,13 @@ public sealed record ResourceDefinition
     /// <summary>The address, for <c>builtin:vip</c>; null otherwise.</summary>
     public VirtualIp? Vip { get; init; }
 
+    /// <summary>The kind of a virtual IP. The compiler sets that of an address on the loopback interface.</summary>
+    public AddressKind AddressKind
+    {
+        get => Vip is { IsRouted: true } ? field : AddressKind.Link;
+        init;
+    } = AddressKind.External;
+
     public TimeSpan ProbeTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
     public TimeSpan StartTimeout { get; init; } = TimeSpan.FromSeconds(60);
@@ -75,7 +82,7 @@ public sealed record ResourceDefinition
     public bool IsVip => Vip is not null;
 
     /// <summary>How long its connections may drain. Those of a routed address follow the route at once.</summary>
-    public int DrainSeconds => Vip is { IsRouted: false } ? VirtualIpNumbers.DrainOf(Parameters) : 0;
+    public int DrainSeconds => IsVip && AddressKind == AddressKind.Link ? VirtualIpNumbers.DrainOf(Parameters) : 0;
 
     /// <summary>A virtual IP with the interface, and the label, that it has on one node.</summary>
     public ResourceDefinition On(string node)
@@ -153,7 +160,7 @@ public sealed record VirtualIp(string Address, int? PrefixLength, string? Interf
 
     private const int MaxLabelLength = 15;
 
-    /// <summary>Whether BGP or a cloud provider directs the clients to its owner, instead of ARP.</summary>
+    /// <summary>Whether it is of any kind but <see cref="AddressKind.Link"/>.</summary>
     public bool IsRouted => Interface == Loopback;
 
     /// <summary>On another interface. A label must begin with its name, and is dropped if that is too long.</summary>

@@ -53,12 +53,6 @@ internal sealed class RouteWatch : IDisposable
     /// <summary>Completes the start of an address that this node has just added.</summary>
     public void AwaitRoute(ManagedAddress vip, Action<OperationResult> done)
     {
-        if (view.Configuration().Bgp is null)
-        {
-            done(OperationResult.Succeeded());
-            return;
-        }
-
         starts.Enqueue(new(vip, done, LoopClocks.Monotonic + StartTimeout));
         thread.Wake();
     }

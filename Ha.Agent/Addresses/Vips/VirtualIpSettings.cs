@@ -63,7 +63,9 @@ internal sealed record VirtualIpSettings
 
     public bool NeedsCarrier { get; init; } = true;
 
-    public bool IsRouted => Interface == VirtualIp.Loopback;
+    public AddressKind Kind { get; init; }
+
+    public bool IsRouted => Kind != AddressKind.Link;
 
     /// <summary>The interface that a link-local address is unique on; null if the address is unique on the host.
     /// </summary>
@@ -84,6 +86,7 @@ internal sealed record VirtualIpSettings
             Address = read.Address("address", "ip", vip?.Address) ?? IPAddress.None,
             PrefixLength = read.Prefix() ?? vip?.PrefixLength,
             Interface = read.Text("interface", "nic") ?? vip?.Interface,
+            Kind = resource.AddressKind,
             Label = read.Text("label") ?? vip?.Label,
             Broadcast = read.Address("broadcast", null, vip?.Broadcast),
             LeaseSeconds = (uint)read.Number(VirtualIpNumbers.Lease),

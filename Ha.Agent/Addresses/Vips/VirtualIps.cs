@@ -53,21 +53,45 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         void Done(OperationResult result) => done(operation, result);
         if (operation.Kind == OperationKind.Stop && IsShared(vip.Resource))
             HandOver(vip.Resource, () => keeper.Run(vip, OperationKind.Stop, Done));
-        else if (operation is { Counterpart: { } other, Kind: OperationKind.Stop }
-            && (settings.Drain > TimeSpan.Zero || settings.IsRouted))
-            keeper.LeaveClients(vip, other, Done);
-        else if (operation is { Counterpart: not null, Kind: OperationKind.Start } && settings.IsRouted)
-            TakeRoute(vip, Done);
-        else if (operation is { Counterpart: { } silent, IsEarly: true })
-            keeper.TakeEarly(vip, silent, Done);
-        else if (operation is { Counterpart: { } former, Kind: OperationKind.Start } && settings.Mac is null)
-            keeper.PassOnThenStart(vip, former, Done);
-        else if (operation is { Kind: OperationKind.Start, Urgent: false } && settings.ConflictProbes > 0
+        else if (!TryMove(operation, vip, Done) && !TryDelegate(operation, vip, Done)) batch.Add((operation, vip));
+    }
+
+    // One side of a move during which both nodes have the address.
+    private bool TryMove(RunOperation operation, ManagedAddress vip, Action<OperationResult> done)
+    {
+        if (operation.Counterpart is not { } other) return false;
+        switch (operation.Kind, vip.Settings.Kind)
+        {
+            case (OperationKind.Stop, var kind) when kind != AddressKind.Link || vip.Settings.Drain > TimeSpan.Zero:
+                keeper.LeaveClients(vip, other, done);
+                return true;
+            case (OperationKind.Start, AddressKind.Bgp):
+                TakeRoute(vip, done);
+                return true;
+            case (OperationKind.Start, AddressKind.Cloud or AddressKind.External):
+                keeper.Run(vip, OperationKind.Start, done);
+                return true;
+            case (_, AddressKind.Link) when operation.IsEarly:
+                keeper.TakeEarly(vip, other, done);
+                return true;
+            case (OperationKind.Start, AddressKind.Link) when vip.Settings.Mac is null:
+                keeper.PassOnThenStart(vip, other, done);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    // Conflict probes and virtual MAC addresses take too long for the heartbeat loop.
+    private bool TryDelegate(RunOperation operation, ManagedAddress vip, Action<OperationResult> done)
+    {
+        if (operation is { Kind: OperationKind.Start, Urgent: false } && vip.Settings.ConflictProbes > 0
             && !IsShared(vip.Resource))
-            keeper.ProbeThenStart(vip, Done);
-        else if (settings.Mac is not null && operation.Kind is OperationKind.Start or OperationKind.Stop)
-            keeper.Run(vip, operation.Kind, Done);
-        else batch.Add((operation, vip));
+            keeper.ProbeThenStart(vip, done);
+        else if (vip.Settings.Mac is not null && operation.Kind is OperationKind.Start or OperationKind.Stop)
+            keeper.Run(vip, operation.Kind, done);
+        else return false;
+        return true;
     }
 
     // The former owner still serves, so a start without a route must fail, and give the address back.

@@ -13,8 +13,9 @@ public sealed record NodeRouting(
     public static NodeRouting? Of(ActiveConfiguration configuration, string node) =>
         configuration.Bgp is not { } bgp ? null : new(bgp,
             [.. bgp.Neighbors.Where(neighbor => neighbor.Nodes.IsEmpty || neighbor.Nodes.Contains(node))],
-            [.. configuration.Groups.SelectMany(static group => group.Resources).Select(static resource => resource.Vip)
-                .Where(static vip => vip is { IsRouted: true }).Select(static vip => vip!.Address)]);
+            [.. configuration.Groups.SelectMany(static group => group.Resources)
+                .Where(static resource => resource.AddressKind == AddressKind.Bgp)
+                .Select(static resource => resource.Vip!.Address)]);
 
     public static string PrefixOf(string address) => $"{address}/{(IpText.IsV6(address) ? 128 : 32)}";
 
