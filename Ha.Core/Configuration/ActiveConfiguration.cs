@@ -38,6 +38,22 @@ public sealed record ActiveConfiguration
     /// <summary>Fencing, watchdog and arbiter.</summary>
     public SafetySettings Safety { get; init; } = new();
 
+    public ProtectionMode Protection => Model.Nodes.Length < 2 ? ProtectionMode.SingleNode
+        : Model.Nodes.Length > 2 ? ProtectionMode.Quorum
+        : !Safety.Devices.IsEmpty ? ProtectionMode.Fencing
+        : Safety.HasArbiter ? ProtectionMode.Arbiter
+        : Safety.Watchdog is not null ? ProtectionMode.Watchdog
+        : !Votes.IsEmpty ? ProtectionMode.Votes
+        : Safety.Unprotected == UnprotectedTakeover.Veto ? ProtectionMode.Veto : ProtectionMode.Unprotected;
+
+    /// <summary>
+    /// Whether a node without authority must stop the resource. Without a virtual IP, a cloned HAProxy gets no client,
+    /// and stopping it would only cut its connections. A watchdog resets a node that runs anything without authority.
+    /// </summary>
+    public bool NeedsAuthority(ResourceDefinition resource) => Protection != ProtectionMode.Arbiter
+        || Safety.Watchdog is not null || Model.Options.FencingEnabled
+        || !resource.IsHaproxy || GroupOf(resource.Id) is not { IsClone: true };
+
     public StallTolerance StallTolerance { get; init; }
 
     public EarlyTakeoverScope EarlyTakeover { get; init; } = EarlyTakeoverScope.Off;

@@ -54,8 +54,8 @@ public static class DocumentCompiler
         };
         return active with
         {
-            StallTolerance = StallTolerance.Of(options.StallTolerance, nodes.Length,
-                isProtected: active.Safety.IsProtected || !active.Votes.IsEmpty, hasVrrpBridge: !active.Vrrp.IsEmpty,
+            StallTolerance = StallTolerance.Of(options.StallTolerance, active.Protection,
+                hasVrrpBridge: !active.Vrrp.IsEmpty,
                 isRouted: definitions.Values.Any(static resource => resource.Vip is { IsRouted: true })),
             EarlyTakeover = EarlyTakeoverScope.Of(options.EarlyTakeover, active),
         };

@@ -21,9 +21,8 @@ public sealed record EarlyTakeoverScope(TimeSpan Delay, EarlyObstacle Obstacle,
     public static EarlyTakeoverScope Of(TimeSpan? configured, ActiveConfiguration active)
     {
         if (configured is not { } delay) return Off;
-        var obstacle = active.Model.Nodes.Length != 2 ? EarlyObstacle.NotAPair
-            : active.Safety.IsProtected || active.Safety.Unprotected == UnprotectedTakeover.Veto
-                || !active.Votes.IsEmpty ? EarlyObstacle.Protection
+        var obstacle = active.Protection is ProtectionMode.SingleNode or ProtectionMode.Quorum ? EarlyObstacle.NotAPair
+            : active.Protection != ProtectionMode.Unprotected ? EarlyObstacle.Protection
             : !active.Vrrp.IsEmpty ? EarlyObstacle.VrrpBridge
             : !active.VirtualServers.IsEmpty ? EarlyObstacle.VirtualServers : EarlyObstacle.None;
         if (obstacle != EarlyObstacle.None) return new(delay, obstacle, [], []);

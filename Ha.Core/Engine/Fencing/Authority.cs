@@ -33,13 +33,13 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         : local.AnyActive
             || (!nodes.IsLeaving && (HoldsGrant || PairDecision.EvidenceOf(nodes.Peers[0]) != PeerEvidence.Ok)));
 
+    public Holdings Holdings => pair.Holdings;
+
     public bool HoldsGrant => arbiter.Evidence() == ArbiterEvidence.Mine;
 
-    private bool NeedsProof => IsProven && local.AnyToRelease && !WarmStandby.NeedsNoGrant(running, local);
+    private bool NeedsProof => IsProven && local.AnyToRelease && Holdings.Current != HeldResources.Nothing;
 
-    private bool YieldsGrant => running.Safety.HasArbiter && nodes.IsPair && (local.AnyActive
-        ? nodes.Peers[0].State == NodeState.Online && WarmStandby.Applies(running, local, nodes.Peers[0].Report)
-        : nodes.IsMember(nodes.Peers[0]) && PairDecision.EvidenceOf(nodes.Peers[0]) == PeerEvidence.Ok);
+    private bool YieldsGrant => running.Safety.HasArbiter && Holdings.IsStandby;
 
     /// <summary>
     /// Without a watchdog no peer relies on how soon this node stops, so a proof outlasts a lost heartbeat.

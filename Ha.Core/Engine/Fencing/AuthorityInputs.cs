@@ -73,6 +73,21 @@ public enum PingEvidence
     NotConfigured = 4,
 }
 
+/// <summary>What this node runs that needs authority.</summary>
+[Flags]
+public enum HeldResources
+{
+    None = 0,
+
+    Nothing = 1,
+
+    /// <summary>Only clones, while the peer last reported a resource that must run only once.</summary>
+    Clones = 2,
+
+    /// <summary>A resource that must run only once, or clones if neither node runs such a resource.</summary>
+    Exclusive = 4,
+}
+
 [Flags]
 public enum YesNo
 {
@@ -111,8 +126,7 @@ public readonly record struct AuthorityInputs
 
     public required PingEvidence Ping { get; init; }
 
-    /// <summary>Whether this node holds resources that must run only once.</summary>
-    public required YesNo Holds { get; init; }
+    public required HeldResources Holds { get; init; }
 
     /// <summary>Whether it has been in a view of all nodes since its boot
     /// (<see cref="Model.Quorum.SeenFullView"/>).</summary>

@@ -23,7 +23,7 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
 
     public PingEvidence Ping { get; init; } = PingEvidence.Some | PingEvidence.Lost | PingEvidence.NotConfigured;
 
-    public YesNo Holds { get; init; } = YesNo.No | YesNo.Yes;
+    public HeldResources Holds { get; init; } = HeldResources.Nothing | HeldResources.Clones | HeldResources.Exclusive;
 
     public YesNo SeenFullView { get; init; } = YesNo.No | YesNo.Yes;
 
@@ -80,7 +80,7 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
         && (Watchdog & inputs.Watchdog) != YesNo.None
         && (Arbiter & inputs.Arbiter) != ArbiterEvidence.None
         && (Ping & inputs.Ping) != PingEvidence.None
-        && (Holds & inputs.Holds) != YesNo.None
+        && (Holds & inputs.Holds) != HeldResources.None
         && (SeenFullView & inputs.SeenFullView) != YesNo.None
         && (Mode & inputs.Mode) != UnprotectedMode.None;
 

@@ -2,6 +2,7 @@ using static Ha.Core.Catalog.AuthorityMessages;
 using static Ha.Core.Engine.Fencing.ArbiterEvidence;
 using static Ha.Core.Engine.Fencing.AuthorityAction;
 using static Ha.Core.Engine.Fencing.FencingEvidence;
+using static Ha.Core.Engine.Fencing.HeldResources;
 
 namespace Ha.Core.Engine.Fencing;
 
@@ -17,6 +18,8 @@ public static class AuthorityTable
 {
     // What "lost" means to both sides: this is what the echo is for.
     private const PeerEvidence Gone = PeerEvidence.Half | PeerEvidence.Lost;
+    private const HeldResources Anything = Clones | Exclusive;
+    private const HeldResources Standby = Nothing | Clones;
     private const ArbiterEvidence NotOthers = Mine | ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured;
 
     /// <summary>The rows, in the order in which they are tried.</summary>
@@ -32,52 +35,55 @@ public static class AuthorityTable
         { Peer = Gone, SeenFullView = YesNo.No, Reason = AuthorityPeerNotSeen() },
 
         new("5", ReleaseNow, AuthorityReleasesToGrantHolder)
-        { Peer = Gone, Arbiter = Others, Holds = YesNo.Yes, Reason = AuthorityPeerHoldsGrant() },
+        { Peer = Gone, Arbiter = Others, Holds = Anything, Reason = AuthorityPeerHoldsGrant() },
         new("6", StayPassive, AuthorityYieldsToGrantHolder)
-        { Peer = Gone, Arbiter = Others, Holds = YesNo.No, Reason = AuthorityPeerHoldsGrant() },
+        { Peer = Gone, Arbiter = Others, Holds = Nothing, Reason = AuthorityPeerHoldsGrant() },
 
         new("7", KeepAndFence, AuthorityKeepsAndFences)
-        { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = YesNo.Yes },
+        { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = Exclusive },
+        new("7 clones", KeepAndFence, AuthorityKeepsClonesAndFences)
+        { Peer = Gone, Fencing = Try, Arbiter = ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured,
+            Ping = PingEvidence.Lost, Holds = Clones },
         new("8", Wait, AuthorityIsolatedDoesNotFence)
         { Peer = Gone, Fencing = Try, Arbiter = ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured,
-            Ping = PingEvidence.Lost, Holds = YesNo.No, Reason = AuthorityNoPingNode() },
+            Ping = PingEvidence.Lost, Holds = Nothing, Reason = AuthorityNoPingNode() },
         new("9", FenceThenTakeOver, AuthorityFencesThenTakesOver)
-        { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = YesNo.No },
+        { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = Standby },
         new("10", KeepAndRetryFencing, AuthorityKeepsAndRetriesFencing)
-        { Peer = Gone, Fencing = Unreachable, Arbiter = NotOthers, Holds = YesNo.Yes },
+        { Peer = Gone, Fencing = Unreachable, Arbiter = NotOthers, Holds = Exclusive },
         new("11", WaitAndRetryFencing, AuthorityBlockedByFencing)
-        { Peer = Gone, Fencing = Unreachable, Arbiter = NotOthers, Holds = YesNo.No },
+        { Peer = Gone, Fencing = Unreachable, Arbiter = NotOthers, Holds = Standby },
 
         new("12", KeepWhileGranted, AuthorityKeepsWithGrant)
-        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Holds = YesNo.Yes },
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Holds = Exclusive },
         new("13", TakeOverAfterDelay, AuthorityTakesOverAfterWatchdog)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Watchdog = YesNo.Yes,
-            Holds = YesNo.No },
+            Holds = Standby },
         new("14", TakeOverAfterLease, AuthorityTakesOverAfterLease)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Mine, Watchdog = YesNo.No,
-            Holds = YesNo.No },
+            Holds = Standby },
         new("15", ReleaseAtAuthorityEnd, AuthorityReleasesOnExpiry)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.Unknown,
-            Holds = YesNo.Yes, Reason = AuthorityNoArbiter() },
+            Holds = Anything, Reason = AuthorityNoArbiter() },
         new("16", StayPassive, AuthorityPassiveWithoutArbiter)
-        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.Unknown, Holds = YesNo.No,
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.Unknown, Holds = Nothing,
             Reason = AuthorityNoArbiter() },
 
         new("17 veto", ReleaseNow, AuthorityIsolatedReleases)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
-            Ping = PingEvidence.Lost, Holds = YesNo.Yes, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
+            Ping = PingEvidence.Lost, Holds = Anything, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
         new("17", KeepUnprotected, AuthorityIsolatedKeeps)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
-            Ping = PingEvidence.Lost, Holds = YesNo.Yes },
+            Ping = PingEvidence.Lost, Holds = Exclusive },
         new("18 veto", Wait, AuthorityIsolatedWaits)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
-            Ping = PingEvidence.Lost, Holds = YesNo.No, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
+            Ping = PingEvidence.Lost, Holds = Nothing, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
         new("19", KeepUnprotected, AuthorityKeepsUnprotected)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
-            Holds = YesNo.Yes },
+            Holds = Exclusive },
         new("20", TakeOverUnprotected, AuthorityTakesOverUnprotected)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
-            Holds = YesNo.No },
+            Holds = Standby },
     ];
 
     /// <exception cref="ArgumentException">No row matches: a field is not set to exactly one value.</exception>

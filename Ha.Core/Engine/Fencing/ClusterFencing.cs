@@ -52,7 +52,8 @@ internal sealed class ClusterFencing
         Connectivity = new Reachability(options, step, nodes, events, running, local, fencer, membership);
         Manual = new ManualFencing(step, nodes, running, fencer);
         arbiter = new ArbiterGrants(step, nodes, events, running);
-        pair = new PairDecision(step, nodes, events, running, local, fencer, arbiter, Connectivity);
+        var holdings = new Holdings(nodes, running, local);
+        pair = new PairDecision(step, nodes, events, running, holdings, fencer, arbiter, Connectivity);
         authority = new Authority(options, step, nodes, running, local, Quorum, arbiter, pair);
         gate = new StartGate(options, step, nodes, running, membership, Quorum, Connectivity, authority);
         automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);

@@ -1,4 +1,3 @@
-using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Fencing;
@@ -8,9 +7,11 @@ namespace Ha.Core.Engine.Fencing;
 /// row.
 /// </summary>
 internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
-    LocalResourceSet local, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
+    Holdings holdings, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
 {
     public AuthorityRow? Row { get; private set; }
+
+    public Holdings Holdings => holdings;
 
     public static PeerEvidence EvidenceOf(Peer peer) => peer.State switch
     {
@@ -32,12 +33,12 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
                 : YesNo.No,
             Arbiter = arbiter.Evidence(),
             Ping = reach.Evidence(),
-            Holds = local.AnyActive && !WarmStandby.NeedsNoGrant(running, local) ? YesNo.Yes : YesNo.No,
+            Holds = holdings.Current,
             SeenFullView = hasSeenAll ? YesNo.Yes : YesNo.No,
             Mode = running.Safety.Unprotected == UnprotectedTakeover.Veto ? UnprotectedMode.Veto
                 : UnprotectedMode.Classic,
         };
-        var row = RowFor(inputs, peer);
+        var row = AuthorityTable.Decide(inputs);
         if (ReferenceEquals(row, Row)) return;
         var before = Row;
         Row = row;
@@ -51,16 +52,6 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
             : IsUnprotected(before) && IsUnprotected(row) ? EventSeverity.Warning : row.Severity;
         events.Emit(EventKind.AuthorityDecided, severity, nodes.LocalName, row.Describe(nodes.LocalName, peer.Name),
             data: ImmutableSortedDictionary<string, string>.Empty.Add("row", row.Id));
-    }
-
-    // Clones count as resources wherever the node must stop or may not act. Otherwise a warm standby takes over.
-    private AuthorityRow RowFor(in AuthorityInputs inputs, Peer peer)
-    {
-        var row = AuthorityTable.Decide(inputs);
-        if (row is not { Holds: YesNo.Yes, MayKeep: true }
-            || !WarmStandby.Applies(running, local, peer.Report ?? peer.Past.Report)) return row;
-        var takeover = AuthorityTable.Decide(inputs with { Holds = YesNo.No });
-        return takeover.MayTakeOver || takeover.MayFence ? takeover : row;
     }
 
     private static bool IsUnprotected(AuthorityRow? row) =>

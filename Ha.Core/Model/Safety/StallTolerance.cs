@@ -30,10 +30,10 @@ public readonly record struct StallTolerance(TimeSpan Configured, StallObstacle 
     public int LeaseSeconds => Applies ? (int)Math.Ceiling(Configured.TotalSeconds) : 0;
 
     public static StallTolerance Of(
-        TimeSpan? configured, int nodes, bool isProtected, bool hasVrrpBridge, bool isRouted = false) =>
+        TimeSpan? configured, ProtectionMode protection, bool hasVrrpBridge, bool isRouted = false) =>
         configured is not { } time ? default : new(time,
-            nodes != 2 ? StallObstacle.NotAPair
-            : isProtected ? StallObstacle.Protection
+            protection is ProtectionMode.SingleNode or ProtectionMode.Quorum ? StallObstacle.NotAPair
+            : protection is not (ProtectionMode.Unprotected or ProtectionMode.Veto) ? StallObstacle.Protection
             : hasVrrpBridge ? StallObstacle.VrrpBridge
             : isRouted ? StallObstacle.RoutedAddress : StallObstacle.None);
 }

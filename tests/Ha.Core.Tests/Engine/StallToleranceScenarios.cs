@@ -132,14 +132,14 @@ public sealed class StallToleranceScenarios
     }
 
     [Theory]
-    [InlineData(2, false, false, StallObstacle.None, 10)]
-    [InlineData(3, false, false, StallObstacle.NotAPair, 1)]
-    [InlineData(2, true, false, StallObstacle.Protection, 1)]
-    [InlineData(2, false, true, StallObstacle.VrrpBridge, 1)]
+    [InlineData(ProtectionMode.Unprotected, false, StallObstacle.None, 10)]
+    [InlineData(ProtectionMode.Quorum, false, StallObstacle.NotAPair, 1)]
+    [InlineData(ProtectionMode.Arbiter, false, StallObstacle.Protection, 1)]
+    [InlineData(ProtectionMode.Veto, true, StallObstacle.VrrpBridge, 1)]
     public void Tolerance_LengthensALeaseOnlyInAnUnprotectedPair(
-        int nodes, bool isProtected, bool hasBridge, StallObstacle obstacle, int lease)
+        ProtectionMode protection, bool hasBridge, StallObstacle obstacle, int lease)
     {
-        var tolerance = StallTolerance.Of(Tolerance, nodes, isProtected, hasBridge);
+        var tolerance = StallTolerance.Of(Tolerance, protection, hasBridge);
 
         Assert.Equal((obstacle, lease), (tolerance.Obstacle, LeaseRule.Lease(1, tolerance)));
         Assert.Equal((0, 30), (LeaseRule.Lease(0, tolerance), LeaseRule.Lease(30, tolerance)));

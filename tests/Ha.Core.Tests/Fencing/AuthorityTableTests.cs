@@ -13,7 +13,7 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
     {
         Peer = PeerEvidence.Ok, Fencing = FencingEvidence.NotConfigured,
         Watchdog = YesNo.No, Arbiter = ArbiterEvidence.NotConfigured, Ping = PingEvidence.NotConfigured,
-        Holds = YesNo.No, SeenFullView = YesNo.Yes, Mode = UnprotectedMode.Classic,
+        Holds = HeldResources.Nothing, SeenFullView = YesNo.Yes, Mode = UnprotectedMode.Classic,
     };
 
     internal static T[] Values<T>() where T : struct, Enum =>
@@ -25,7 +25,7 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         from watchdog in Values<YesNo>()
         from arbiter in Values<ArbiterEvidence>()
         from ping in Values<PingEvidence>()
-        from holds in Values<YesNo>()
+        from holds in Values<HeldResources>()
         from seen in Values<YesNo>()
         select new AuthorityInputs
         {
@@ -39,40 +39,41 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         var hits = AuthorityTable.Rows.ToDictionary(row => row.Id, _ => 0);
         foreach (var mode in Values<UnprotectedMode>())
         {
-            Assert.Equal(1536, Combinations(mode).Count());
+            Assert.Equal(2304, Combinations(mode).Count());
             foreach (var inputs in Combinations(mode)) hits[AuthorityTable.Decide(inputs).Id]++;
         }
 
-        Assert.Equal(2 * 1536, hits.Values.Sum());
+        Assert.Equal(2 * 2304, hits.Values.Sum());
         output.WriteLine(string.Join('\n', hits.Select(hit => $"{hit.Key,-12}{hit.Value,6}")));
         Assert.DoesNotContain(0, hits.Values);
         Assert.Equal(hits.Count, AuthorityTable.Rows.Length);
     }
 
-    // One line per row: how many of the 1,536 it decides in classic and in veto mode. A change here is a change of who
+    // One line per row: how many of the 2,304 it decides in classic and in veto mode. A change here is a change of who
     // may act, and is made only with docs/internals/partition-handling.md.
     [Theory]
-    [InlineData("1", 384, 384)]
-    [InlineData("2", 384, 384)]
-    [InlineData("3", 192, 192)]
-    [InlineData("4", 288, 288)]
-    [InlineData("5", 36, 36)]
+    [InlineData("1", 576, 576)]
+    [InlineData("2", 576, 576)]
+    [InlineData("3", 288, 288)]
+    [InlineData("4", 432, 432)]
+    [InlineData("5", 72, 72)]
     [InlineData("6", 36, 36)]
     [InlineData("7", 36, 36)]
+    [InlineData("7 clones", 8, 8)]
     [InlineData("8", 8, 8)]
-    [InlineData("9", 28, 28)]
+    [InlineData("9", 56, 56)]
     [InlineData("10", 36, 36)]
-    [InlineData("11", 36, 36)]
+    [InlineData("11", 72, 72)]
     [InlineData("12", 12, 12)]
-    [InlineData("13", 6, 6)]
-    [InlineData("14", 6, 6)]
-    [InlineData("15", 12, 12)]
+    [InlineData("13", 12, 12)]
+    [InlineData("14", 12, 12)]
+    [InlineData("15", 24, 24)]
     [InlineData("16", 12, 12)]
     [InlineData("17", 4, 0)]
-    [InlineData("17 veto", 0, 4)]
+    [InlineData("17 veto", 0, 8)]
     [InlineData("18 veto", 0, 4)]
     [InlineData("19", 8, 8)]
-    [InlineData("20", 12, 8)]
+    [InlineData("20", 24, 16)]
     public void Row_DecidesAsManyCombinationsAsItDid(string row, int classic, int veto)
     {
         Assert.Equal(classic, Combinations(UnprotectedMode.Classic).Count(i => AuthorityTable.Decide(i).Id == row));
@@ -81,23 +82,23 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
 
     // The table in words of docs/internals/partition-handling.md, one sample per row.
     [Theory]
-    [InlineData("Ok", "NotConfigured", "NotConfigured", "NotConfigured", "No", "1", "NormalPolicy")]
-    [InlineData("Left", "Try", "Others", "Lost", "No", "2", "TakeOverNow")]
-    [InlineData("Lost", "Confirmed", "Others", "Lost", "No", "3", "TakeOverNow")]
-    [InlineData("Half", "Try", "Others", "Some", "Yes", "5", "ReleaseNow")]
-    [InlineData("Lost", "Unreachable", "Others", "Some", "No", "6", "StayPassive")]
-    [InlineData("Lost", "Try", "Unknown", "Lost", "Yes", "7", "KeepAndFence")]
-    [InlineData("Lost", "Try", "NotConfigured", "Lost", "No", "8", "Wait")]
-    [InlineData("Half", "Try", "Mine", "Lost", "No", "9", "FenceThenTakeOver")]
-    [InlineData("Lost", "Unreachable", "Mine", "Some", "Yes", "10", "KeepAndRetryFencing")]
-    [InlineData("Lost", "Unreachable", "Mine", "Some", "No", "11", "WaitAndRetryFencing")]
-    [InlineData("Lost", "NotConfigured", "Mine", "Lost", "Yes", "12", "KeepWhileGranted")]
-    [InlineData("Lost", "NotConfigured", "Mine", "Lost", "No", "14", "TakeOverAfterLease")]
-    [InlineData("Lost", "NotConfigured", "Unknown", "Some", "Yes", "15", "ReleaseAtAuthorityEnd")]
-    [InlineData("Half", "NotConfigured", "Unknown", "Some", "No", "16", "StayPassive")]
-    [InlineData("Lost", "NotConfigured", "NotConfigured", "Lost", "Yes", "17", "KeepUnprotected")]
-    [InlineData("Lost", "NotConfigured", "NotConfigured", "Some", "Yes", "19", "KeepUnprotected")]
-    [InlineData("Half", "NotConfigured", "NotConfigured", "NotConfigured", "No", "20", "TakeOverUnprotected")]
+    [InlineData("Ok", "NotConfigured", "NotConfigured", "NotConfigured", "Nothing", "1", "NormalPolicy")]
+    [InlineData("Left", "Try", "Others", "Lost", "Nothing", "2", "TakeOverNow")]
+    [InlineData("Lost", "Confirmed", "Others", "Lost", "Nothing", "3", "TakeOverNow")]
+    [InlineData("Half", "Try", "Others", "Some", "Exclusive", "5", "ReleaseNow")]
+    [InlineData("Lost", "Unreachable", "Others", "Some", "Nothing", "6", "StayPassive")]
+    [InlineData("Lost", "Try", "Unknown", "Lost", "Exclusive", "7", "KeepAndFence")]
+    [InlineData("Lost", "Try", "NotConfigured", "Lost", "Nothing", "8", "Wait")]
+    [InlineData("Half", "Try", "Mine", "Lost", "Nothing", "9", "FenceThenTakeOver")]
+    [InlineData("Lost", "Unreachable", "Mine", "Some", "Exclusive", "10", "KeepAndRetryFencing")]
+    [InlineData("Lost", "Unreachable", "Mine", "Some", "Nothing", "11", "WaitAndRetryFencing")]
+    [InlineData("Lost", "NotConfigured", "Mine", "Lost", "Exclusive", "12", "KeepWhileGranted")]
+    [InlineData("Lost", "NotConfigured", "Mine", "Lost", "Nothing", "14", "TakeOverAfterLease")]
+    [InlineData("Lost", "NotConfigured", "Unknown", "Some", "Exclusive", "15", "ReleaseAtAuthorityEnd")]
+    [InlineData("Half", "NotConfigured", "Unknown", "Some", "Nothing", "16", "StayPassive")]
+    [InlineData("Lost", "NotConfigured", "NotConfigured", "Lost", "Exclusive", "17", "KeepUnprotected")]
+    [InlineData("Lost", "NotConfigured", "NotConfigured", "Some", "Exclusive", "19", "KeepUnprotected")]
+    [InlineData("Half", "NotConfigured", "NotConfigured", "NotConfigured", "Nothing", "20", "TakeOverUnprotected")]
     public void Situation_IsDecidedByItsRow(
         string peer, string fencing, string arbiter, string ping, string holds, string row, string action)
     {
@@ -105,7 +106,7 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         {
             Peer = Enum.Parse<PeerEvidence>(peer), Fencing = Enum.Parse<FencingEvidence>(fencing),
             Arbiter = Enum.Parse<ArbiterEvidence>(arbiter), Ping = Enum.Parse<PingEvidence>(ping),
-            Holds = Enum.Parse<YesNo>(holds),
+            Holds = Enum.Parse<HeldResources>(holds),
         });
         Assert.Equal((row, Enum.Parse<AuthorityAction>(action)), (decided.Id, decided.Action));
     }

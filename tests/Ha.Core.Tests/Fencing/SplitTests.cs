@@ -59,7 +59,8 @@ public sealed class SplitTests(ITestOutputHelper output)
         {
             Peer = peer,
             Fencing = peerFenced ? FencingEvidence.Confirmed : sight.Fencing, Watchdog = shared.Watchdog,
-            Arbiter = sight.Arbiter, Ping = sight.Ping, Holds = side.Holds ? YesNo.Yes : YesNo.No,
+            Arbiter = sight.Arbiter, Ping = sight.Ping,
+            Holds = side.Holds ? HeldResources.Exclusive : HeldResources.Nothing,
             SeenFullView = side.Seen, Mode = shared.Mode,
         });
 
