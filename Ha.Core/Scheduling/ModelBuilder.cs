@@ -17,7 +17,10 @@ internal static class ModelBuilder
     {
         var model = configuration.Model;
         var pins = Pins(configuration, state).ToList();
-        var loose = MovingTogether(configuration, [.. pins.Select(static pin => pin.Resource)]);
+        var keepers = SplitOwners.Find(configuration, state).ToList();
+        // Both owners of a split-brain have the same infinite stickiness, to which no score can add.
+        var loose = MovingTogether(configuration, [.. pins.Concat(keepers)
+            .Where(static choice => choice.Score >= Score.Infinity).Select(static choice => choice.Resource)]);
         return model with
         {
             Options = model.Options with
@@ -31,7 +34,7 @@ internal static class ModelBuilder
                 [.. model.Resources.Select(resource => loose.Contains(resource.Id) ? Loosen(resource) : resource)],
             Locations =
             [
-                .. model.Locations, .. pins, .. SplitOwners.Find(configuration, state),
+                .. model.Locations, .. pins, .. keepers,
                 .. bans.Constraints, .. HeldElsewhere(state),
             ],
             Orders = bans.Orders,

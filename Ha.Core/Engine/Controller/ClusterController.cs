@@ -191,7 +191,10 @@ internal sealed class ClusterController
     public void FollowCoordinator()
     {
         if (nodes.CoordinatorReport is not { } report || report.View != nodes.ViewId.ToString()) return;
-        if (report.Intents.Version != intents.Current.Version) intents.Adopt(report.Intents);
+        // A coordinator that has just returned has outdated intents until it has gathered them for its first plan.
+        var isOutdated = report.Intents.Version < intents.Current.Version && report.Placements is []
+            && !running.Active.Groups.IsEmpty;
+        if (report.Intents.Version != intents.Current.Version && !isOutdated) intents.Adopt(report.Intents);
         if (report.Operations is { } known) Commands.Follow(known);
     }
 
