@@ -4,7 +4,7 @@ public static class IncidentMessages
 {
     public static Message OutageNodeUnreachable(string node) => Message.Of($"node {node} became unreachable");
 
-    public static Message OutageNodeStalled(string node) => Message.Of($"node {node} stalled");
+    public static Message OutageNodeStalled(string node) => Message.Of($"node {node} stalled or was cut off");
 
     public static Message OutageClusterDown() => Message.Of($"no node of the cluster was running");
 

@@ -112,6 +112,25 @@ internal sealed class IncidentRevision(
         if (host >= 0) Change(host, incidents[host] with { Problems = Bounded([.. incidents[host].Problems, ended]) });
     }
 
+    /// <summary>Adds a reset of clients to the failure of that time, or else to an incident of its own.</summary>
+    public void AddReset(IncidentProblem reset)
+    {
+        if (incidents.SelectMany(static incident => incident.Problems)
+            .Any(known => ClientResets.AreSame(known, reset))) return;
+        var kind = drills.Exists(drill => drill.Contains(reset.StartedAt)) ? IncidentKind.Drill
+            : reset.Problem.IsPlanned || cluster.Maintenance ? IncidentKind.Maintenance : IncidentKind.Failure;
+        var host = incidents.FindLastIndex(incident => !incident.IsClosed
+            && (incident.Kind == IncidentKind.Failure || Suits(incident, kind))
+            && Accepts(incident, topic: null, reset.StartedAt, isCritical: false));
+        if (host < 0) host = Open(kind, reset.StartedAt);
+        if (host < 0) return;
+        Change(host, incidents[host] with
+        {
+            Kind = incidents[host].Kind == IncidentKind.Switchover ? kind : incidents[host].Kind,
+            IsHarmless = false, Problems = Bounded([.. incidents[host].Problems, reset]),
+        });
+    }
+
     /// <summary>Updates the derived fields of the incidents, and returns them.</summary>
     /// <param name="mayAlert">Whether the state is complete enough to release alerts.</param>
     public List<Incident> Finish(bool mayAlert)

@@ -83,6 +83,7 @@ internal static class IncidentSummary
         if (incident.Outages is not [.., var last])
         {
             return Severe(incident).Any() ? EffectPossible(isActive: false)
+                : incident.Problems.Any(ClientResets.IsReset) ? EffectReset()
                 : incident.IsHarmless ? EffectNone(isActive) : EffectUnverified(isActive);
         }
 

@@ -27,6 +27,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private readonly TimelineRecorder recorder = new(localNode, new OutageCauses(deadping));
     private readonly Leadership leadership = new(localNode);
     private readonly ActiveProblems problems = new();
+    private readonly ClientResets resets = new();
     private readonly IncidentStore store = new();
     private readonly PeerTimelines others = new();
     private List<ActiveProblem> active = [];
@@ -102,7 +103,8 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     }
 
     public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
-        or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded;
+        or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded
+        or EventKind.ClientsTold or EventKind.ClientsDrained or EventKind.NetworkChanged;
 
     /// <summary>Takes an event of any node.</summary>
     /// <param name="now">When it arrived.</param>
@@ -112,6 +114,10 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         if (happened.Kind == EventKind.TransitionStarted)
         {
             recorder.Transition(happened, now);
+        }
+        else if (happened.Kind is EventKind.ClientsTold or EventKind.ClientsDrained)
+        {
+            resets.Observe(happened, recorder.IsTransitionPlanned, now);
         }
         else if (DrillReport.Of(happened) is { } drill)
         {
@@ -162,6 +168,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     private TimeSpan? FindAbsence(ClusterEvent happened, ClusterSnapshot cluster) => happened.Kind switch
     {
         EventKind.EarlyTakeoverEnded when happened.Subject == localNode => DurationOf(happened, "silenceMs"),
+        EventKind.NetworkChanged when happened.Node == localNode => DurationOf(happened, "isolationMs"),
         EventKind.LoopStalled when happened.Node == localNode && DurationOf(happened, "stallMs") is { } stall
             && stall >= MinStall
             && cluster.Nodes.Any(node => node.IsLocal && node.DeadtimeMs <= stall.TotalMilliseconds) => stall,
@@ -196,6 +203,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
                 Period.IsFuture(horizon, now) ? now - TimelineRecorder.Revisable : horizon);
             foreach (var problem in unassigned) revision.Add(problem);
             foreach (var split in SplitBrains.Of(timelines, cluster)) revision.AddEnded(split);
+            foreach (var reset in resets.Recent(now)) revision.AddReset(reset);
         }
 
         store.Commit(revision.Finish(mayAlert: isSettled));

@@ -54,6 +54,7 @@ internal sealed class OutageCauses(TimeSpan deadping)
 
     private DateTimeOffset transitionAt;
     private string transitionText = "";
+    private bool isFailover;
 
     /// <summary>Whether an operator or a failback caused the last transition; null if that is not known.</summary>
     public bool? IsTransitionPlanned { get; private set; }
@@ -63,6 +64,7 @@ internal sealed class OutageCauses(TimeSpan deadping)
         (transitionAt, transitionText) = (now, started.Sentence.TrimEnd('.'));
         var isKnown = Enum.TryParse<CauseKind>(started.Fact("cause"), ignoreCase: true, out var kind);
         if (kind == CauseKind.Replanned) return;
+        isFailover = isKnown && MoveClassifier.KindOf(new(kind, "", Message.None)) == MoveKind.Failover;
         IsTransitionPlanned = !isKnown ? null : kind == CauseKind.HeartbeatPeer
             || MoveClassifier.KindOf(new(kind, "", Message.None)) is MoveKind.Switchover or MoveKind.Failback;
     }
@@ -85,7 +87,7 @@ internal sealed class OutageCauses(TimeSpan deadping)
 
     /// <summary>The cause of a move that no snapshot has shown in progress; null unless it was a failover.</summary>
     public OutageCause? OfFailover(ClusterSnapshot cluster, GroupSnapshot group, string? holder, DateTimeOffset now) =>
-        Unreachable(cluster, holder, now) ?? (IsTransitionPlanned == false && now - transitionAt <= TransitionDelay
+        Unreachable(cluster, holder, now) ?? (isFailover && now - transitionAt <= TransitionDelay
             ? Shortened(new(transitionText, transitionAt, OutageEvidence.Failure), cluster, group, holder) : null);
 
     // A transition's text explains the whole placement, which is too long for a title.

@@ -32,6 +32,8 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
     public IEnumerable<string> Served =>
         groups.Where(static group => group.Value.IsServed).Select(static group => group.Key);
 
+    public bool IsTransitionPlanned => causes.IsTransitionPlanned == true;
+
     private IEnumerable<List<ServiceOutage>> AllGaps =>
         groups.Values.Select(static group => group.Gaps).Append(services.Gaps);
 

@@ -1,0 +1,52 @@
+using Ha.Core.Monitoring.Health;
+
+namespace Ha.Core.Monitoring.Incidents;
+
+/// <summary>Keeps the resets of clients that any node has reported, until a leader has recorded them.</summary>
+internal sealed class ClientResets
+{
+    private const int MaxKept = 16;
+
+    /// <summary>The new owner reports its tickles within this time after the old one has dropped the clients.</summary>
+    private static readonly TimeSpan SameReset = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan Retention = TimeSpan.FromSeconds(20);
+
+    private static readonly string[] Codes =
+    [
+        .. new[]
+        {
+            nameof(DrainMessages.DrainExpired), nameof(DrainMessages.DrainAborted),
+            nameof(DrainMessages.DrainUnavailable), nameof(ClientResetMessages.ConnectionsReset),
+            nameof(ClientResetMessages.ConnectionResetBlocked),
+        }.Select(Message.CodeOf),
+    ];
+
+    private readonly List<IncidentProblem> recent = [];
+
+    public static bool IsReset(IncidentProblem entry) =>
+        entry.Problem.Is(nameof(IncidentMessages.IncidentClientsReset));
+
+    public static bool AreSame(IncidentProblem one, IncidentProblem other) =>
+        one.Problem.Id == other.Problem.Id && (one.StartedAt - other.StartedAt).Duration() <= SameReset;
+
+    /// <param name="followsPlannedMove">Whether the last transition was planned.</param>
+    public void Observe(ClusterEvent happened, bool followsPlannedMove, DateTimeOffset now)
+    {
+        if (happened.Fact("message") is not { } code || !Codes.Contains(code)
+            || !int.TryParse(happened.Fact("connections"), CultureInfo.InvariantCulture, out var count)) return;
+        var node = happened.Kind == EventKind.ClientsTold ? happened.Subject : happened.Node;
+        var problem = Problems.Warning(node, IncidentMessages.IncidentClientsReset(count, node)).On(node);
+        var isPlanned = code == Message.CodeOf(nameof(DrainMessages.DrainExpired))
+            || (followsPlannedMove && code != Message.CodeOf(nameof(DrainMessages.DrainAborted)));
+        if (recent.Count == MaxKept) recent.RemoveAt(0);
+        recent.Add(new(problem with { IsPlanned = isPlanned }, now, now));
+    }
+
+    /// <summary>Every node keeps them for a while, because the leader may change.</summary>
+    public List<IncidentProblem> Recent(DateTimeOffset now)
+    {
+        recent.RemoveAll(reset => (now - reset.StartedAt).Duration() > Retention);
+        return recent;
+    }
+}
