@@ -28,9 +28,10 @@ internal sealed class AddressFeature : Feature
     public AddressFeature(AgentContext agent, HaproxyInstances haproxies, CloudFeature cloud, Action switchOffBridge)
     {
         (this.agent, this.haproxies) = (agent, haproxies);
-        announcer = new(MayClaim);
+        announcer = new(MayClaim, agent.Arp);
+        LimitArp(agent.Configuration);
         var paths = new ClientPaths(Path.Combine(agent.Paths.RuntimeDirectory, "client-paths"));
-        paths.RemoveLeftOvers(agent.Routes);
+        paths.RemoveLeftOvers(agent.Routes, [.. AddressesOf(agent.Configuration)]);
         clients = new(agent.Publication, agent.Inputs.TryPost);
         Keeper = new(announcer, agent.Settings.Media.Select(medium => medium.Interface),
             new KeeperCallbacks(MayClaim, input => agent.Inputs.TryPost(input))
@@ -72,7 +73,11 @@ internal sealed class AddressFeature : Feature
 
     public override void Start() => routing.Start();
 
-    public override void Configure(ActiveConfiguration configuration) => routing.Configure(configuration);
+    public override void Configure(ActiveConfiguration configuration)
+    {
+        LimitArp(configuration);
+        routing.Configure(configuration);
+    }
 
     public override void Observe(ClusterSnapshot snapshot) => bridge.Observe();
 
@@ -99,6 +104,15 @@ internal sealed class AddressFeature : Feature
         clients.Dispose();
         announcer.Dispose();
     }
+
+    private static IEnumerable<IPAddress> AddressesOf(ActiveConfiguration configuration) => configuration.Groups
+        .SelectMany(static group => group.Resources)
+        .Select(static resource => IPAddress.TryParse(resource.Vip?.Address, out var address) ? address : null)
+        .OfType<IPAddress>();
+
+    private void LimitArp(ActiveConfiguration configuration) => agent.Arp.Limit = agent.Settings.ArpRate
+        ?? ArpBudget.PerAddress * Math.Max(1, AddressesOf(configuration)
+            .Count(static address => address.AddressFamily == AddressFamily.InterNetwork));
 
     private bool MayClaim() => agent.Authority.IsValid(LoopClocks.Monotonic);
 

@@ -36,7 +36,7 @@ internal sealed class HeartbeatFeature : Feature
             Hardware = HostHardware.Read(agent.Routes),
         };
         names = new(settings.Media);
-        var solicitor = new PeerSolicitor(settings.Media, settings.Keepalive, agent.Routes)
+        var solicitor = new PeerSolicitor(settings.Media, settings.Keepalive, agent.Routes, agent.Arp)
         {
             IsSilenceExpected = () => !agent.Configuration.Vrrp.IsEmpty,
         };

@@ -6,6 +6,10 @@ public static class DrainMessages
         Message.Of($"Virtual IP {address} is moving to {peer}. "
             + $"Draining {connections} {Noun(connections)} on this node for up to {timeout:s}.");
 
+    public static Message DrainStartedWithoutTimeout(string address, string peer, int connections) =>
+        Message.Of($"Virtual IP {address} is moving to {peer}. "
+            + $"This node serves its {connections} open {Noun(connections)} without a timeout.");
+
     public static Message DrainCompleted(string address, TimeSpan duration) =>
         Message.Of($"Draining of {address} completed after {duration:s}: all connections have closed.");
 

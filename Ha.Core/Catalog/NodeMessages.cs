@@ -40,10 +40,14 @@ public static class NodeMessages
         Message.Of($"{evidence}, and its host no longer responds on the virtual IP");
 
     public static Message NodeStallEndedByService(Message evidence) =>
-        Message.Of($"{evidence}, and one of its services fails");
+        Message.Of($"{evidence}, and its host responds, but not its services");
 
     public static Message NodeStallToleranceExpired(Message evidence, TimeSpan tolerance) =>
         Message.Of($"{evidence}, which exceeds stallTolerance ({tolerance:exact})");
+
+    public static Message NodeIsolationEnded(string node, TimeSpan isolation) =>
+        Message.Of($"Node {node} reached neither its peer nor any other host for {isolation}. Its network works again. "
+            + $"Check its switch port.");
 
     public static Message NodeInitdeadExpired(TimeSpan initdead) =>
         Message.Of($"no heartbeat within {initdead:s} of startup (initdead)");

@@ -76,13 +76,18 @@ public sealed record ResourceReport
 /// <param name="Until">When the remaining connections are closed, by that node's clock, UTC.</param>
 public sealed record ClientDrain(int Connections, DateTimeOffset Until)
 {
+    /// <summary>Whether no one has requested the move, so that <see cref="Until"/> is no deadline.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnlimited { get; init; }
+
     /// <summary>For example <c>12 connections draining, timeout in 4 min</c>.</summary>
     public string Describe(DateTimeOffset now)
     {
         var left = Until - now;
         var timeout = left > TimeSpan.FromMinutes(2) ? $"{left.TotalMinutes:0} min"
             : $"{Math.Max(0, left.TotalSeconds):0} s";
-        return $"{Connections} {(Connections == 1 ? "connection" : "connections")} draining, timeout in {timeout}";
+        return $"{Connections} {(Connections == 1 ? "connection" : "connections")} draining, "
+            + (IsUnlimited ? "no timeout" : $"timeout in {timeout}");
     }
 }
 

@@ -1,26 +1,28 @@
 namespace Ha.Core.Driver;
 
-/// <summary>
-/// Ask once which host has a virtual IP, with a request that a kernel answers without its agent. Reply with
-/// <see cref="HostResponded"/> if the peer's host does. Never awaited.
-/// </summary>
-public sealed class ProbeHost(string resource, bool asksNeighbour) : ClusterEffect
+/// <summary>What must respond to a <see cref="ProbeHost"/>.</summary>
+public enum ProbeAim
+{
+    /// <summary>The peer's kernel, on the virtual IP.</summary>
+    Host,
+
+    /// <summary>A process behind the peer's virtual IP. Its kernel's response is reported too.</summary>
+    Service,
+
+    /// <summary>A host outside the cluster, on the link of the virtual IP.</summary>
+    Neighbour,
+}
+
+/// <summary>Send one probe that needs no agent, and reply with <see cref="ProbeAnswered"/>. Never awaited.</summary>
+public sealed class ProbeHost(string resource, ProbeAim aim) : ClusterEffect
 {
     public string Resource { get; } = resource;
 
-    /// <summary>Also ask a third host on that link, and reply with <see cref="NeighbourResponded"/>.</summary>
-    public bool AsksNeighbour { get; } = asksNeighbour;
+    public ProbeAim Aim { get; } = aim;
 }
 
-/// <summary>The peer's host has answered a <see cref="ProbeHost"/>.</summary>
-/// <param name="hasFailedService">Whether this node's probes find that a service on the peer fails.</param>
-public sealed class HostResponded(bool hasFailedService) : ClusterInput
+/// <summary>A response to a <see cref="ProbeHost"/>, which nothing else could have given.</summary>
+public sealed class ProbeAnswered(ProbeAim by) : ClusterInput
 {
-    public bool HasFailedService { get; } = hasFailedService;
-}
-
-/// <summary>A host outside the cluster has answered a <see cref="ProbeHost"/>, so this node's network works.</summary>
-public sealed class NeighbourResponded : ClusterInput
-{
-    public static NeighbourResponded Instance { get; } = new();
+    public ProbeAim By { get; } = by;
 }

@@ -187,11 +187,8 @@ public sealed class ClusterEngine
             case MediumChanged medium:
                 membership.ChangeMedium(medium);
                 break;
-            case HostResponded response:
+            case ProbeAnswered response:
                 membership.Note(response);
-                break;
-            case NeighbourResponded:
-                membership.SilentOwner.NoteNeighbour();
                 break;
             case StallExpected pause:
                 membership.Stalls.Expect(pause);

@@ -29,7 +29,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         rivals.Note(report.Subject, step.At);
         foreach (var peer in nodes.Peers)
         {
-            if (!peer.IsDeaf) continue;
+            if (!peer.IsDeaf || membership.Network.IsCutOff) continue;
             local.AnnounceAgain(resource, step.Effects);
             return;
         }
@@ -38,7 +38,9 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
     /// <summary>A peer that was in our view is in a newer one that we never agreed to: it went on without us.</summary>
     public void LeaveViewWhenEvicted()
     {
-        if (membership.FindEvictor() is { } peer) LoseView(peer);
+        if (membership.FindEvictor() is not { } peer) return;
+        fencing.Connectivity.Split.NoteEviction();
+        LoseView(peer);
     }
 
     /// <summary>Releases the resources if another machine with this node's name is the member.</summary>
@@ -77,7 +79,8 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
     {
         if (claims == deaf.ClaimsOurs) return;
         deaf.ClaimsOurs = claims;
-        if (!claims) return;
+        // A node that reaches no neighbour is the faulty one itself, and its repeats would arrive after the fault.
+        if (!claims || membership.Network.IsCutOff) return;
         foreach (var resource in local.All)
         {
             if (resource is { State: ResourceState.Started, IsUnmanaged: false, Definition.IsVip: true })

@@ -137,6 +137,10 @@ internal sealed record OrderedAction(
 {
     /// <summary>See <see cref="Driver.RunOperation.Counterpart"/>. Older nodes ignore it.</summary>
     public string? Counterpart { get; init; }
+
+    /// <summary>See <see cref="Driver.RunOperation.IsUnplanned"/>. Older nodes ignore it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnplanned { get; init; }
 }
 
 /// <summary>An operator's command on its way to the coordinator.</summary>

@@ -34,7 +34,8 @@ public static class NodeText
         var left = cluster.Groups.SelectMany(group => group.Resources).SelectMany(resource => resource.Nodes)
             .Where(on => on.Node == node.Name).Select(on => on.Drain).OfType<ClientDrain>()
             .Where(drain => drain.Connections > 0).ToList();
-        return left.Count == 0 ? null : new(left.Sum(drain => drain.Connections), left.Max(drain => drain.Until));
+        return left.Count == 0 ? null
+            : left.MaxBy(drain => drain.Until)! with { Connections = left.Sum(drain => drain.Connections) };
     }
 
     /// <summary>The node's readiness for each group that it does not run.</summary>

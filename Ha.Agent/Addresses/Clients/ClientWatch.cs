@@ -355,7 +355,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     // While packets are forwarded to it, the replies to tickles would be too, and no reset would follow.
     private bool IsGone(ClusterSnapshot cluster, ViewSnapshot view, string peer) => !view.Members.Contains(peer)
         && !cluster.Nodes.Any(node => node.Name == peer && node.State is NodeState.Left or NodeState.Leaving)
-        && !addresses().Any(vip => vip.PassedOn is { IsEarly: true } passed && passed.Node == peer);
+        && !addresses().Any(vip => vip.PassedOn is { } passed && (passed.Node == peer || passed.Node is ""));
 
     private void Tickle(MonotonicTime now)
     {

@@ -10,6 +10,9 @@ internal static class NeighbourPreloader
 {
     private const int MaxClients = 256;
 
+    /// <summary>Each may cost an ARP request, whose rate switches limit.</summary>
+    private const int MaxHops = 2;
+
     /// <summary>Triggers the resolution in the calling thread's network namespace.</summary>
     public static void Prepare(IEnumerable<IPAddress> clients, int interfaceIndex)
     {
@@ -18,7 +21,7 @@ internal static class NeighbourPreloader
             using var routes = new RouteSocket();
             var hops = clients.Distinct().Take(MaxClients)
                 .Select(client => routes.FindNextHop(client, interfaceIndex)?.Neighbour).OfType<IPAddress>();
-            foreach (var hop in hops.Distinct()) routes.ResolveNeighbour(hop, interfaceIndex);
+            foreach (var hop in hops.Distinct().Take(MaxHops)) routes.ResolveNeighbour(hop, interfaceIndex);
         }
         catch (NetlinkException)
         {

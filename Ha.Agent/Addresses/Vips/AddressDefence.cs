@@ -12,6 +12,7 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
 {
     private static readonly TimeSpan DefencePause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DefenceDelay = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ContestInterval = TimeSpan.FromMilliseconds(500);
 
     // Long enough for all frames of one announcement, and what bounds the answers.
     private static readonly TimeSpan RecallDelay = TimeSpan.FromMilliseconds(10);
@@ -84,7 +85,8 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
 
         var now = LoopClocks.Monotonic;
         // Clients follow the last announcement, and a node that receives nothing can neither serve nor respond.
-        if (node is not null && callbacks.Peers.IsDeaf(node))
+        if (node is not null
+            && (callbacks.Peers.IsDeaf(node) || (IsContested(vip, now) && claim.Kind == ClaimKind.Traffic)))
         {
             vip.DefendAt = MonotonicTime.Min(vip.DefendAt, now + RecallDelay);
             return;
@@ -96,16 +98,27 @@ internal sealed class AddressDefence(ManagedAddresses addresses, KeeperCallbacks
         vip.DefendAt = now + DefenceDelay;
     }
 
+    /// <summary>A hung node's kernel answers for the address until its lease ends, and misleads new clients.</summary>
+    public void OutlastLease(ManagedAddress vip, MonotonicTime now)
+    {
+        if (vip.DefendAt == MonotonicTime.Never && IsContested(vip, now)) vip.DefendAt = now + ContestInterval;
+    }
+
     public void Defend(ManagedAddress vip, MonotonicTime now)
     {
         vip.DefendAt = MonotonicTime.Never;
         lock (vip.Gate)
         {
             if (vip is not { Phase: AddressPhase.Held, Lost: null, Link: { } link } || !callbacks.MayClaim()) return;
-            foreach (var frame in NeighbourFrames.Announcement(link, vip.Settings.Address))
-                _ = frames.Send(link.Index, frame);
+            var announcement = NeighbourFrames.Announcement(link, vip.Settings.Address);
+            if (frames.Send(link.Index, announcement[0], ArpPriority.Urgent) == FrameSocket.OverBudget)
+                vip.DefendAt = now + ArpBudget.RetryInterval;
+            foreach (var frame in announcement.Skip(1)) _ = frames.Send(link.Index, frame, ArpPriority.Repeat);
         }
 
         vip.NextDefence = now + DefencePause;
     }
+
+    private bool IsContested(ManagedAddress vip, MonotonicTime now) =>
+        now < vip.PeerLeaseUntil && vip.Phase == AddressPhase.Held && callbacks.Peers.IsAnySilent();
 }

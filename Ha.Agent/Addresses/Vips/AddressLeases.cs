@@ -41,14 +41,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
                     Phase: AddressPhase.Held or AddressPhase.Draining, Renewal: not null,
                         Presence: AddressPresence.Present,
                 }) return;
-            late = now - vip.RenewedAt >= vip.Lease;
-            // The lease has expired, and the connections with it.
-            if (late && vip.Phase == AddressPhase.Draining)
-            {
-                vip.NextRenewal = MonotonicTime.Never;
-                return;
-            }
-
+            late = now - vip.RenewedAt >= vip.Lease && vip.Phase == AddressPhase.Held;
             AdjustLease(vip);
             errno = resource.Renew(vip);
             if (errno == Errno.None) vip.Renewed(now);
@@ -138,7 +131,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
         {
             lock (vip.Gate)
             {
-                if (vip is not { Renewal: not null, IsServing: true }) continue;
+                if (vip is not { Renewal: not null, Presence: AddressPresence.Present }) continue;
                 var longer = vip.Claim! with { LeaseSeconds = (uint)(vip.Lease + extra).TotalSeconds };
                 if (routes.Renew(routes.BuildRenewal(longer)) != Errno.None) continue;
                 vip.Renewed(until);

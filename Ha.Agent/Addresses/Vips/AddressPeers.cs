@@ -15,17 +15,25 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
     /// <summary>The MAC addresses of a node; empty if they are unknown.</summary>
     public ImmutableArray<string> HardwareOf(string node) => Find(node)?.Hardware ?? [];
 
-    /// <summary>Whether a node drains the connections of a virtual IP, or has not released it.</summary>
-    public bool HasClients(string node, string resource) =>
-        cluster()?.Groups.SelectMany(static group => group.Resources).FirstOrDefault(other => other.Id == resource)
-            ?.Nodes.FirstOrDefault(state => state.Node == node)
-            is { Drain: not null } or { State: not ResourceState.Stopped };
+    /// <summary>What each other node reports of a virtual IP.</summary>
+    public IEnumerable<ResourceOnNode> StatesOf(string resource) => cluster() is not { } now ? [] : now.Groups
+        .SelectMany(static group => group.Resources).Where(other => other.Id == resource)
+        .SelectMany(static other => other.Nodes).Where(on => on.Node != now.Node);
+
+    /// <summary>Another member that has started a virtual IP; null if none has.</summary>
+    public string? OwnerOf(string resource) =>
+        StatesOf(resource).FirstOrDefault(on => on.State == ResourceState.Started && IsOnline(on.Node))?.Node;
+
+    /// <summary>The ports that other nodes serve; first those that this node has reached, and HTTP.</summary>
+    public IEnumerable<IPEndPoint> ServedPorts() => cluster() is not { } now ? [] : now.ServiceProbes
+        .Where(probe => probe is { IsStandby: false, IsNeverReached: false } && probe.On != now.Node
+            && (probe.Problem is null || probe.IsGatewayError))
+        .OrderBy(probe => (probe.From != now.Node, probe.Protocol != Uri.UriSchemeHttp))
+        .Select(static probe => IPAddress.TryParse(probe.Address, out var address)
+            ? new IPEndPoint(address, probe.Port) : null).OfType<IPEndPoint>();
 
     /// <summary>Whether another member has started a virtual IP.</summary>
-    public bool RunsElsewhere(string resource) => cluster() is { } now && now.Groups
-        .SelectMany(static group => group.Resources).Where(other => other.Id == resource)
-        .SelectMany(static other => other.Nodes)
-        .Any(on => on.State == ResourceState.Started && on.Node != now.Node && IsOnline(on.Node));
+    public bool RunsElsewhere(string resource) => OwnerOf(resource) is not null;
 
     /// <summary>
     /// Whether this node's probe of a service on another node fails. A failover would not repair failed backend
@@ -41,6 +49,13 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
 
     /// <summary>Whether a node receives no packets at all.</summary>
     public bool IsDeaf(string node) => Find(node) is { IsDeaf: true };
+
+    public bool IsAnySilent() =>
+        cluster()?.Nodes.Any(static node => node is { State: NodeState.Dead } or { SilentSince: not null }) == true;
+
+    /// <summary>Whether an operator has put this node in standby.</summary>
+    public bool IsInStandby() =>
+        cluster()?.Nodes.Any(static node => node is { IsLocal: true, Mode: NodeMode.Standby }) == true;
 
     /// <summary>Whether this node is shutting down.</summary>
     public bool IsLeaving() => cluster()?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving })

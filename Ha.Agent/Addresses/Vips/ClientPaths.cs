@@ -10,7 +10,7 @@ namespace Ha.Agent.Addresses.Vips;
 /// <c>accept_local</c> of an interface. Used by one thread at a time.
 /// </summary>
 /// <remarks>
-/// A marker file records that there may be changes, so that an agent that was killed undoes them when it starts again
+/// A marker file records that there may be changes, so that the next agent continues or undoes them
 /// (<see cref="RemoveLeftOvers"/>). It lists the interfaces whose <c>accept_local</c> was switched on.
 /// </remarks>
 /// <param name="nft">Runs a script and returns its error; null: <see cref="PacketFilter"/> does.</param>
@@ -27,6 +27,7 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
         [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix, DrainRules.ReturningPrefix];
 
     private readonly HashSet<string> acceptingLocal = new(StringComparer.Ordinal);
+    private readonly HashSet<string> inherited = new(StringComparer.Ordinal);
     private NetlinkSocket? netfilter;
 
     /// <summary>Replaces a table, and runs further commands in the same transaction.</summary>
@@ -85,20 +86,36 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
         TryWrite(marker, "");
     }
 
-    /// <summary>Undoes the changes of an agent that was killed, and removes the addresses that it drained.</summary>
-    public void RemoveLeftOvers(RouteSocket routes)
+    /// <summary>Undoes the changes of the previous agent, except for the drains that can continue.</summary>
+    /// <param name="configured">The virtual IPs.</param>
+    public void RemoveLeftOvers(RouteSocket routes, HashSet<IPAddress> configured)
     {
         if (!File.Exists(marker)) return;
         acceptingLocal.UnionWith(File.ReadAllLines(marker).Intersect(
             routes.ListInterfaces().Select(static link => link.Name), StringComparer.Ordinal));
-        RestoreAcceptLocal();
-        var tables = ListTables() ?? [];
-        var names = tables.Select(static table => table.Name).ToHashSet(StringComparer.Ordinal);
-        routes.RemoveAddresses(routes.ListAddresses()
-            .FindAll(found => names.Contains(DrainRules.SilentPrefix + new DrainRules(found.Address).Suffix)));
-        if (tables.Count == 0 || Run(string.Concat(tables.Select(static table => table.Removal))) is null)
-            File.Delete(marker);
+        var tables = (ListTables() ?? []).ToDictionary(static table => table.Name, StringComparer.Ordinal);
+        foreach (var found in routes.ListAddresses())
+        {
+            var rules = new DrainRules(found.Address);
+            var isDraining = tables.ContainsKey(rules.Silence().Name);
+            if (!configured.Contains(found.Address) || (found.IsLeftBehind && !isDraining))
+            {
+                if (isDraining) routes.RemoveAddresses([found]);
+                continue;
+            }
+
+            FilterTable[] kept = isDraining ? [rules.Silence(), rules.Local, rules.Forwarding] : [rules.Forwarding];
+            inherited.UnionWith(kept.Select(static table => table.Name).Where(tables.Remove));
+        }
+
+        if (!inherited.Any(static name => name.StartsWith(DrainRules.LocalPrefix, StringComparison.Ordinal)))
+            RestoreAcceptLocal();
+        if ((tables.Count == 0 || Run(string.Concat(tables.Values.Select(static table => table.Removal))) is null)
+            && inherited.Count == 0) File.Delete(marker);
     }
+
+    /// <summary>Loop: whether the previous agent has left this table for a drain. True only once.</summary>
+    public bool TakeInherited(FilterTable table) => inherited.Remove(table.Name);
 
     public void Dispose() => netfilter?.Dispose();
 

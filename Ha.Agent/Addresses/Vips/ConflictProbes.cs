@@ -75,8 +75,7 @@ internal sealed class ConflictProbes(
             if (now < probe.Due) continue;
             if (probe.Sent < probe.Vip.Settings.ConflictProbes)
             {
-                _ = frames.Send(probe.Link.Index, probe.Frame);
-                probe.Sent++;
+                if (frames.Send(probe.Link.Index, probe.Frame) != FrameSocket.OverBudget) probe.Sent++;
                 probe.Due = now + probe.Vip.Settings.ConflictInterval;
                 continue;
             }

@@ -37,7 +37,7 @@ internal sealed class ConnectionDrains(
     /// <summary>A shutdown waits at most this long for clients.</summary>
     public static readonly TimeSpan MaxShutdownDrain = TimeSpan.FromSeconds(30);
 
-    public OperationResult Leave(ManagedAddress vip, string to)
+    public OperationResult Leave(ManagedAddress vip, string to, bool isUnplanned)
     {
         var now = LoopClocks.Monotonic;
         // The address may have come back and be leaving again before the last drain was cleaned up.
@@ -60,8 +60,9 @@ internal sealed class ConnectionDrains(
                 return resource.Run(vip, OperationKind.Stop);
             resource.LeaveBehind(vip);
             vip.IsDrainAbandoned = false;
-            vip.Left = new DrainingClients(to, now, now + vip.Settings.Drain)
+            vip.Left = new DrainingClients(to, now, now + (isUnplanned ? DrainRules.MaxDrain : vip.Settings.Drain))
             {
+                IsUnlimited = isUnplanned,
                 Count = count, HadAny = count > 0, NextCount = now + CountPause, NextPoll = now + ObstacleCheckInterval,
             };
         }
@@ -69,11 +70,34 @@ internal sealed class ConnectionDrains(
         events.PostDrainProgress(vip, vip.Left, now);
         if (count > 0)
         {
-            events.ReportDrain(vip, EventSeverity.Info,
-                DrainMessages.DrainStarted(vip.AddressText, to, count, vip.Settings.Drain));
+            events.ReportDrain(vip, EventSeverity.Info, isUnplanned
+                ? DrainMessages.DrainStartedWithoutTimeout(vip.AddressText, to, count)
+                : DrainMessages.DrainStarted(vip.AddressText, to, count, vip.Settings.Drain));
         }
 
         return OperationResult.Succeeded();
+    }
+
+    /// <summary>
+    /// Continues either side of a drain from what the kernel has, which any release leaves. Its deadline is unknown.
+    /// If the address is gone, the keeper ends the drain and removes its rules.
+    /// </summary>
+    public void Inherit(ManagedAddress vip, VirtualIpResource loops)
+    {
+        var (rules, now) = (new DrainRules(vip.Settings.Address), LoopClocks.Monotonic);
+        List<FilterTable> tables =
+            [.. new[] { rules.Silence(), rules.Local, rules.Forwarding }.Where(callbacks.Paths.TakeInherited)];
+        if (tables.Count == 0) return;
+        var isHere = loops.TryInherit(vip, isDraining: tables.Contains(rules.Silence()));
+        if (isHere && tables.Remove(rules.Forwarding))
+            vip.PassedOn = new("", vip.Link!, "") { IsInherited = true, Since = now };
+        if (tables.Count == 0) return;
+        vip.Left = new DrainingClients("", now, now + DrainRules.MaxDrain)
+        {
+            IsUnlimited = true, IsTaken = true, RedirectedTo = tables.Contains(rules.Local) ? "" : null,
+        };
+        vip.Left.Tables.AddRange(tables);
+        events.PostDrainProgress(vip, vip.Left, now);
     }
 
     // Advances and ends both draining and forwarding.
@@ -86,6 +110,7 @@ internal sealed class ConnectionDrains(
         }
 
         if (vip.PassedOn is { } passed && now >= passed.NextPoll) forwarding.AdvanceForwarding(vip, passed, now);
+        forwarding.EndLostDrain(vip);
     }
 
     // At shutdown, because no later agent would continue the drain.
@@ -112,6 +137,8 @@ internal sealed class ConnectionDrains(
     private void Drain(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
         left.NextPoll = now + ObstacleCheckInterval;
+        if (left.To is "" && callbacks.Peers.OwnerOf(vip.Resource) is { } owner
+            && forwarding.HardwareBehind(vip, owner) is not null) left.To = owner;
         left.EndedBecause ??= FindObstacle(vip, left);
         if (left.EndedBecause is null && !left.IsSilent && (left.IsTaken || now - left.Since >= SilenceTimeout))
         {
@@ -123,11 +150,16 @@ internal sealed class ConnectionDrains(
         left.NextCount = now + CountPause;
         left.Count = connections.Count(vip, left.To);
         left.HadAny |= left.Count > 0;
+        if (left.IsUnlimited && (callbacks.Peers.IsInStandby() || callbacks.Peers.IsLeaving()))
+            (left.IsUnlimited, left.Until, left.Reported) = (false, now + vip.Settings.Drain, default);
         if (callbacks.Peers.IsLeaving()) left.Until = MonotonicTime.Min(left.Until, now + MaxShutdownDrain);
         var isOrphaned = !left.IsTaken && now - left.Since >= TakeoverTimeout;
         var isNeeded = left.EndedBecause is null
             && (left.Count > 0 || !left.IsSilent || vip.ForwardsToThirdNode(left));
-        if (isNeeded && now < left.Until && !isOrphaned && resource.Find(vip) is not null)
+        // The connections outlast a lease that has expired in a pause, and the next renewal restores the address.
+        var awaitsRenewal = vip.Renewal is not null && now - vip.RenewedAt - vip.Lease is { Ticks: >= 0 } late
+            && late < TakeoverTimeout;
+        if (isNeeded && now < left.Until && !isOrphaned && (awaitsRenewal || resource.Find(vip) is not null))
         {
             filter.RedirectLocalClients(vip, left);
             if (left.Count != left.Reported.Count
@@ -169,7 +201,8 @@ internal sealed class ConnectionDrains(
             return;
         }
 
-        events.ReportDrain(vip, EventSeverity.Info, vip.Phase == AddressPhase.Held
+        var drops = vip.Phase != AddressPhase.Held && left.Count > 0;
+        events.ReportDrain(vip, drops ? EventSeverity.Warning : EventSeverity.Info, vip.Phase == AddressPhase.Held
             ? DrainMessages.DrainReverted(vip.AddressText, left.Count)
             : left.Count == 0 ? DrainMessages.DrainCompleted(vip.AddressText, took)
             : DrainMessages.DrainExpired(vip.AddressText, took, left.Count));

@@ -26,11 +26,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
     public static void Begin(ManagedAddress vip, PassedOn rules, bool isEarly)
     {
         var now = LoopClocks.Monotonic;
-        vip.PassedOn = rules with
-        {
-            Since = now, Until = now + vip.Settings.Drain + ConnectionDrains.TakeoverTimeout, NextPoll = now,
-            IsEarly = isEarly,
-        };
+        vip.PassedOn = rules with { Since = now, NextPoll = now, IsEarly = isEarly };
     }
 
     public void PassOn(ManagedAddress vip, string from)
@@ -75,10 +71,27 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
     public void AdvanceForwarding(ManagedAddress vip, PassedOn passed, MonotonicTime now)
     {
         passed.NextPoll = now + (passed.IsEarly ? EarlyPollInterval : PollInterval);
-        var isOver = now >= passed.Until || vip is { Phase: not (AddressPhase.Held or AddressPhase.Draining) }
-            || (now - passed.Since >= ReportTimeout && !callbacks.Peers.HasClients(passed.Node, vip.Resource))
-            || callbacks.Peers.IsGone(passed.Node);
-        if (isOver) EndForwarding(vip);
+        var states = callbacks.Peers.StatesOf(vip.Resource)
+            .Where(on => (passed.IsInherited || on.Node == passed.Node) && !callbacks.Peers.IsGone(on.Node)).ToList();
+        var drainer = states.Find(static on => on.Drain is not null)?.Node;
+        if (drainer is not null && drainer != passed.Node)
+            vip.PassedOn = passed = passed with { Node = drainer, Hardware = HardwareBehind(vip, drainer) ?? "" };
+        // An agent that restarts reports its drain again.
+        if (states.Exists(static on => on.State == ResourceState.Unknown)) passed.Since = now;
+        if (callbacks.Peers.IsGone(passed.Node)) vip.LostDrainer = passed.Node;
+        else if (vip.Phase is AddressPhase.Held or AddressPhase.Draining && (now - passed.Since < ReportTimeout
+            || drainer is not null || states.Exists(static on => on.State != ResourceState.Stopped))) return;
+        EndForwarding(vip);
+    }
+
+    /// <summary>Tells a returning node that its clients were reset, or it would wait for them without end.</summary>
+    public void EndLostDrain(ManagedAddress vip)
+    {
+        if (vip.LostDrainer is not { } node || callbacks.Peers.StatesOf(vip.Resource)
+            .FirstOrDefault(on => on.Node == node) is not { State: not ResourceState.Unknown } returned) return;
+        vip.LostDrainer = null;
+        if (returned.Drain is not null && vip is { Phase: AddressPhase.Held, PassedOn: null })
+            callbacks.AbandonClients(node, vip.Settings.Address);
     }
 
     // Clients of a node that is gone get their reset from this one.
@@ -112,10 +125,9 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
     {
         var rules = new DrainRules(vip.Settings.Address);
         // Before Linux 5.16 the first attempt fails.
-        return callbacks.Paths.Install(
-            rules.Tracking(link, EgressInterfaces(link), vip.Settings.Drain), commands) is null
+        return callbacks.Paths.Install(rules.Tracking(link, EgressInterfaces(link)), commands) is null
             ? null
-            : callbacks.Paths.Install(rules.Tracking(link, [], vip.Settings.Drain), commands);
+            : callbacks.Paths.Install(rules.Tracking(link, []), commands);
     }
 
     // A request from the address may leave by another interface than the one that its reply arrives on.

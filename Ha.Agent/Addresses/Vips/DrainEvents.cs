@@ -17,8 +17,8 @@ internal sealed class DrainEvents(KeeperCallbacks callbacks, EventRateLimit rate
     public void PostDrainProgress(ManagedAddress vip, DrainingClients left, MonotonicTime now)
     {
         left.Reported = (left.Count, now);
-        callbacks.Post(new ClientsDraining(
-            vip.Resource, new ClientDrain(left.Count, DateTimeOffset.UtcNow + (left.Until - now))));
+        callbacks.Post(new ClientsDraining(vip.Resource,
+            new(left.Count, DateTimeOffset.UtcNow + (left.Until - now)) { IsUnlimited = left.IsUnlimited }));
     }
 
     public void ReportRestoredRules(ManagedAddress vip, bool wereReset)

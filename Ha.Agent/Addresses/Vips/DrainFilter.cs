@@ -26,6 +26,7 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks ca
         left.EndedBecause = callbacks.Paths.Install(table) is null ? null
             : DrainEvents.AsCause(callbacks.Paths.Install(table));
         // Also after a timeout: nft may have installed the table before it was killed.
+        left.Tables.RemoveAll(installed => installed.Name == table.Name);
         left.Tables.Add(table);
         if (left.EndedBecause is null) RedirectLocalClients(vip, left);
     }
@@ -33,19 +34,22 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks ca
     // Without this, programs on this node would open new connections to the old service for as long as the drain lasts.
     public void RedirectLocalClients(ManagedAddress vip, DrainingClients left)
     {
-        if (!left.IsSilent || left.RedirectedTo == left.To || vip.Link is not { } link) return;
+        if (!left.IsSilent || left.To is "" || left.RedirectedTo == left.To || vip.Link is not { } link) return;
         // A drain without clients is about to end, unless it forwards those of another node.
         if (left.Count == 0 && !vip.ForwardsToThirdNode(left)) return;
+        // The table of the previous agent knows the connections that it has redirected.
+        var isInherited = left.RedirectedTo is "";
         left.RedirectedTo = left.To;
         var address = vip.Settings.Address;
         var own = OwnAddresses(vip).Find(found => found.Address.IsIPv6LinkLocal == address.IsIPv6LinkLocal);
         // Without an address of its own on the link, this node cannot be a client of the new owner.
         if (own is null || forwarding.HardwareBehind(vip, left.To) is not { } hardware || !DrainRules.CanName(link))
             return;
-        var table = new DrainRules(address).LocalClients(link, own.Address, hardware, vip.Settings.Drain);
+        var table = new DrainRules(address).LocalClients(link, own.Address, hardware);
         var problem =
             (address.AddressFamily == AddressFamily.InterNetwork ? callbacks.Paths.AcceptLocal(link.Name) : null)
-            ?? callbacks.Paths.Install(table);
+            ?? (isInherited ? null : callbacks.Paths.Install(table));
+        left.IsRedirected = problem is null;
         left.Tables.RemoveAll(installed => installed.Name == table.Name);
         if (problem is null) left.Tables.Add(table);
         else

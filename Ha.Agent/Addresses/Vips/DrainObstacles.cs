@@ -20,7 +20,8 @@ internal sealed class DrainObstacles(string node, Func<ActiveConfiguration> conf
     public DrainObstacle? Find(string address)
     {
         var active = configuration();
-        if (publication.Current?.Snapshot is not { } cluster || active.GroupOf(address) is not { } group) return null;
+        if (publication.Current?.Snapshot is not { View: not null } cluster
+            || active.GroupOf(address) is not { } group) return null;
         if (!ReferenceEquals(evaluated, cluster))
         {
             evaluated = cluster;

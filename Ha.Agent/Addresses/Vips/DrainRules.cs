@@ -26,8 +26,17 @@ internal sealed class DrainRules(IPAddress vip)
     /// <summary>nft needs a fifth of a second for so many set elements, and its timeout is one second.</summary>
     public const int MaxKnown = 16_384;
 
-    /// <summary>Five minutes of 3,000 connections a second. The kernel allocates about 100 bytes for each.</summary>
+    /// <summary>Two minutes of 8,000 connections a second. The kernel allocates about 100 bytes for each.</summary>
     private const int MaxNew = 1 << 20;
+
+    /// <summary>A set keeps a connection for this long after its end, for repeated segments.</summary>
+    private const string Closed = "timeout 2m";
+
+    private const string Closes = "tcp flags & (fin|rst) != 0", Opens = "tcp flags & (syn|ack) == syn";
+
+    /// <summary>The bound of a drain without a deadline. A set keeps an open connection that long, even if idle.
+    /// </summary>
+    public static readonly TimeSpan MaxDrain = TimeSpan.FromDays(30);
 
     private readonly IPAddress address = WithoutZone(vip);
     private readonly bool isFour = vip.AddressFamily == AddressFamily.InterNetwork;
@@ -69,13 +78,16 @@ internal sealed class DrainRules(IPAddress vip)
     /// any NAT. Without that hook (before Linux 5.16) every SYN-ACK counts as the reply to this node.
     /// </summary>
     /// <param name="egress">The interfaces that packets from the address may leave by; empty: no egress hook.</param>
-    public FilterTable Tracking(NetworkInterface link, IReadOnlyList<NetworkInterface> egress, TimeSpan drain)
+    public FilterTable Tracking(NetworkInterface link, IReadOnlyList<NetworkInterface> egress)
     {
-        var opens = egress.Count > 0 ? "tcp flags & (syn|ack) == syn" : "tcp flags & syn == syn";
+        // A client may close its side and wait for a long response, so this node's FIN counts where it can be seen.
+        var (opens, closes) = egress.Count > 0 ? (Opens, "tcp flags & rst != 0") : ("tcp flags & syn == syn", Closes);
+        var (from, outbound) = ($"{Ip} saddr {address} meta l4proto tcp", $"{Ip} daddr . tcp dport . tcp sport");
         var body = new StringBuilder($$"""
-            set met { {{SetType(drain)}} size {{MaxNew}}; }
+            set met { {{SetType}} size {{MaxNew}}; }
             chain incoming { type filter hook ingress device "{{link.Name}}" priority -500;
               {{ToAddress}} {{opens}} update @met { {{Inbound}} } accept
+              {{ToAddress}} {{closes}} {{Inbound}} @met update @met { {{Inbound}} {{Closed}} } accept
               {{ToAddress}} {{Inbound}} @met accept
             }
             """);
@@ -84,7 +96,9 @@ internal sealed class DrainRules(IPAddress vip)
             body.Append(CultureInfo.InvariantCulture, $$"""
 
                 chain outgoing{{device.Index}} { type filter hook egress device "{{device.Name}}" priority 500;
-                  {{Ip}} saddr {{address}} meta l4proto tcp update @met { {{Ip}} daddr . tcp dport . tcp sport }
+                  {{from}} {{Closes}} update @met { {{outbound}} {{Closed}} } accept
+                  {{from}} {{Opens}} update @met { {{outbound}} } accept
+                  {{from}} add @met { {{outbound}} }
                 }
                 """);
         }
@@ -118,7 +132,7 @@ internal sealed class DrainRules(IPAddress vip)
     /// arrive on the loopback interface. A client that uses the virtual IP as its source gets the node's own address.
     /// </summary>
     /// <param name="own">This node's own address on that interface.</param>
-    public FilterTable LocalClients(NetworkInterface link, IPAddress own, string hardware, TimeSpan drain)
+    public FilterTable LocalClients(NetworkInterface link, IPAddress own, string hardware)
     {
         var (to, flow) = ($"{Ip} daddr {address}", $"{Ip} saddr . th sport . th dport");
         // "ether" does not match on the loopback interface, although its frames have an Ethernet header.
@@ -126,14 +140,15 @@ internal sealed class DrainRules(IPAddress vip)
         return Local with
         {
             Body = $$"""
-                set fresh { {{SetType(drain)}} size {{MaxNew}}; }
+                set fresh { {{SetType}} size {{MaxNew}}; }
                 chain away {
                   {{Ip}} saddr {{address}} {{Ip}} saddr set {{WithoutZone(own)}}
                   @ll,0,48 set {{Raw(hardware)}} @ll,48,48 set {{Raw(link.HardwareText)}} fwd to "{{link.Name}}"
                 }
                 chain outgoing { type filter hook ingress device "lo" priority -500;
                   {{to}} tcp flags & (syn|ack) == syn update @fresh { {{flow}} } goto away
-                  {{to}} meta l4proto udp update @fresh { {{flow}} } goto away
+                  {{to}} meta l4proto udp update @fresh { {{flow}} {{Closed}} } goto away
+                  {{to}} {{Closes}} {{flow}} @fresh update @fresh { {{flow}} {{Closed}} } goto away
                   {{to}} meta l4proto tcp {{flow}} @fresh goto away
                 }
                 chain incoming { type filter hook ingress device "{{link.Name}}" priority -490;
@@ -149,9 +164,9 @@ internal sealed class DrainRules(IPAddress vip)
     // A client may use one port of its own for several services at once.
     private string Inbound => $"{Ip} saddr . tcp sport . tcp dport";
 
-    private string SetType(TimeSpan drain) => string.Create(CultureInfo.InvariantCulture,
+    private string SetType => string.Create(CultureInfo.InvariantCulture,
         $"type {(isFour ? "ipv4_addr" : "ipv6_addr")} . inet_service . inet_service; flags dynamic,timeout; "
-        + $"timeout {(long)drain.TotalSeconds + 60}s;");
+        + $"timeout {MaxDrain.Days + 1}d;");
 
     private static IPAddress WithoutZone(IPAddress address) => new(address.GetAddressBytes());
 }

@@ -7,13 +7,19 @@ namespace Ha.Agent.Addresses.Vips;
 /// <summary>The connections that this node still serves after their address has moved.</summary>
 internal sealed class DrainingClients(string to, MonotonicTime since, MonotonicTime until)
 {
-    /// <summary>The node that takes the address, or that has taken it last.</summary>
+    /// <summary>The node that takes the address, or that has taken it last; empty while unknown.</summary>
     public string To { get; set; } = to;
 
     public MonotonicTime Since { get; } = since;
 
     /// <summary>When those that are left are cut off.</summary>
     public MonotonicTime Until { get; set; } = until;
+
+    /// <summary>Whether nothing has requested an end, so that <see cref="Until"/> is only a distant bound.</summary>
+    public bool IsUnlimited { get; set; }
+
+    /// <summary>Whether new local connections go to the new owner.</summary>
+    public bool IsRedirected { get; set; }
 
     /// <summary>Whether the new owner's announcement has arrived.</summary>
     public bool IsTaken { get; set; }
@@ -46,9 +52,11 @@ internal sealed class DrainingClients(string to, MonotonicTime since, MonotonicT
 /// <summary>The forwarding of older connections to the node that still serves them.</summary>
 internal sealed record PassedOn(string Node, NetworkInterface Link, string Hardware)
 {
-    public MonotonicTime Since { get; init; }
+    /// <summary>When the forwarding began, or the state of that node was last unknown.</summary>
+    public MonotonicTime Since { get; set; }
 
-    public MonotonicTime Until { get; init; }
+    /// <summary>Whether the previous agent began it. The node is then empty until one reports a drain.</summary>
+    public bool IsInherited { get; init; }
 
     /// <summary>Whether that node is silent, and has not handed the address over.</summary>
     public bool IsEarly { get; init; }

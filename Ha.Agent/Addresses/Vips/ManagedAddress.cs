@@ -156,6 +156,15 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: where packets of clients go that were left behind on another node; null: nowhere.</summary>
     public PassedOn? PassedOn { get; set; }
 
+    /// <summary>Keeper: a node that was lost while it drained, and so still has dead connections.</summary>
+    public string? LostDrainer { get; set; }
+
+    /// <summary>Keeper: until when the kernel of a peer with a silent agent may have the address.</summary>
+    public MonotonicTime PeerLeaseUntil { get; set; }
+
+    /// <summary>Keeper: until when this node counts as cut off, although it has a carrier.</summary>
+    public MonotonicTime IsolatedUntil { get; set; }
+
     /// <summary>Ordinary neighbour requests that are still to follow the last announcement.</summary>
     public int RouterUpdates { get; set; }
 

@@ -86,6 +86,10 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
         }
 
         vip.QueriedLink = link.Index;
+        // OVN takes a solicitation for a claim of the virtual port. The owner's announcements keep this entry current.
+        if (vip is { Settings.Address.AddressFamily: AddressFamily.InterNetworkV6, Foreign: null }
+            && callbacks.Peers.OwnerOf(vip.Resource) is { } owner
+            && callbacks.Peers.NodeOf(vip.Reported?.Hardware ?? "") == owner) return;
         if (vip.Foreign is not null)
         {
             vip.NextRequestAt = now + ForeignPause;
@@ -103,8 +107,8 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
             return;
         }
 
-        _ = frames.Send(link.Index, routes.BuildNeighbourRequest(vip.Settings.Address, link));
-        vip.Requests++;
+        var request = routes.BuildNeighbourRequest(vip.Settings.Address, link);
+        if (frames.Send(link.Index, request, ArpPriority.Repeat) != FrameSocket.OverBudget) vip.Requests++;
         vip.NextRequestAt = now + ResponseTimeout;
     }
 

@@ -1,75 +1,117 @@
 using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Node.Loop;
 using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
 
 /// <summary>
-/// Carries out <see cref="ProbeHost"/> with ARP or neighbour discovery, which an IP firewall does not filter. Belongs
-/// to the keeper's thread, except for <see cref="Request"/>.
+/// Carries out <see cref="ProbeHost"/>. The peer is asked on a port of its service, because a network may answer ARP
+/// for a failed host. Belongs to the keeper's thread, except for <see cref="Request"/>.
 /// </summary>
-internal sealed class PeerProbes(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
-    FrameSocket frames, VirtualIpResource resource)
+internal sealed class PeerProbes : IDisposable
 {
-    private const int MaxNeighbours = 3;
+    private readonly ManagedAddresses addresses;
+    private readonly KeeperCallbacks callbacks;
+    private readonly RouteSocket routes;
+    private readonly FrameSocket frames;
+    private readonly VirtualIpResource resource;
+    private readonly NeighbourProbes neighbours;
+    private readonly ProbeHost?[] requested = new ProbeHost?[3];
+    private (ManagedAddress Vip, IPAddress Target, int Link)? awaited;
+    private IPEndPoint? reached;
+    private bool isAgentSilent;
 
-    private ProbeHost? requested;
-    private ManagedAddress? awaited;
-    private int link;
-    private List<IPAddress> neighbours = [];
-    private IPAddress? responder;
-    private int searches;
-
-    /// <summary>Any thread. A request that has not been sent yet is replaced.</summary>
-    public void Request(ProbeHost probe) => Volatile.Write(ref requested, probe);
-
-    public void Send()
+    public PeerProbes(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes, FrameSocket frames,
+        VirtualIpResource resource)
     {
-        if (Interlocked.Exchange(ref requested, null) is not { } probe
-            || Array.Find(addresses.All, vip => vip.Resource == probe.Resource)
-                is not { Phase: AddressPhase.Absent or AddressPhase.Draining } vip
-            || resource.FindPlacement(vip) is not { Link: { IsShared: true } shared }) return;
-        (awaited, link) = (vip, shared.Index);
-        Ask(vip.Settings.Address, shared);
-        if (!probe.AsksNeighbour) return;
-        (neighbours, responder) = (responder is null ? FindNeighbours(shared) : [responder], null);
-        foreach (var neighbour in neighbours) Ask(neighbour, shared);
+        (this.addresses, this.callbacks, this.routes) = (addresses, callbacks, routes);
+        (this.frames, this.resource) = (frames, resource);
+        neighbours = new(addresses, callbacks, routes, frames);
+        Connections = new(NoteAnswer);
     }
 
-    /// <summary>Whether the response of the host with this address is awaited.</summary>
-    public bool AwaitsNeighbour(ReadOnlyMemory<byte> address) =>
-        responder is null && neighbours.Count > 0 && neighbours.Contains(new IPAddress(address.Span));
+    public LivenessConnections Connections { get; }
+
+    /// <summary>Any thread. A request with the same aim that has not been sent yet is replaced.</summary>
+    public void Request(ProbeHost probe) => Volatile.Write(ref requested[(int)probe.Aim], probe);
+
+    public void Advance(MonotonicTime now)
+    {
+        for (var aim = 0; aim < requested.Length; aim++)
+        {
+            if (Interlocked.Exchange(ref requested[aim], null) is { } probe) Send(probe, now);
+        }
+
+        Connections.Advance(now);
+    }
+
+    /// <summary>Whether a frame of the host with this address may be a response.</summary>
+    public bool Awaits(ReadOnlyMemory<byte> address) => neighbours.IsWaiting(LoopClocks.Monotonic)
+        || awaited?.Target.Equals(new IPAddress(address.Span)) == true;
 
     public void Note(NeighbourClaim claim)
     {
-        if (claim.InterfaceIndex != link) return;
-        var isPeer = callbacks.Peers.NodeOf(claim.HardwareText) is not null;
-        if (responder is null && !isPeer && neighbours.Contains(claim.Address))
-        {
-            responder = claim.Address;
-            callbacks.Post(NeighbourResponded.Instance);
-        }
-
+        neighbours.Note(claim);
         // A router with proxy ARP answers for a failed node too.
-        if (awaited is not { Settings: var vip } || !vip.Address.Equals(claim.Address)
-            || (!isPeer && vip.Mac?.Bytes.SequenceEqual(claim.HardwareAddress) != true)) return;
+        if (awaited is not var (vip, target, link) || claim.InterfaceIndex != link || !target.Equals(claim.Address)
+            || (callbacks.Peers.NodeOf(claim.HardwareText) is null
+                && vip.Settings.Mac?.Bytes.SequenceEqual(claim.HardwareAddress) != true)) return;
         awaited = null;
-        callbacks.Post(new HostResponded(callbacks.Peers.HasFailedService()));
+        Report(ProbeAim.Host);
     }
 
-    private void Ask(IPAddress address, NetworkInterface on) =>
-        _ = frames.Send(on.Index, routes.BuildNeighbourRequest(address, on));
+    public void Dispose() => Connections.Dispose();
 
-    // The default gateways, and each time other hosts that the kernel knows.
-    private List<IPAddress> FindNeighbours(NetworkInterface on)
+    // A node that drains has the address too, and reaches itself unless its own connections are redirected.
+    private bool LeadsToPeer(IPEndPoint port) =>
+        Array.Find(addresses.All, vip => vip.Settings.Address.Equals(port.Address))
+            is { Phase: AddressPhase.Absent } or { Phase: AddressPhase.Draining, Left.IsRedirected: true };
+
+    private void Send(ProbeHost probe, MonotonicTime now)
     {
-        var known = routes.ListNeighbours(on.Index, hardware => callbacks.Peers.NodeOf(hardware) is null);
-        var first = known.Count == 0 ? 0 : searches = (searches + 1) % known.Count;
-        return
-        [
-            .. new[] { AddressFamily.InterNetwork, AddressFamily.InterNetworkV6 }
-                .Select(family => routes.FindDefaultGateway(family, on.Index)).OfType<IPAddress>()
-                .Concat(known[first..]).Concat(known[..first]).Where(addresses.IsHostAddress)
-                .Distinct().Take(MaxNeighbours),
-        ];
+        if (Array.Find(addresses.All, vip => vip.Resource == probe.Resource) is not { } vip
+            || resource.FindPlacement(vip) is not { Link: { IsShared: true } link }) return;
+        if (probe.Aim == ProbeAim.Neighbour)
+        {
+            neighbours.Send(link, now);
+            return;
+        }
+
+        (awaited, isAgentSilent) = (null, probe.Aim == ProbeAim.Service);
+        // A firewall may close the port to this node, so its silence counts only once it has responded.
+        if (callbacks.Peers.ServedPorts().FirstOrDefault(LeadsToPeer) is { } port
+            && Connections.TryOpen(port, probe.Aim, now) && port.Equals(reached)) return;
+        if (vip.Phase is AddressPhase.Absent or AddressPhase.Draining) Solicit(vip, link);
+    }
+
+    private void Solicit(ManagedAddress vip, NetworkInterface link)
+    {
+        var (target, hardware) = (vip.Settings.Address, vip.Reported?.Hardware ?? "");
+        // OVN takes a solicitation of the virtual IP for a claim, so another address of the peer is asked for.
+        if (target.AddressFamily == AddressFamily.InterNetworkV6)
+            target = routes.ListNeighbours(link.Index, hardware.Equals).Find(addresses.IsHostAddress) ?? target;
+        var frame = routes.BuildNeighbourRequest(target, link);
+        // Most switches answer only broadcasts from their cache.
+        if (callbacks.Peers.NodeOf(hardware) is not null)
+            Convert.FromHexString(hardware.Replace(":", "", StringComparison.Ordinal)).CopyTo(frame, 0);
+        awaited = (vip, target, link.Index);
+        _ = frames.Send(link.Index, frame, ArpPriority.Repeat);
+    }
+
+    private void NoteAnswer(IPEndPoint port, ProbeAim by)
+    {
+        if (!LeadsToPeer(port)) return;
+        reached = port;
+        Report(callbacks.Peers.HasFailedService() ? ProbeAim.Host : by);
+    }
+
+    private void Report(ProbeAim by)
+    {
+        callbacks.Post(new ProbeAnswered(by));
+        if (!isAgentSilent) return;
+        var until = LoopClocks.Monotonic + callbacks.Configuration().StallTolerance.Configured;
+        foreach (var vip in addresses.All.Where(static vip => vip.Phase != AddressPhase.Held))
+            vip.PeerLeaseUntil = until;
     }
 }

@@ -24,12 +24,15 @@ internal sealed class ReturningAddresses(ClientPaths paths, RouteSocket routes)
     public void Advance(ManagedAddress[] managed, MonotonicTime now)
     {
         Next = MonotonicTime.Never;
-        var hasChanged = hidden.RemoveAll(static vip => vip.Phase is not (AddressPhase.Held or AddressPhase.Draining)
-            || (vip.LackedSince == MonotonicTime.Never && vip.AnnounceAt == MonotonicTime.Never)) > 0;
+        var hasChanged = hidden.RemoveAll(vip => vip.Phase is not (AddressPhase.Held or AddressPhase.Draining)
+            || (vip.LackedSince == MonotonicTime.Never && vip.AnnounceAt == MonotonicTime.Never
+                && now >= vip.IsolatedUntil)) > 0;
         foreach (var vip in managed)
         {
-            if (!vip.IsServing || vip.LackedSince == MonotonicTime.Never || hidden.Contains(vip)) continue;
-            if (now < vip.LackedSince + Delay)
+            var isIsolated = now < vip.IsolatedUntil;
+            if (!vip.IsServing || (vip.LackedSince == MonotonicTime.Never && !isIsolated) || hidden.Contains(vip))
+                continue;
+            if (!isIsolated && now < vip.LackedSince + Delay)
             {
                 Next = MonotonicTime.Min(Next, vip.LackedSince + Delay);
                 continue;

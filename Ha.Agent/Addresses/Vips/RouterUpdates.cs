@@ -12,8 +12,17 @@ internal sealed class RouterUpdates(KeeperCallbacks callbacks, RouteSocket route
     // Linux does not overwrite a neighbour entry that is less than a second old.
     private static readonly TimeSpan RouterUpdateInterval = TimeSpan.FromMilliseconds(1100);
 
+    // After a longer pause of this node, its peer may have taken over.
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(200);
+
     public void UpdateRouters(ManagedAddress vip, MonotonicTime now)
     {
+        if (now - vip.RouterUpdateAt > MaxDelay)
+        {
+            vip.RouterUpdateAt = now + AddressLinks.EarlyReportTime;
+            return;
+        }
+
         vip.RouterUpdateAt = --vip.RouterUpdates > 0 ? now + RouterUpdateInterval : MonotonicTime.Never;
         if (vip is not { Phase: AddressPhase.Held, Link: { IsShared: true } link }) return;
         var address = vip.Settings.Address;
@@ -26,8 +35,13 @@ internal sealed class RouterUpdates(KeeperCallbacks callbacks, RouteSocket route
         lock (vip.Gate)
         {
             if (!vip.IsServing || !callbacks.MayClaim()) return;
-            foreach (var target in targets)
-                _ = frames.Send(link.Index, NeighbourFrames.AddressQuery(link.HardwareAddress.Span, address, target));
+            foreach (var (index, target) in targets.Index())
+            {
+                var request = NeighbourFrames.AddressQuery(link.HardwareAddress.Span, address, target);
+                if (frames.Send(link.Index, request) != FrameSocket.OverBudget || index > 0) continue;
+                (vip.RouterUpdates, vip.RouterUpdateAt) = (vip.RouterUpdates + 1, now + ArpBudget.RetryInterval);
+                return;
+            }
         }
     }
 }

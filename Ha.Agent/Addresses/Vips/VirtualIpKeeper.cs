@@ -21,7 +21,7 @@ internal sealed class VirtualIpKeeper : IDisposable
 
     private readonly KeeperCallbacks callbacks;
     private readonly RouteSocket routes = new();
-    private readonly FrameSocket frames = new("address probes");
+    private readonly FrameSocket frames;
     private readonly NetworkWatch network = new();
     private readonly NeighbourWatch neighbours = new();
     private readonly VirtualIpResource resource;
@@ -62,6 +62,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         Action? prepareThread = null)
     {
         this.callbacks = callbacks;
+        frames = new("address probes", announcer.Budget);
         resource = new VirtualIpResource(routes, announcer);
         probes = new ConflictProbes(resource, frames, callbacks.Peers.NodeOf);
         leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
@@ -97,6 +98,10 @@ internal sealed class VirtualIpKeeper : IDisposable
 
     /// <summary>Loop: these are all virtual IPs from now on.</summary>
     public void Manage(ManagedAddress[] all) => addresses.All = all;
+
+    /// <summary>Loop: continues the drain that the previous agent has left, before the address is managed.</summary>
+    /// <param name="loops">The loop's own access to the kernel.</param>
+    public void Inherit(ManagedAddress vip, VirtualIpResource loops) => drains.Inherit(vip, loops);
 
     /// <summary>Loop: these virtual IPs are removed if they appear without a start.</summary>
     public void Guard(ImmutableArray<string> resources)
@@ -147,6 +152,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         thread.Join();
         connections.Dispose();
         probes.Dispose();
+        peerProbes.Dispose();
         neighbours.Dispose();
         network.Dispose();
         callbacks.Paths.Dispose();
@@ -174,8 +180,8 @@ internal sealed class VirtualIpKeeper : IDisposable
 
     /// <summary>Loop: stops an address for a move to another node, and drains its connections.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
-    public void LeaveClients(ManagedAddress vip, string to, Action<OperationResult> done) =>
-        Move(() => done(vip.Settings.IsRouted ? handovers.Begin(vip) : drains.Leave(vip, to)));
+    public void LeaveClients(ManagedAddress vip, string to, bool isUnplanned, Action<OperationResult> done) =>
+        Move(() => done(vip.Settings.IsRouted ? handovers.Begin(vip) : drains.Leave(vip, to, isUnplanned)));
 
     /// <summary>Loop: starts an address, and forwards older connections to its former owner.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
@@ -239,7 +245,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         while (LoopClocks.Monotonic < until && moves.TryDequeue(out var move)) move();
         foreach (var vip in addresses.All)
         {
-            if (vip is { Left: null, PassedOn: null }) continue;
+            if (vip is { Left: null, PassedOn: null, LostDrainer: null }) continue;
             var now = LoopClocks.Monotonic;
             if (now < until) drains.AdvanceClients(vip, now);
         }
@@ -272,17 +278,18 @@ internal sealed class VirtualIpKeeper : IDisposable
     }
 
     private bool IsWatched(ReadOnlyMemory<byte> address) =>
-        addresses.IsManaged(address) || peerProbes.AwaitsNeighbour(address);
+        addresses.IsManaged(address) || peerProbes.Awaits(address);
 
     private void Run()
     {
-        Span<PollEntry> waits = stackalloc PollEntry[4];
+        Span<PollEntry> waits = stackalloc PollEntry[4 + LivenessConnections.Max];
         while (!closed)
         {
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
             waits[1] = new PollEntry { Descriptor = network.Descriptor, Events = Libc.PollIn };
             waits[2] = new PollEntry { Descriptor = neighbours.Arp, Events = Libc.PollIn };
             waits[3] = new PollEntry { Descriptor = neighbours.Discovery, Events = Libc.PollIn };
+            peerProbes.Connections.Describe(waits[4..]);
             var now = LoopClocks.Monotonic;
             LoopCalls.Poll(waits, MonotonicTime.Min(NextDeadline(), now + MaxSleep) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
@@ -311,7 +318,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         ReadKernelEvents();
         ReadNeighbourClaims();
         MoveAddresses();
-        peerProbes.Send();
+        peerProbes.Advance(LoopClocks.Monotonic);
         var now = LoopClocks.Monotonic;
         if (Volatile.Read(ref extension) is { } request)
         {
@@ -333,6 +340,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             leases.Renew(vip, now);
             if (now >= vip.StrayCheckAt) leases.RemoveStray(vip);
             if (now >= vip.DefendAt) defence.Defend(vip, now);
+            defence.OutlastLease(vip, now);
             if (now >= vip.AnnounceAt) links.AnnounceAfterReturn(vip, now);
             if (now >= vip.RouterUpdateAt) routers.UpdateRouters(vip, now);
             owners.FindHolder(vip, now);
@@ -350,7 +358,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     {
         if (!moves.IsEmpty) return default;
         var next = MonotonicTime.Min(probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next,
-            Duplicates.Next, returning.Next, handovers.Next);
+            Duplicates.Next, returning.Next, handovers.Next, peerProbes.Connections.Next);
         foreach (var vip in addresses.All)
         {
             next = MonotonicTime.Min(

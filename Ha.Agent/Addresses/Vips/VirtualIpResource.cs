@@ -43,6 +43,24 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
         if (routes.Renew(renewal) == Errno.None) vip.Renewed(LoopClocks.Monotonic);
     }
 
+    /// <summary>Takes charge of an address that the previous agent held or drained.</summary>
+    /// <returns>False if it is gone.</returns>
+    public bool TryInherit(ManagedAddress vip, bool isDraining)
+    {
+        try
+        {
+            if (Find(vip) is not { } found) return false;
+            Adopt(vip, found);
+            if (isDraining && vip.Claim is not null) LeaveBehind(vip);
+            return vip.Claim is not null;
+        }
+        catch (NetlinkException)
+        {
+            // The probe that follows reports it.
+            return false;
+        }
+    }
+
     public OperationResult AnnounceAgain(ManagedAddress vip) => Announced(vip.Link!, vip);
 
     /// <summary>Ends the announcements of an address.</summary>

@@ -63,7 +63,7 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         switch (operation.Kind, vip.Settings.Kind)
         {
             case (OperationKind.Stop, var kind) when kind != AddressKind.Link || vip.Settings.Drain > TimeSpan.Zero:
-                keeper.LeaveClients(vip, other, done);
+                keeper.LeaveClients(vip, other, operation.IsUnplanned, done);
                 return true;
             case (OperationKind.Start, AddressKind.Bgp):
                 TakeRoute(vip, done);
@@ -128,6 +128,7 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         if (!known.TryGetValue(id, out var vip))
         {
             known.Add(id, vip = new ManagedAddress(id, settings));
+            keeper.Inherit(vip, resource);
             keeper.Manage([.. known.Values]);
         }
 

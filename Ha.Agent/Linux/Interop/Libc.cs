@@ -12,6 +12,7 @@ internal static unsafe partial class Libc
     public const int CloseOnExec = 0x80000;
 
     public const short PollIn = 1;
+    public const short PollOut = 4;
 
     [LibraryImport(Library, EntryPoint = "close", SetLastError = true)]
     public static partial int Close(int descriptor);

@@ -11,23 +11,27 @@ internal sealed class ArpAnnouncer : IDisposable
 {
     private const int Forever = Timeout.Infinite;
 
-    private static readonly TimeSpan MaxRefreshDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock gate = new();
     private readonly Dictionary<IPAddress, Announcement> running = [];
     private readonly AutoResetEvent changed = new(initialState: false);
     private readonly Thread repeater;
-    private readonly FrameSocket socket = new("gratuitous ARP");
+    private readonly FrameSocket socket;
     private bool closed;
 
     private readonly Func<bool> mayRepeat;
 
     /// <param name="mayRepeat">Checked before each repeat: whether this node may still claim addresses.</param>
-    public ArpAnnouncer(Func<bool>? mayRepeat = null)
+    public ArpAnnouncer(Func<bool>? mayRepeat = null, ArpBudget? budget = null)
     {
+        (socket, Budget) = (new("gratuitous ARP", budget), budget);
         this.mayRepeat = mayRepeat ?? (static () => true);
         repeater = BackgroundThread.Start("announcer", Repeat);
     }
+
+    /// <summary>Shared with all other senders of ARP frames; null: no limit.</summary>
+    public ArpBudget? Budget { get; }
 
     /// <summary>Announces immediately and schedules the repeats.</summary>
     /// <param name="link">Nothing is sent if it has no Ethernet address.</param>
@@ -42,7 +46,6 @@ internal sealed class ArpAnnouncer : IDisposable
         {
             ObjectDisposedException.ThrowIf(closed, this);
             errno = Send(announcement);
-            announcement.Left = rhythm.Count - 1;
             running[KeyOf(address, link.Index)] = announcement;
             Plan(KeyOf(address, link.Index), announcement, Stopwatch.GetTimestamp());
         }
@@ -80,7 +83,8 @@ internal sealed class ArpAnnouncer : IDisposable
     // A dictionary allows removal during enumeration.
     private void Plan(IPAddress address, Announcement announcement, long now)
     {
-        var pause = announcement.Left > 0 ? announcement.Rhythm.Interval : announcement.Rhythm.Refresh;
+        var pause = announcement.IsDeferred ? ArpBudget.RetryInterval
+            : announcement.Left > 0 ? announcement.Rhythm.Interval : announcement.Rhythm.Refresh;
         if (pause == TimeSpan.Zero) running.Remove(address);
         else announcement.Due = now + Ticks(pause);
     }
@@ -109,11 +113,10 @@ internal sealed class ArpAnnouncer : IDisposable
         {
             if (announcement.Due <= now)
             {
-                // Another node may have taken over during a pause, and a refresh would draw its clients away.
-                var isOverdue = announcement.Left == 0 && now - announcement.Due > Ticks(MaxRefreshDelay);
+                // Another node may have taken over during a pause, and a frame would draw its clients away.
                 // Only the result of the first frames is reported.
-                if (mayRepeat() && !isOverdue) _ = Send(announcement);
-                if (announcement.Left > 0) announcement.Left--;
+                if (!mayRepeat()) announcement.EndRound();
+                else if (now - announcement.Due <= Ticks(MaxDelay)) _ = Send(announcement);
                 Plan(address, announcement, now);
             }
 
@@ -126,12 +129,16 @@ internal sealed class ArpAnnouncer : IDisposable
     private int Send(Announcement announcement)
     {
         var result = Errno.None;
-        foreach (var frame in announcement.Frames)
+        var priority = announcement.IsFirst ? ArpPriority.Urgent : ArpPriority.Repeat;
+        for (; announcement.Sent < announcement.Frames.Length; announcement.Sent++)
         {
-            var errno = socket.Send(announcement.InterfaceIndex, frame);
+            var errno = socket.Send(announcement.InterfaceIndex, announcement.Frames[announcement.Sent], priority);
+            announcement.IsDeferred = errno == FrameSocket.OverBudget;
+            if (announcement.IsDeferred) return result;
             if (errno != Errno.None) result = errno;
         }
 
+        announcement.EndRound();
         return result;
     }
 
@@ -143,9 +150,18 @@ internal sealed class ArpAnnouncer : IDisposable
 
         public byte[][] Frames { get; } = frames;
 
-        public int Left { get; set; }
+        public int Left { get; private set; } = rhythm.Count;
+
+        public bool IsFirst { get; private set; } = true;
+
+        /// <summary>The frames of this round that the budget has allowed.</summary>
+        public int Sent { get; set; }
+
+        public bool IsDeferred { get; set; }
 
         public long Due { get; set; }
+
+        public void EndRound() => (Left, IsFirst, Sent, IsDeferred) = (Math.Max(0, Left - 1), false, 0, false);
     }
 }
 

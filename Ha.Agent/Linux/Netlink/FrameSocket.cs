@@ -1,15 +1,21 @@
 using Ha.Agent.Linux.Interop;
+using Ha.Agent.Node.Loop;
 
 namespace Ha.Agent.Linux.Netlink;
 
 /// <summary>A send-only packet socket for complete Ethernet frames.</summary>
 internal sealed unsafe class FrameSocket : IDisposable
 {
+    /// <summary>The result of a frame that the budget does not allow; no errno is negative.</summary>
+    public const int OverBudget = -1;
+
     private readonly int descriptor;
+    private readonly ArpBudget? budget;
 
     /// <param name="purpose">Used in the error message.</param>
-    public FrameSocket(string purpose)
+    public FrameSocket(string purpose, ArpBudget? budget = null)
     {
+        this.budget = budget;
         descriptor = Libc.Socket(Libc.Packet, Libc.Raw | Libc.NonBlocking | Libc.SocketCloseOnExec, 0);
         if (descriptor >= 0) return;
         var errno = Marshal.GetLastPInvokeError();
@@ -17,9 +23,11 @@ internal sealed unsafe class FrameSocket : IDisposable
             $"cannot open a packet socket for {purpose}: {Errno.Text(errno)}; run as root or with CAP_NET_RAW");
     }
 
-    /// <summary>Returns 0 or errno. Never blocks or allocates.</summary>
-    public int Send(int interfaceIndex, ReadOnlySpan<byte> frame)
+    /// <summary>Returns 0, errno or <see cref="OverBudget"/>. Never waits or allocates.</summary>
+    public int Send(int interfaceIndex, ReadOnlySpan<byte> frame, ArpPriority priority = ArpPriority.Probe)
     {
+        if (BinaryPrimitives.ReadUInt16BigEndian(frame[12..]) == NeighbourFrames.ArpProtocol
+            && budget?.TryTake(priority, LoopClocks.Monotonic) == false) return OverBudget;
         // struct sockaddr_ll
         Span<byte> to = stackalloc byte[20];
         to.Clear();

@@ -19,6 +19,9 @@ internal enum ClaimKind
 /// <param name="HardwareAddress">Ethernet address of that host, 6 bytes.</param>
 internal sealed record NeighbourClaim(int InterfaceIndex, IPAddress Address, byte[] HardwareAddress, ClaimKind Kind)
 {
+    /// <summary>Whether it answers a request.</summary>
+    public bool IsReply { get; init; }
+
     /// <summary><c>02:00:00:00:00:99</c>.</summary>
     public string HardwareText => NeighbourFrames.Text(HardwareAddress);
 }
@@ -76,10 +79,11 @@ internal sealed class NeighbourWatch : IDisposable
             if (length < NetworkHeader + 28) continue;
             var sender = buffer.AsMemory(NetworkHeader + 14, 4);
             var arp = buffer.AsSpan(NetworkHeader);
+            var kind = KindOfArp(arp);
+            var isReply = arp[7] == NeighbourFrames.ArpReply && kind != ClaimKind.Announcement;
             if (wanted(sender))
-                claims.Add(new NeighbourClaim(link, new IPAddress(sender.Span), arp[8..14].ToArray(), KindOfArp(arp)));
-            else if (arp[7] == NeighbourFrames.ArpReply && KindOfArp(arp) != ClaimKind.Announcement)
-                otherReply(arp[8..14]);
+                claims.Add(new(link, new IPAddress(sender.Span), arp[8..14].ToArray(), kind) { IsReply = isReply });
+            else if (isReply) otherReply(arp[8..14]);
         }
 
         for (var i = 0; i < ClaimsPerRead && Take(Discovery, out var length, out var link); i++)
@@ -89,7 +93,8 @@ internal sealed class NeighbourWatch : IDisposable
             if (!wanted(target)) continue;
             var kind = (buffer[Icmp6 + 4] & SolicitedFlag) != 0 ? ClaimKind.Response : ClaimKind.Announcement;
             // The option may be missing; the frame's own sender is as good.
-            claims.Add(new NeighbourClaim(link, new IPAddress(target.Span), buffer[6..12], kind));
+            claims.Add(
+                new(link, new IPAddress(target.Span), buffer[6..12], kind) { IsReply = kind == ClaimKind.Response });
         }
     }
 

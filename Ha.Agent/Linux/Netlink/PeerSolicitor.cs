@@ -16,21 +16,23 @@ internal sealed class PeerSolicitor : IDisposable
 {
     public static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>For this long into a silence, requests go out four times as often, as heartbeats do.</summary>
+    /// <summary>For this long into a silence, requests go out as often as switches tolerate.</summary>
     public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(60);
 
-    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(1);
 
     private readonly RouteSocket routes;
-    private readonly FrameSocket socket = new("ARP requests");
+    private readonly FrameSocket socket;
     private readonly ImmutableArray<PeerOnMedium?> peers;
     private readonly TimeSpan interval;
     private readonly TimeSpan timeout;
 
     /// <param name="media">In the order of ha.cf. Only unicast media have a peer to solicit.</param>
-    public PeerSolicitor(ImmutableArray<MediumDefinition> media, TimeSpan keepalive, RouteSocket routes)
+    public PeerSolicitor(
+        ImmutableArray<MediumDefinition> media, TimeSpan keepalive, RouteSocket routes, ArpBudget? budget = null)
     {
+        socket = new("ARP requests", budget);
         this.routes = routes;
         interval = keepalive < MinInterval ? MinInterval
             : keepalive > MaxInterval ? MaxInterval : keepalive;
@@ -71,7 +73,7 @@ internal sealed class PeerSolicitor : IDisposable
             }
 
             if (now < peer.NextRequest) continue;
-            peer.NextRequest = now + (now - peer.SilentSince < Fresh ? interval / 4 : interval);
+            peer.NextRequest = now + (now - peer.SilentSince < Fresh ? MinInterval : interval);
             if (now >= peer.NextRefresh)
             {
                 peer.NextRefresh = now + RefreshInterval;
@@ -79,7 +81,7 @@ internal sealed class PeerSolicitor : IDisposable
             }
 
             // A failed send is retried soon; the medium reports its own outage.
-            if (peer.Frame is not null) _ = socket.Send(peer.InterfaceIndex, peer.Frame);
+            if (peer.Frame is not null) _ = socket.Send(peer.InterfaceIndex, peer.Frame, ArpPriority.Background);
         }
     }
 

@@ -57,8 +57,9 @@ internal sealed class UnresolvedNeighbours(RouteSocket routes, FrameSocket frame
         foreach (var address in routes.ListUnresolvedNeighbours(index).Take(MaxCount))
         {
             // If the send fails, the kernel's own retry follows shortly.
-            if (routes.FindNextHop(address, index) is { } hop)
-                _ = frames.Send(index, NeighbourFrames.AddressQuery(link.HardwareAddress.Span, hop.Source, address));
+            if (routes.FindNextHop(address, index) is not { } hop) continue;
+            _ = frames.Send(index, NeighbourFrames.AddressQuery(link.HardwareAddress.Span, hop.Source, address),
+                ArpPriority.Repeat);
         }
     }
 

@@ -20,6 +20,17 @@ internal sealed class ProbeSocket(AddressFamily family, SocketType type, Protoco
     /// <summary>Makes the close send a reset, which leaves no TIME_WAIT state.</summary>
     public void ResetOnClose() => Socket.LingerState = new LingerOption(enable: true, seconds: 0);
 
+    /// <summary>
+    /// As in HAProxy's own check: the kernel withholds the final ACK for 200 ms, and the close sends a reset before
+    /// that. The application's accept() never sees the connection.
+    /// </summary>
+    public void HideFromService()
+    {
+        const int TcpLevel = 6, QuickAck = 12;
+        Socket.SetRawSocketOption(TcpLevel, QuickAck, BitConverter.GetBytes(0));
+        ResetOnClose();
+    }
+
     public void Connect(EndPoint to)
     {
         if (BeginConnect(to)) return;

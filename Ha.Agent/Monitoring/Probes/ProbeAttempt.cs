@@ -33,8 +33,6 @@ internal sealed class ProbeAttempt : IDisposable
 {
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
-    private const int TcpLevel = 6;
-    private const int QuickAck = 12;
     private const byte TlsAlert = 21;
     private const byte TlsHandshake = 22;
 
@@ -76,14 +74,7 @@ internal sealed class ProbeAttempt : IDisposable
     {
         try
         {
-            if (protocol == ProbeProtocol.Tcp)
-            {
-                // As in HAProxy's own check: the kernel withholds the final ACK for 200 ms, and the close sends a
-                // reset before that. The application's accept() never sees the connection.
-                Socket.SetRawSocketOption(TcpLevel, QuickAck, BitConverter.GetBytes(0));
-                connection.ResetOnClose();
-            }
-
+            if (protocol == ProbeProtocol.Tcp) connection.HideFromService();
             connection.BeginConnect(endPoint);
             return null;
         }

@@ -50,6 +50,8 @@ internal sealed class AgentContext : IDisposable
 
     public AgentPaths Paths { get; }
 
+    public ArpBudget Arp { get; } = new();
+
     public string Node { get; }
 
     public NodeIdentity Identity { get; }

@@ -14,7 +14,6 @@ namespace Ha.Agent.Node.Loop;
 internal static unsafe class MemoryCeiling
 {
     private const int StandardError = 2;
-    private const short PollOut = 4;
     private const int WriteTimeoutMs = 100;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
@@ -54,7 +53,7 @@ internal static unsafe class MemoryCeiling
     // Allocates nothing, and does not wait for a log that is not read.
     private static void Exit(byte[] message)
     {
-        var output = new PollEntry { Descriptor = StandardError, Events = PollOut };
+        var output = new PollEntry { Descriptor = StandardError, Events = Libc.PollOut };
         if (Libc.Poll(&output, 1, WriteTimeoutMs) > 0)
         {
             fixed (byte* text = message) _ = Libc.Write(StandardError, text, (nuint)message.Length);

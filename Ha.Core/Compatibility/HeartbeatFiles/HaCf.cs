@@ -34,6 +34,9 @@ public sealed record HaCf
     /// <summary>SCHED_RR priority. Default 1.</summary>
     public int RealtimePriority { get; init; } = 1;
 
+    /// <summary>The most ARP frames per second; null: it grows with the virtual IPs.</summary>
+    public int? ArpRate { get; init; }
+
     public PacketSettings Packets { get; init; } = new();
 
     /// <summary>True with <c>hbgenmethod time</c>: the generation is the start time, not a file.</summary>

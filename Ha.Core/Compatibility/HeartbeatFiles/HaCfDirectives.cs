@@ -48,6 +48,7 @@ internal static class HaCfDirectives
         NoEffect("traditional_compression", EachWord, LastWins, (d, v) => d.Check.Boolean(v), NoCompression, RemoveIt),
 
         // Connectivity
+        Acted("arp_rate", EachWord, LastWins, (d, v) => d.ArpRate = d.Check.Number(v, 5, 100_000) ?? d.ArpRate),
         Acted("ping", EachWord, List, (d, v) => d.Ping.Take(v, ipv6: false)),
         Acted("ping6", EachWord, List, (d, v) => d.Ping.Take(v, ipv6: true)),
         Acted("ping_group", WholeLine, List, (d, v) => d.Ping.TakeGroup(v)),

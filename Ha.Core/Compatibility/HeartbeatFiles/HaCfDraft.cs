@@ -60,6 +60,8 @@ internal sealed class HaCfDraft
 
     public int RealtimePriority { get; set; } = 1;
 
+    public int? ArpRate { get; set; }
+
     public void Take(HaCfDirective directive, DirectiveValue value)
     {
         var before = Check.LineOf(value.Name);
@@ -103,6 +105,7 @@ internal sealed class HaCfDraft
             Log = Logs.Settings,
             Realtime = Realtime,
             RealtimePriority = RealtimePriority,
+            ArpRate = ArpRate,
             Packets = new PacketSettings
             {
                 InnerAuth = MessageFormat == "classic",

@@ -66,10 +66,7 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
     private void Send(int index, ImmutableArray<TransitionAction> actions)
     {
         var order = new OrderMessage(nodes.AgreedView.Id.ToString(), transition.Running.Number,
-            [.. actions.Where(action => ExecutorOf(action) == index && !action.UnderWay)
-                .Select(action => new OrderedAction(
-                    action.Number, action.Kind == OperationKind.Fence ? action.Node : action.Resource, action.Kind,
-                    IsUrgent(action), action.IntervalMs) { Counterpart = handover.CounterpartOf(action, step.Now) })],
+            [.. actions.Where(action => ExecutorOf(action) == index && !action.UnderWay).Select(ToOrder)],
             local.Releases, local.Setbacks);
         if (order.Actions.IsEmpty) return;
         if (index == nodes.LocalIndex)
@@ -82,6 +79,17 @@ internal sealed class ActionDispatcher(EngineOptions options, EngineStep step, N
         var peer = nodes.Find(index)!;
         transition.SendOrder(peer,
             order with { Releases = peer.Report?.Releases ?? 0, Setbacks = peer.Report?.Setbacks ?? 0 });
+    }
+
+    private OrderedAction ToOrder(TransitionAction action)
+    {
+        var counterpart = handover.CounterpartOf(action, step.Now);
+        return new(action.Number, action.Kind == OperationKind.Fence ? action.Node : action.Resource, action.Kind,
+            IsUrgent(action), action.IntervalMs)
+        {
+            Counterpart = counterpart,
+            IsUnplanned = counterpart is not null && action.Kind == OperationKind.Stop && !transition.IsRequested,
+        };
     }
 
     // If no node has run the resource, there is time to probe for an address conflict.

@@ -66,7 +66,7 @@ internal sealed class ActionReceiver(EngineStep step, NodeTable nodes, RunningCo
             var token = new ActionToken(nodes.View.Id, order.Transition, action.Number).ToString();
             var pending = new PendingOrder(action.Kind, action.IntervalMs, token, action.Urgent)
             {
-                Counterpart = action.Counterpart,
+                Counterpart = action.Counterpart, IsUnplanned = action.IsUnplanned,
             };
             taken &= local.Execute(resource, pending, step.At, step.Effects);
         }

@@ -37,6 +37,9 @@ internal sealed class ActiveTransition(EngineOptions options, EngineStep step, N
     /// <summary>The cause of the last transition.</summary>
     public TransitionCause BegunBy { get; private set; } = TransitionCause.None;
 
+    /// <summary>Whether an operator has caused it.</summary>
+    public bool IsRequested { get; set; }
+
     /// <summary>Whether it is a repeated retry, which emits no events.</summary>
     public bool IsRoutine { get; set; }
 

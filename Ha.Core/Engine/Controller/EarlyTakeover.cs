@@ -153,7 +153,8 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
     {
         checkedVersion = step.SnapshotVersion;
         var held = claims.FindAll(static claim => claim is { Phase: ResourcePhase.Claimed, IsIdle: true });
-        if (held.Count == 0) return;
+        // An owner that was cut off may have formed a view of its own, which the next one replaces.
+        if (held.Count == 0 || (nodes.View is null && step.At < confirmBy)) return;
         var actions = step.At >= confirmBy ? []
             : TransitionPlanner.Plan(running.Active, cluster.State(step.Now)).Graph.Actions;
         foreach (var claim in held.Where(claim => !actions.Any(action => action.Kind == OperationKind.Start

@@ -75,6 +75,8 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
         var begun = transition.Begin(graph, placements, message, running.Active.BatchLimit);
         step.RequestSnapshot();
         step.RequestReport();
+        transition.IsRequested = rootCause.Kind is CauseKind.Command or CauseKind.NodeStopping
+            or CauseKind.ConfigurationChanged or CauseKind.NodeOnline or CauseKind.IntentExpired;
         transition.IsRoutine = reporter.Retries.IsRoutine(
             [.. graph.Actions.Where(PlanSummary.Changes).Select(action => action.Group).Distinct()]);
         if (transition.IsRoutine) return;

@@ -199,6 +199,9 @@ internal sealed record PendingOrder(OperationKind Kind, long IntervalMs, string 
 {
     /// <summary>As <see cref="Driver.RunOperation.Counterpart"/>.</summary>
     public string? Counterpart { get; init; }
+
+    /// <summary>As <see cref="Driver.RunOperation.IsUnplanned"/>.</summary>
+    public bool IsUnplanned { get; init; }
 }
 
 /// <param name="IsChange">False for a monitor that found what it had found before.</param>

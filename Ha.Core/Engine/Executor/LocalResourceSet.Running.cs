@@ -39,14 +39,14 @@ internal sealed partial class LocalResourceSet
 
         if (order.Kind == OperationKind.Start) resource.RunsAs = resource.Definition;
         Begin(resource, new LocalOperation(0, order.Kind, 0, order.Token, Attempt: 1), order.Urgent, effects,
-            order.Counterpart);
+            order.Counterpart, order.IsUnplanned);
     }
 
     private void Probe(LocalResource resource, EffectList effects) =>
         Begin(resource, new LocalOperation(0, OperationKind.Probe, 0, Token: null, Attempt: 1), urgent: false, effects);
 
     private void Begin(LocalResource resource, LocalOperation operation, bool urgent, EffectList effects,
-        string? counterpart = null)
+        string? counterpart = null, bool isUnplanned = false)
     {
         resource.BeginOperation(operation with { Number = ++lastNumber });
         Changed = true;
@@ -55,6 +55,7 @@ internal sealed partial class LocalResourceSet
         {
             FormerId = operation.Kind == OperationKind.Probe ? FormerIdOf(resource) : "",
             Counterpart = counterpart,
+            IsUnplanned = isUnplanned,
             IsEarly = resource.Phase == ResourcePhase.Claiming,
         });
     }

@@ -137,7 +137,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
         }
 
         var cutOff = lost && !reachesAny && pings.AllDead;
-        Split.Advance(cutOff || membership.IsDisconnected);
+        Split.Advance(cutOff || membership.IsDisconnected || membership.Network.IsCutOff);
         if (cutOff == IsIsolated) return;
         IsIsolated = cutOff;
         step.RequestSnapshot();

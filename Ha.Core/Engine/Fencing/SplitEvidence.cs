@@ -23,7 +23,7 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
     private bool wasCutOff;
     private MonotonicTime expiresAt = MonotonicTime.Never;
 
-    /// <param name="isCutOff">Whether this node has no carrier, or reaches no ping node.</param>
+    /// <param name="isCutOff">Whether this node has no carrier, or reaches no ping node or neighbour.</param>
     public void Advance(bool isCutOff)
     {
         var before = apart;
@@ -38,6 +38,8 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
 
         if ((apart & ~before) != 0 || step.At >= expiresAt) Clear();
         else if (apart == 0 && before != 0) expiresAt = step.At + Retention;
+        // Of three or more nodes, the one that has lost all others is the isolated one.
+        isCutOff |= nodes.Peers.Length > 1 && ulong.PopCount(apart) == (ulong)nodes.Peers.Length;
         if (!isSplit || !isCutOff || wasCutOff) return;
         wasCutOff = true;
         local.NoteCutOff();
@@ -47,6 +49,19 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
     public void Note(ClientTrafficSeen seen)
     {
         if (isSplit) local.NoteTraffic(seen.Resources, IntervalWeight, DecayDivisor);
+    }
+
+    /// <summary>A peer has gone on without this node, which never missed it: this node is the one that returns.
+    /// </summary>
+    public void NoteEviction()
+    {
+        if (apart == 0)
+        {
+            Clear();
+            expiresAt = step.At + Retention;
+        }
+
+        local.NoteCutOff();
     }
 
     private void Clear()

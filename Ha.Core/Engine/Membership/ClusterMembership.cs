@@ -42,13 +42,15 @@ internal sealed class ClusterMembership
         joining = new JoinRules(options, step, nodes, work, isFenced);
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
         heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
-        oneWay = new OneWayPeers(options, step, nodes, events, running, local, work);
+        var margin = new PauseMargin(options, running, local);
+        oneWay = new OneWayPeers(options, step, nodes, events, running, local, work, margin);
         var prober = new HostProber(step, running);
-        stalled = new StalledPeer(options, step, running, events, prober);
+        stalled = new StalledPeer(options, step, running, events, prober, margin);
+        Network = new OwnNetwork(step, nodes, running, events, work, prober);
         SilentOwner = new SilentOwner(step, nodes, prober);
         detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, stalled);
         statuses = new StatusReader(options, step, nodes, transport, views);
-        Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
+        Stalls = new LocalStalls(options, step, nodes, events, local, reception, work, Network);
         nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, heartbeats, stalled, isFenced);
     }
 
@@ -60,6 +62,8 @@ internal sealed class ClusterMembership
 
     public SilentOwner SilentOwner { get; }
 
+    public OwnNetwork Network { get; }
+
     /// <summary>Whether no medium of this node works.</summary>
     public bool IsDisconnected => reception.IsDisconnected;
 
@@ -67,7 +71,8 @@ internal sealed class ClusterMembership
     {
         get
         {
-            var next = MonotonicTime.Min(heartbeats.NextDeadline, views.NextDeadline, SilentOwner.NextDeadline);
+            var next = MonotonicTime.Min(
+                heartbeats.NextDeadline, views.NextDeadline, SilentOwner.NextDeadline, Network.NextDeadline);
             foreach (var peer in Nodes.Peers) next = MonotonicTime.Min(next, detector.NextDeadlineOf(peer));
             return step.At < Nodes.GraceEnd ? MonotonicTime.Min(next, Nodes.GraceEnd) : next;
         }
@@ -81,10 +86,17 @@ internal sealed class ClusterMembership
 
     public void Note(VrrpElected elected) => Nodes.HasVrrpMaster |= elected.Owner != VrrpOwner.None;
 
-    public void Note(HostResponded response)
+    public void Note(ProbeAnswered response)
     {
-        stalled.Note(response);
-        SilentOwner.NoteHost();
+        if (response.By == ProbeAim.Neighbour)
+        {
+            SilentOwner.NoteNeighbour();
+            Network.NoteResponse();
+            return;
+        }
+
+        stalled.Note(response.By);
+        if (!stalled.IsServiceSilent) SilentOwner.NoteHost(isServing: response.By == ProbeAim.Service);
     }
 
     public void Note(LoopStalled stall)
@@ -101,6 +113,7 @@ internal sealed class ClusterMembership
     public Peer? AdvanceTime()
     {
         heartbeats.SendWhenDue();
+        Network.Advance();
         var silent = SilentOwner.AdvanceTime();
         foreach (var peer in Nodes.Peers) detector.CheckTimeouts(peer);
         return silent is { IsAlive: true } ? silent : null;
@@ -155,6 +168,7 @@ internal sealed class ClusterMembership
         statuses.Read(peer, message);
         transport.Sender.ReadProtocol(peer, message);
         detector.UpdateState(peer);
+        if (!step.IsStalled) Network.Advance();
         oneWay.Note(peer, wasDeaf);
         if (heartbeats.IsAtRisk(peer)) heartbeats.Hasten();
         if (peer.State == NodeState.Joining && peer.Product == NodeProduct.HaAppliance) HastenJoining(peer, receivedUs);

@@ -37,6 +37,9 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     {
         var gap = step.At - peer.Heartbeats.Last;
         stalled.NoteHeartbeat();
+        // What has cut this node off has also kept its own heartbeats from the peer, whose echo is therefore old.
+        if (peer.State != NodeState.HalfConnected && gap > peer.Deadtime / 2
+            && gap > options.ToleranceOf(peer.Deadtime)) peer.Heartbeats.Since = step.At;
         if (healed)
         {
             peer.EndGeneration();
@@ -86,7 +89,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
             if (step.At >= nodes.GraceEnd)
                 DeclareUnreachable(peer, NodeMessages.NodeInitdeadExpired(options.Initdead));
         }
-        else if (peer.IsAlive && step.At > stalled.Postpone(TimeoutOf(peer)))
+        else if (peer.IsAlive && step.At > stalled.Postpone(peer, TimeoutOf(peer)))
         {
             var silence = step.At - peer.Heartbeats.Last;
             DeclareUnreachable(peer, stalled.Explain(
@@ -111,7 +114,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         if (!peer.IsAlive) return MonotonicTime.Never;
         var timeout = TimeoutOf(peer);
         var next = MonotonicTime.Min(
-            stalled.Postpone(timeout) + TimeSpan.FromMicroseconds(1), stalled.NextProbe(timeout));
+            stalled.Postpone(peer, timeout) + TimeSpan.FromMicroseconds(1), stalled.NextProbe(timeout));
         var risk = peer.Heartbeats.Last + options.ToleranceOf(peer.Deadtime) + TimeSpan.FromMicroseconds(1);
         return risk > step.At ? MonotonicTime.Min(risk, next) : next;
     }

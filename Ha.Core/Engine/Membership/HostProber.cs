@@ -1,24 +1,22 @@
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>Asks the kernel of a pair's peer for one of its virtual IPs.</summary>
+/// <summary>Chooses the virtual IP for the probes of a pair.</summary>
 internal sealed class HostProber(EngineStep step, RunningConfiguration running)
 {
     // Kept, because an idle node must not allocate.
-    private ProbeHost? last;
+    private readonly ProbeHost?[] last = new ProbeHost?[3];
 
-    public MonotonicTime SentAt { get; private set; } = MonotonicTime.LongAgo;
-
-    /// <summary>Does nothing if the peer has no virtual IP.</summary>
-    public void Send(Peer peer, bool asksNeighbour)
+    /// <summary>Does nothing without a suitable virtual IP.</summary>
+    public void Send(Peer peer, ProbeAim aim)
     {
-        SentAt = step.At;
-        if (FindAddress(peer) is not { } address) return;
-        if (last?.Resource != address || last.AsksNeighbour != asksNeighbour) last = new(address, asksNeighbour);
-        step.Effects.Add(last);
+        if ((FindAddress(peer) ?? (aim == ProbeAim.Neighbour ? FindAnyAddress() : null)) is not { } address) return;
+        ref var probe = ref last[(int)aim];
+        if (probe?.Resource != address) probe = new(address, aim);
+        step.Effects.Add(probe);
     }
 
     // An agent that has just restarted has not reported yet, and its host still has the addresses.
-    private string? FindAddress(Peer peer)
+    public string? FindAddress(Peer peer)
     {
         if ((peer.Report ?? peer.Past.Report) is not { } report) return null;
         foreach (var address in running.Active.EarlyTakeover.Addresses)
@@ -28,8 +26,22 @@ internal sealed class HostProber(EngineStep step, RunningConfiguration running)
 
         foreach (var resource in report.Resources)
         {
-            if (resource.State == ResourceState.Started && running.Active.Find(resource.Id) is { IsVip: true }
-                && running.BelongsToOne(resource.Id)) return resource.Id;
+            if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Id)
+                && running.Active.Find(resource.Id) is { IsVip: true, AddressKind: AddressKind.Link })
+                return resource.Id;
+        }
+
+        return null;
+    }
+
+    private string? FindAnyAddress()
+    {
+        foreach (var group in running.Active.Groups)
+        {
+            foreach (var resource in group.Resources)
+            {
+                if (resource is { IsVip: true, AddressKind: AddressKind.Link }) return resource.Id;
+            }
         }
 
         return null;

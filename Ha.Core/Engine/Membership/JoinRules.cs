@@ -31,7 +31,9 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         if (nodes.View is null && DelaysNoPeer(peer)) return false;
         // A peer that receives nothing cannot acknowledge a view, so it is awaited like a silent one.
         if (nodes.View is null) return !peer.IsDeaf || (!nodes.HasBeenMember && step.At < nodes.GraceEnd);
-        return nodes.View.Contains(peer.Index) && peer.State == NodeState.Joining;
+        // A member's echo is old after an interruption. It is renewed, or the link turns out to be one-way.
+        return nodes.View.Contains(peer.Index) && (peer.State == NodeState.Joining
+            || (peer.State != NodeState.HalfConnected && !peer.ReceivesOurs(work.MaxDeadtime)));
     }
 
     /// <summary>

@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Membership;
 /// starts until each has echoed a later heartbeat.
 /// </summary>
 internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
-    LocalResourceSet local, ReceptionMonitor reception, Workload work)
+    LocalResourceSet local, ReceptionMonitor reception, Workload work, OwnNetwork network)
 {
     /// <summary>With a deadtime of some milliseconds a busy machine gives shorter ones all the time.</summary>
     private static readonly TimeSpan MinReportedStall = TimeSpan.FromMilliseconds(50);
@@ -84,10 +84,12 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
 
         if (FindLeftUnseen() is { } left) return left;
         unawareUntil = null;
-        return FindSilentSinceReturn();
+        return FindSilentSinceReturn() ?? network.FindPossiblyServing();
     }
 
-    public string WhyUnconfirmed(Peer silent) => (silent.State == NodeState.Dead
+    public string WhyUnconfirmed(Peer silent) => (network.IsCutOff
+        ? LifecycleMessages.AgentAwaitsNetwork(nodes.LocalName, silent.Name)
+        : silent.State == NodeState.Dead || silent.IsDeaf
         ? LifecycleMessages.AgentAwaitsPeerAfterOutage(nodes.LocalName, silent.Name, silent.Deadtime)
         : silent.IsAlive ? LifecycleMessages.AgentAwaitsPeerAfterStall(nodes.LocalName, silent.Name)
         : LifecycleMessages.AgentAwaitsPeerThatLeft(nodes.LocalName, silent.Name, options.Deadtime)).Text;

@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Membership;
 
 /// <summary>Handles asymmetric partitions. A peer that receives nothing at all counts as the faulty node.</summary>
 internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
-    RunningConfiguration running, LocalResourceSet local, Workload work)
+    RunningConfiguration running, LocalResourceSet local, Workload work, PauseMargin margin)
 {
     public void Note(Peer peer, bool wasDeaf)
     {
@@ -35,7 +35,8 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
 
     /// <summary>Whether a peer has echoed no heartbeat of this node for a deadtime.</summary>
     public bool IsDeaf(Peer peer) =>
-        !peer.ReceivesOurs(work.MaxDeadtime) && peer.Heartbeats.Last - peer.Heartbeats.Since > work.MaxDeadtime;
+        !peer.ReceivesOurs(work.MaxDeadtime) && peer.Heartbeats.Last - peer.Heartbeats.Since > work.MaxDeadtime
+        && (peer.State == NodeState.HalfConnected || !peer.ReceivesOurs(work.MaxDeadtime + margin.Of(peer)));
 
     // Clients could not reach that peer, so this node counts as the older owner of what both run.
     private void CountItsServiceAsOurs(NodeReport report, TimeSpan age)

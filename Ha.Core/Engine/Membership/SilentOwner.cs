@@ -13,7 +13,7 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
     private const int ProbesPerDelay = 12;
     private const int MinUnanswered = 4;
 
-    /// <summary>Switches limit the rate of ARP, so further probes are half a delay apart.</summary>
+    /// <summary>Further probes are half a delay apart.</summary>
     private const int MaxBurst = 8;
 
     private static readonly TimeSpan FirstTestPause = TimeSpan.FromSeconds(1);
@@ -21,6 +21,7 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
     private static readonly TimeSpan TestValidity = TimeSpan.FromMinutes(1);
 
     private MonotonicTime hostAt = MonotonicTime.LongAgo;
+    private MonotonicTime servedAt = MonotonicTime.LongAgo;
     private MonotonicTime neighbourAt = MonotonicTime.LongAgo;
     private MonotonicTime nextProbeAt = MonotonicTime.LongAgo;
     private MonotonicTime nextTestAt = MonotonicTime.LongAgo;
@@ -34,7 +35,8 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
     /// <summary>When the peer last responded; null unless its addresses were taken, and it is still silent.</summary>
     public DateTimeOffset? Since { get; private set; }
 
-    public TimeSpan Silence => step.At - LastSignOf(nodes.Peers[0]);
+    /// <summary>For how long the peer is not known to have served.</summary>
+    public TimeSpan Silence => step.At - MonotonicTime.Max(nodes.Peers[0].Heartbeats.Last, servedAt);
 
     public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
         : step.At < SuspicionOf(peer) ? MonotonicTime.Min(SuspicionOf(peer), nextTestAt)
@@ -62,10 +64,13 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
         if (step.At < nextProbeAt) return null;
         var delay = peer.Heartbeats.EarlyDelay;
         var hasNetwork = neighbourAt > LastSignOf(peer) && step.At - neighbourAt <= delay;
-        var isSilent = hasNetwork && unanswered >= MinUnanswered && Silence >= delay && IsRecent(hostAt);
+        var isSilent = hasNetwork && unanswered >= MinUnanswered && step.At - LastSignOf(peer) >= delay
+            && IsRecent(hostAt);
         unanswered = hasNetwork ? unanswered + 1 : 0;
         nextProbeAt = step.At + (++burst < MaxBurst ? delay / ProbesPerDelay : delay / 2);
-        prober.Send(peer, asksNeighbour: true);
+        prober.Send(peer, ProbeAim.Host);
+        // Switches limit the rate of ARP. A host that runs answers the first probe, and one neighbour is enough.
+        if (!hasNetwork && (burst is 2 or 3 || burst % 4 == 0)) prober.Send(peer, ProbeAim.Neighbour);
         return isSilent ? peer : null;
     }
 
@@ -82,8 +87,9 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
         Restart();
     }
 
-    public void NoteHost()
+    public void NoteHost(bool isServing)
     {
+        if (isServing) servedAt = step.At;
         hostAt = step.At;
         Restart();
         if (IsRecent(neighbourAt)) Report(EarlyObstacle.None);
@@ -115,7 +121,8 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
 
         nextTestAt = step.At + testPause;
         if (testPause < MaxTestPause) testPause *= 2;
-        prober.Send(peer, asksNeighbour: true);
+        prober.Send(peer, ProbeAim.Host);
+        if (!IsRecent(neighbourAt)) prober.Send(peer, ProbeAim.Neighbour);
     }
 
     private void Report(EarlyObstacle found)

@@ -3,7 +3,7 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine.Membership;
 
 /// <summary>
-/// Postpones the death of a pair's silent peer while its host responds on a virtual IP and its services work
+/// Postpones the death of a pair's silent peer while a service itself responds on its virtual IP
 /// (docs/internals/engine.md#failure-detection).
 /// </summary>
 /// <remarks>
@@ -11,21 +11,26 @@ namespace Ha.Core.Engine.Membership;
 /// responded, and its failover is not delayed.
 /// </remarks>
 internal sealed class StalledPeer(EngineOptions options, EngineStep step, RunningConfiguration running, EventLog events,
-    HostProber prober)
+    HostProber prober, PauseMargin margin)
 {
-    private const int ProbesPerDeadtime = 16;
+    private const int ProbesPerDeadtime = 8;
     private const int ProbesPerResponse = 4;
 
     private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(5);
 
     private MonotonicTime respondedAt = MonotonicTime.LongAgo;
     private MonotonicTime nextProbeAt = MonotonicTime.LongAgo;
-    private bool hasFailedService;
+    private MonotonicTime hostAt = MonotonicTime.LongAgo;
+    private MonotonicTime unansweredSince = MonotonicTime.Never;
     private bool isTolerated;
     private DateTimeOffset? servedAt;
 
     /// <summary>When the peer last served during a tolerated stall; null if there is none.</summary>
     public DateTimeOffset? ServedAt => isTolerated ? servedAt : null;
+
+    /// <summary>Whether a probe has waited an interval for a service. The host's responses then count no longer.
+    /// </summary>
+    public bool IsServiceSilent => step.At - Interval >= unansweredSince;
 
     private StallTolerance Tolerance => running.Active.StallTolerance;
 
@@ -33,10 +38,11 @@ internal sealed class StalledPeer(EngineOptions options, EngineStep step, Runnin
 
     private MonotonicTime ResponseValidUntil => respondedAt + (Interval * ProbesPerResponse);
 
-    /// <summary>When the peer counts as dead.</summary>
+    /// <summary>Until when the peer counts as alive, as far as that is known.</summary>
     /// <param name="timeout">The end of its deadtime.</param>
-    public MonotonicTime Postpone(MonotonicTime timeout) => !Tolerance.Applies || hasFailedService ? timeout
-        : MonotonicTime.Max(timeout, MonotonicTime.Min(ResponseValidUntil, LimitAfter(timeout)));
+    public MonotonicTime Postpone(Peer peer, MonotonicTime timeout) => step.At <= timeout ? timeout
+        : MonotonicTime.Max(timeout + margin.Of(peer),
+            Tolerance.Applies ? MonotonicTime.Min(ResponseValidUntil, LimitAfter(timeout)) : timeout);
 
     public MonotonicTime NextProbe(MonotonicTime timeout) => Tolerance.Applies
         ? MonotonicTime.Max(timeout - (options.Deadtime / 2), nextProbeAt) : MonotonicTime.Never;
@@ -47,42 +53,45 @@ internal sealed class StalledPeer(EngineOptions options, EngineStep step, Runnin
         if (step.At >= NextProbe(timeout))
         {
             nextProbeAt = step.At + Interval;
-            if (step.At >= prober.SentAt + Interval) prober.Send(peer, asksNeighbour: false);
+            unansweredSince = MonotonicTime.Min(unansweredSince, step.At);
+            prober.Send(peer, ProbeAim.Service);
         }
 
-        if (isTolerated || step.At <= timeout) return;
+        if (isTolerated || step.At <= timeout || step.At > ResponseValidUntil) return;
         isTolerated = true;
         step.RequestSnapshot();
         events.Emit(EventKind.NodeLate, EventSeverity.Warning, peer.Name,
             NodeMessages.NodeStallTolerated(peer.Name, step.At - peer.Heartbeats.Last, Tolerance.Configured));
     }
 
-    public void Note(HostResponded response)
+    public void Note(ProbeAim responder)
     {
         // A heartbeat may have overtaken the response.
         if (nextProbeAt == MonotonicTime.LongAgo) return;
-        (respondedAt, hasFailedService) = (step.At, response.HasFailedService);
-        if (!hasFailedService) servedAt = step.Now.Wall;
+        hostAt = step.At;
+        if (responder == ProbeAim.Service)
+            (respondedAt, servedAt, unansweredSince) = (step.At, step.Now.Wall, MonotonicTime.Never);
     }
 
     public void NoteHeartbeat()
     {
         if (isTolerated) step.RequestSnapshot();
-        respondedAt = nextProbeAt = MonotonicTime.LongAgo;
-        hasFailedService = isTolerated = false;
+        respondedAt = hostAt = nextProbeAt = MonotonicTime.LongAgo;
+        (unansweredSince, isTolerated) = (MonotonicTime.Never, false);
     }
 
     /// <summary>This node has sent no probe during its own stall.</summary>
     public void DiscountStall(TimeSpan gap)
     {
+        unansweredSince = MonotonicTime.Never;
         if (respondedAt != MonotonicTime.LongAgo) respondedAt = MonotonicTime.Min(step.At, respondedAt + gap);
     }
 
     /// <summary>Adds to the evidence of a death why the stall was not tolerated any longer.</summary>
-    public Message Explain(Message silence) => !Tolerance.Applies || respondedAt == MonotonicTime.LongAgo ? silence
-        : hasFailedService ? NodeMessages.NodeStallEndedByService(silence)
-        : step.At > ResponseValidUntil ? NodeMessages.NodeStallEndedByHost(silence)
-        : NodeMessages.NodeStallToleranceExpired(silence, Tolerance.Configured);
+    public Message Explain(Message silence) => !Tolerance.Applies || hostAt == MonotonicTime.LongAgo ? silence
+        : step.At <= ResponseValidUntil ? NodeMessages.NodeStallToleranceExpired(silence, Tolerance.Configured)
+        : hostAt > respondedAt + Interval ? NodeMessages.NodeStallEndedByService(silence)
+        : NodeMessages.NodeStallEndedByHost(silence);
 
     // The lease normally ends the responses. This bounds them if the agent runs and only its heartbeats are lost.
     private MonotonicTime LimitAfter(MonotonicTime timeout) =>

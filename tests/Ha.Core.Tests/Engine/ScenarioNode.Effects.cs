@@ -21,16 +21,19 @@ internal sealed partial class ScenarioNode
             case RunCheck probe:
                 Inspect(probe);
                 break;
+            case ProbeHost { Aim: ProbeAim.Neighbour }:
+                if (!HasNeighbour) break;
+                cluster.At(cluster.Now + TimeSpan.FromMicroseconds(300),
+                    () => Step(new ProbeAnswered(ProbeAim.Neighbour)));
+                break;
             case ProbeHost probe:
                 HostProbes++;
                 if (Runs(probe.Resource)) break;
-                if (probe.AsksNeighbour && HasNeighbour)
-                    cluster.At(cluster.Now + TimeSpan.FromMicroseconds(300), () => Step(NeighbourResponded.Instance));
                 if (cluster.Names.Select(other => cluster[other]).FirstOrDefault(
                     other => other != this && other.AnswersProbes && other.Runs(probe.Resource)) is { } owner)
                 {
                     cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1),
-                        () => Step(new HostResponded(hasFailedService: !owner.Runs(ScenarioCluster.Proxy))));
+                        () => Step(new ProbeAnswered(owner.Runs(ScenarioCluster.Proxy) ? probe.Aim : ProbeAim.Host)));
                 }
 
                 break;

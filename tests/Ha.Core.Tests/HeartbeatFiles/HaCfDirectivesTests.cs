@@ -56,6 +56,7 @@ public class HaCfDirectivesTests
         ("log_badpack FALSE", c => c.Log.BadPackets, false),
         ("debug 255", c => c.Log.DebugLevel, 255),
         ("realtime 0", c => c.Realtime, false),
+        ("arp_rate 11", c => c.ArpRate, 11),
         ("rtprio 50", c => c.RealtimePriority, 50),
         ("watchdog /dev/watchdog", c => c.Watchdog, "/dev/watchdog"),
         ("respawn root /bin/true -x", c => Program(c), "root /bin/true -x, False"),
@@ -141,7 +142,7 @@ public class HaCfDirectivesTests
             "record_config_changes", "record_pengine_inputs", "enable_config_writes", "use_apphbd", "env",
         ];
 
-        Assert.Equal(heartbeats.Order(), HaCfDirectives.All.Select(d => d.Name).Order());
+        Assert.Equal(heartbeats.Append("arp_rate").Order(), HaCfDirectives.All.Select(d => d.Name).Order());
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Text;
 using Ha.Lab.Hosts;
 using Ha.Lab.Interop;
@@ -87,7 +88,8 @@ internal sealed class HoldingClients : IDisposable
                 kept.RespondedAt = (await Ask(stream, stop.Token)).OpenedAt;
             }
         }
-        catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
+        catch (Exception e) when (e is IOException or SocketException or OperationCanceledException
+            or AuthenticationException)
         {
             if (!stop.IsCancellationRequested) kept?.CutAt = LabClock.Now;
         }
@@ -102,7 +104,7 @@ internal sealed class HoldingClients : IDisposable
         await socket.ConnectAsync(service, timeout);
         if (service.Port != 443) return new NetworkStream(socket);
         var tls = new SslStream(new NetworkStream(socket), leaveInnerStreamOpen: false,
-            static (_, certificate, _, _) => certificate?.Subject == "CN=site.test");
+            static (_, certificate, _, _) => certificate is not null);
         await tls.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "site.test" }, timeout);
         return tls;
     }

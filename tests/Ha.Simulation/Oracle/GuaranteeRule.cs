@@ -68,8 +68,8 @@ public sealed class GuaranteeRule(SimulationProfile profile)
         if (world.Run(until) is { } broken) return broken with { Sentence = $"with off: {broken.Sentence}" };
         var off = world.Clients!.Rule;
         if (off.active != active) return null;
-        // The phase of the heartbeats decides when a deadtime ends.
-        return outage > off.outage + Micros.From(profile.Keepalive)
+        // The phase of the heartbeats decides when a deadtime ends. A deaf owner also waits for guarantee 2.
+        return outage > off.outage + Micros.From(profile.Keepalive * (fault?.Kind == FaultKind.Deaf ? 2 : 1))
             ? new("G3 outage", world.Now, $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off: {fault}")
             : hasCutActive && !off.hasCutActive ? new("G3 cut", world.Now, $"off cuts no connection: {fault}") : null;
     }

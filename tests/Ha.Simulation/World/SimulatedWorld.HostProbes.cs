@@ -15,19 +15,23 @@ public sealed partial class SimulatedWorld
     private void ProbeHost(long at, SimulatedNode node, ProbeHost probe)
     {
         var (peer, address) = (nodes[1 - node.Index], Checker.Cluster.IndexOf(probe.Resource));
-        if (node.Host[address] != ResourceTruth.Stopped) return;
-        if (probe.AsksNeighbour && Receives(at, node) && Transmits(at, node))
+        void Answer(ProbeAim by, long after) => Queue.Schedule(
+            at + after, WorldEventKind.HostResponds, node.Index, (int)node.Generation, new ProbeAnswered(by));
+        if (probe.Aim == ProbeAim.Neighbour)
         {
-            Queue.Schedule(at + NeighbourDelay, WorldEventKind.HostResponds, node.Index, (int)node.Generation,
-                NeighbourResponded.Instance);
+            if (Receives(at, node) && Transmits(at, node)) Answer(ProbeAim.Neighbour, NeighbourDelay);
+            return;
         }
 
-        if (Suffers(at, peer, FaultKind.MachineFrozen) || peer.Host[address] != ResourceTruth.Running
+        if (node.Host[address] != ResourceTruth.Stopped || peer.Host[address] != ResourceTruth.Running
+            || Suffers(at, peer, FaultKind.MachineFrozen)
             || Network.RoundTrip(node.Index, peer.Index) is not { } delay) return;
+        Answer(ProbeAim.Host, delay);
+        var group = Profile.Groups[Checker.Cluster.Places[address].Group];
+        if (probe.Aim != ProbeAim.Service || Suffers(at, peer, FaultKind.Hung)
+            || !liveness.IsWhole(peer.Index, group.Id)) return;
         if (hearing.SilentNow(at, node.Index, peer.Index)) Coverage.Reach(CoverageMark.StallTolerated);
-        var group = Profile.Groups.First(group => group.Resources.Any(resource => resource.Id == probe.Resource));
-        Queue.Schedule(at + delay, WorldEventKind.HostResponds, node.Index, (int)node.Generation,
-            new HostResponded(hasFailedService: !liveness.IsWhole(peer.Index, group.Id)));
+        Answer(ProbeAim.Service, 2 * delay);
     }
 
     /// <summary>Whether the packets of hosts outside the cluster reach a node's kernel.</summary>

@@ -1,0 +1,79 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Core.Driver;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Addresses.Vips;
+
+/// <summary>
+/// Asks hosts outside the cluster, to show that this node's network works. It uses ARP or neighbour discovery, which an
+/// IP firewall does not filter. Belongs to the keeper's thread.
+/// </summary>
+internal sealed class NeighbourProbes(
+    ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes, FrameSocket frames)
+{
+    private const int MaxAsked = 3;
+
+    private static readonly TimeSpan IsolationTime = TimeSpan.FromSeconds(1);
+
+    private readonly Queue<IPAddress> asked = new();
+    private IPAddress? responder;
+    private IPAddress? overheard;
+    private MonotonicTime askedAt;
+    private int link;
+    private int unanswered;
+    private int searches;
+
+    /// <summary>Asks the host that responded last, and in turn with it the others while it does not.</summary>
+    public void Send(NetworkInterface on, MonotonicTime now)
+    {
+        if (responder is not null && unanswered > 0 && now - askedAt < IsolationTime)
+        {
+            foreach (var vip in addresses.All.Where(vip => vip.IsServing && vip.PlaceIndex == on.Index))
+                vip.IsolatedUntil = now + IsolationTime;
+        }
+
+        var hosts = responder is null ? FindOthers(on).Take(MaxAsked)
+            : unanswered % 2 == 0 ? [responder] : FindOthers(on).Append(responder).Take(1);
+        foreach (var host in hosts)
+        {
+            if (asked.Count == MaxAsked) asked.Dequeue();
+            asked.Enqueue(host);
+            _ = frames.Send(on.Index, routes.BuildNeighbourRequest(host, on));
+        }
+
+        if (overheard is not null && asked.Contains(overheard)) overheard = null;
+        (link, askedAt, unanswered) = (on.Index, now, unanswered + 1);
+    }
+
+    /// <summary>Whether a response is awaited, so that the frames of all hosts are of interest.</summary>
+    public bool IsWaiting(MonotonicTime now) => unanswered > 0 && now - askedAt < IsolationTime;
+
+    public void Note(NeighbourClaim claim)
+    {
+        if (unanswered == 0 || claim.InterfaceIndex != link || claim.Address.Equals(IPAddress.Any)
+            || !addresses.IsHostAddress(claim.Address) || callbacks.Peers.NodeOf(claim.HardwareText) is not null)
+            return;
+        // A request shows only that this node receives. Its sender is asked next, in case all known hosts have failed.
+        if (!claim.IsReply || !asked.Contains(claim.Address))
+        {
+            overheard = claim.Address;
+            return;
+        }
+
+        (responder, unanswered) = (claim.Address, 0);
+        callbacks.Post(new ProbeAnswered(ProbeAim.Neighbour));
+    }
+
+    // The default gateways at first, and each time other hosts that the kernel knows.
+    private IEnumerable<IPAddress> FindOthers(NetworkInterface on)
+    {
+        List<IPAddress> gateways = [.. new[] { AddressFamily.InterNetwork, AddressFamily.InterNetworkV6 }
+            .Select(family => routes.FindDefaultGateway(family, on.Index)).OfType<IPAddress>()];
+        List<IPAddress> known = [.. gateways
+            .Union(routes.ListNeighbours(on.Index, hardware => callbacks.Peers.NodeOf(hardware) is null))
+            .Where(host => !host.Equals(responder))];
+        var first = known.Count == 0 ? 0 : searches = (searches + 1) % known.Count;
+        return (responder is null ? gateways : []).Prepend(overheard).OfType<IPAddress>()
+            .Concat(known[first..]).Concat(known[..first]).Where(addresses.IsHostAddress).Distinct();
+    }
+}

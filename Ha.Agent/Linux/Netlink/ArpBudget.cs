@@ -1,0 +1,47 @@
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Linux.Netlink;
+
+/// <summary>The purpose of a frame. Its value is the part of the limit that it may fill, in elevenths.</summary>
+internal enum ArpPriority
+{
+    /// <summary>It only hastens what the kernel does anyway.</summary>
+    Background = 5,
+    Repeat = 7,
+    Probe = 9,
+
+    /// <summary>Clients wait for it.</summary>
+    Urgent = ArpBudget.PerAddress,
+}
+
+/// <summary>
+/// Limits the ARP frames that the agent sends in any one second. A switch with ARP inspection disables a port that
+/// exceeds its rate, by default 15. Thread-safe.
+/// </summary>
+internal sealed class ArpBudget
+{
+    /// <summary>The default limit for each virtual IP. It leaves room for the kernel's own frames.</summary>
+    public const int PerAddress = 11;
+
+    /// <summary>A frame that must not be lost is offered again after this time.</summary>
+    public static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
+
+    // A little more than a second, because frames do not travel at a constant speed.
+    private static readonly TimeSpan Window = TimeSpan.FromMilliseconds(1020);
+
+    private readonly Lock gate = new();
+    private readonly Queue<MonotonicTime> sent = new(PerAddress);
+
+    public int Limit { get; set; } = PerAddress;
+
+    public bool TryTake(ArpPriority priority, MonotonicTime now)
+    {
+        lock (gate)
+        {
+            while (sent.TryPeek(out var oldest) && now - oldest >= Window) sent.Dequeue();
+            if (sent.Count >= Limit * (int)priority / PerAddress) return false;
+            sent.Enqueue(now);
+            return true;
+        }
+    }
+}

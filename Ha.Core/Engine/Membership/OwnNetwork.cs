@@ -1,0 +1,108 @@
+using Ha.Core.Engine.Transport;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// Distinguishes this node's isolation from its peer's failure, in an unprotected pair
+/// (docs/internals/engine.md#isolation). An isolated node that took the address would draw the peer's clients away
+/// when its network returns.
+/// </summary>
+internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfiguration running, EventLog events,
+    Workload work, HostProber prober)
+{
+    private const int MaxMissedTests = 4;
+
+    private static readonly TimeSpan FirstTestPause = TimeSpan.FromSeconds(1), MaxTestPause = TimeSpan.FromSeconds(16);
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromMilliseconds(250);
+
+    private MonotonicTime nextProbeAt = MonotonicTime.LongAgo;
+    private MonotonicTime doubtedAt = MonotonicTime.Never;
+    private MonotonicTime trustedAt = MonotonicTime.Never;
+    private TimeSpan testPause = FirstTestPause;
+    private int missedTests = MaxMissedTests;
+
+    /// <summary>Whether no neighbour responds, although one did until the peer fell silent.</summary>
+    public bool IsCutOff => IsInDoubt && trustedAt == MonotonicTime.Never && step.At > doubtedAt + ResponseTime;
+
+    public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
+        : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, SilenceOf(peer))
+        : IsInDoubt && trustedAt == MonotonicTime.Never ? nextProbeAt : MonotonicTime.Never;
+
+    // Neighbours that did not respond before prove nothing by their silence.
+    private bool IsInDoubt => doubtedAt != MonotonicTime.Never && missedTests < MaxMissedTests;
+
+    private TimeSpan ResponseTime => work.MaxDeadtime / 4;
+
+    private Peer? Watched => running.Active is { Protection: ProtectionMode.Unprotected, Vrrp.IsEmpty: true }
+        && nodes.Peers is [{ Product: NodeProduct.HaAppliance, State: not NodeState.Left } peer] ? peer : null;
+
+    /// <summary>Call when time has passed, and after each heartbeat.</summary>
+    public void Advance()
+    {
+        if (Watched is not { } peer || HasContact(peer)) EndDoubt();
+        else if (doubtedAt == MonotonicTime.Never) doubtedAt = nextProbeAt = step.At;
+        if (step.At < NextDeadline) return;
+        prober.Send(nodes.Peers[0], ProbeAim.Neighbour);
+        if (IsInDoubt)
+        {
+            nextProbeAt = step.At + (ResponseTime / 2 < MaxInterval && step.At < doubtedAt + work.MaxDeadtime
+                ? ResponseTime / 2 : MaxInterval);
+            return;
+        }
+
+        (nextProbeAt, missedTests) = (step.At + testPause, Math.Min(missedTests + 1, MaxMissedTests));
+        if (testPause < MaxTestPause) testPause *= 2;
+    }
+
+    public void NoteResponse()
+    {
+        if (doubtedAt != MonotonicTime.Never && trustedAt == MonotonicTime.Never)
+        {
+            ReportReturn();
+            // After an isolation, the peer's own switch port may return later.
+            trustedAt = step.At + (IsCutOff ? work.MaxDeadtime : ResponseTime);
+            if (nodes.Peers[0].State != NodeState.Online) step.RequestPlan();
+        }
+
+        missedTests = 0;
+    }
+
+    /// <summary>The lost owner of a virtual IP, while it may be this node that is lost; otherwise null.</summary>
+    public Peer? FindPossiblyServing()
+    {
+        if (!IsInDoubt || step.At >= trustedAt
+            || Watched is not (({ State: NodeState.Dead } or { IsDeaf: true }) and var peer)
+            || prober.FindAddress(peer) is null) return null;
+        step.RequestPlanBy(trustedAt);
+        return peer;
+    }
+
+    /// <summary>An operator has confirmed that the peer does not serve.</summary>
+    /// <returns>False if nothing waits for that.</returns>
+    public bool Overrule()
+    {
+        if (FindPossiblyServing() is null) return false;
+        trustedAt = step.At;
+        step.RequestPlan();
+        return true;
+    }
+
+    private static MonotonicTime SilenceOf(Peer peer) => peer.Heartbeats.Last + (peer.Deadtime / 2);
+
+    private bool HasContact(Peer peer) =>
+        peer.IsAlive && step.At < SilenceOf(peer) && peer.ReceivesOurs(work.MaxDeadtime / 2);
+
+    private void EndDoubt()
+    {
+        ReportReturn();
+        doubtedAt = trustedAt = MonotonicTime.Never;
+    }
+
+    // The isolation began between the last heartbeat and the first missing one.
+    private void ReportReturn()
+    {
+        if (!IsCutOff) return;
+        events.Warn(EventKind.NetworkChanged, nodes.LocalName,
+            NodeMessages.NodeIsolationEnded(nodes.LocalName, step.At - doubtedAt + (work.MaxDeadtime * 3 / 8)));
+    }
+}
