@@ -47,7 +47,17 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
         foreach (var (node, file) in nodes.Zip(files)) import = import.Add(node, file, hostOf(file));
         foreach (var node in nodes.Skip(import.HasErrors ? nodes.Length : files.Count))
         {
-            var assumed = import.Add(node, files[0], hostOf(files[0]), isAssumed: true);
+            var unstated = FindUnstated(nodes, node, files[0], hostOf(files[0]));
+            var assumed = import.Add(node, files[0], hostOf(files[0]), unstated);
+            if (unstated.Count == 0)
+            {
+                import = assumed with
+                {
+                    Lines = [.. assumed.Lines.Distinct()], Warnings = [.. assumed.Warnings.Distinct()],
+                };
+                continue;
+            }
+
             var note = new ImportWarning(files[0].Path, 0, ImportWarningKind.Approximated,
                 $"{node} is assumed to have the same file, with a priority 1 below a MASTER or 1 above a BACKUP. "
                 + "Give its file with another --keepalived to compare the real priorities and weights");
@@ -60,7 +70,29 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
     }
 
     public KeepalivedImport Add(string node, KeepalivedFile file, KeepalivedHost host) =>
-        Add(node, file, host, isAssumed: false);
+        Add(node, file, host, assumed: []);
+
+    // Guesses the difference for each instance in which a node gets the first node's priority, from the same line.
+    private static Dictionary<string, int> FindUnstated(
+        ImmutableArray<string> nodes, string node, KeepalivedFile file, KeepalivedHost host)
+    {
+        return InstancesOf(nodes[0]).IntersectBy(InstancesOf(node).Select(KeyOf), KeyOf)
+            .DistinctBy(static first => first.Name)
+            .ToDictionary(static first => first.Name, static first => first.IsMaster || first.Priority >= 254 ? -1 : 1);
+
+        static (string, int, int?) KeyOf(InstanceImport instance) =>
+            (instance.Name, instance.Priority, instance.Block.All("priority").LastOrDefault()?.Line);
+
+        List<InstanceImport> InstancesOf(string name)
+        {
+            var report = new ImportReport();
+            var root = new Parser(report).Parse(file, name.Split('.')[0], host);
+            return IsTooLarge(root) ? [] : new NodeImport(name, root, host, report).Instances;
+        }
+    }
+
+    private static bool IsTooLarge(Statement root) =>
+        root.Children.Count(static line => line.Children.Count > 0) > MaxBlocks;
 
     private static string? FindBridgeObstacle(NodeImport import, ConfigurationDocument own) =>
         import.Instances.Count == 0 ? "the file has no vrrp_instance"
@@ -69,11 +101,11 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
         : own.Vrrp?.Instances.Length != import.Instances.Count
             ? "an instance lacks its interface, virtual_router_id or virtual_ipaddress" : null;
 
-    private KeepalivedImport Add(string node, KeepalivedFile file, KeepalivedHost host, bool isAssumed)
+    private KeepalivedImport Add(string node, KeepalivedFile file, KeepalivedHost host, Dictionary<string, int> assumed)
     {
         var report = new ImportReport();
         var root = new Parser(report).Parse(file, node.Split('.')[0], host);
-        if (root.Children.Count(static line => line.Children.Count > 0) > MaxBlocks)
+        if (IsTooLarge(root))
             root.Warn(ImportWarningKind.Error, $"the configuration has more than {MaxBlocks} blocks");
         else if (root.All("vrrp_instance", "virtual_server").Count == 0)
             root.Warn(ImportWarningKind.Error, "the file has neither a vrrp_instance nor a virtual_server");
@@ -81,7 +113,7 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
             return this with { Warnings = [.. Warnings, .. report.Warnings] };
 
         var import = new NodeImport(node, root, host, report);
-        var (own, mail, timers) = (import.ToDocument(isAssumed), import.ReadMail(), import.ReadTimers());
+        var (own, mail, timers) = (import.ToDocument(assumed), import.ReadMail(), import.ReadTimers());
         if (own is { Groups.IsEmpty: true, VirtualServers.IsEmpty: true }
             || own.Resources.Length > DocumentShapes.MaxResources)
             root.Warn(
@@ -94,7 +126,7 @@ public sealed record KeepalivedImport(ImmutableArray<string> Nodes, Configuratio
             foreach (var (group, its) in import.Rules) rules = rules.SetItem((merge.IdOf(group), node), its);
         }
 
-        var owners = Nodes.Length == 2 && !isAssumed ? OwnerComparison.Of(merged, rules) : [];
+        var owners = Nodes.Length == 2 && assumed.Count == 0 ? OwnerComparison.Of(merged, rules) : [];
         foreach (var difference in owners.Take(MaxOwnerWarnings))
             root.Warn(ImportWarningKind.OwnerDiffers, difference.Describe());
         if (owners.Length > MaxOwnerWarnings)

@@ -59,18 +59,18 @@ internal sealed class NodeImport
         SortedText.Empty.AddRange(values.Where(static pair => !string.IsNullOrEmpty(pair.Value))
             .Select(static pair => KeyValuePair.Create(pair.Name, pair.Value!)));
 
-    /// <param name="isAssumed">Whether the file is the other node's, so that the priorities must differ.</param>
-    public ConfigurationDocument ToDocument(bool isAssumed)
+    /// <param name="assumed">What to add to each instance that has another node's priority.</param>
+    public ConfigurationDocument ToDocument(Dictionary<string, int> assumed)
     {
         var services = new VirtualServerImport(root, scripts, tracks).Read(node);
         var single = Instances.ToList();
         foreach (var sync in root.All("vrrp_sync_group"))
         {
-            if (TakeMembers(sync, single) is [_, ..] members) AddGroup(sync, members, isAssumed);
+            if (TakeMembers(sync, single) is [_, ..] members) AddGroup(sync, members, assumed);
             else sync.Invalid("its block 'group' lists no instance");
         }
 
-        foreach (var instance in single) AddGroup(null, [instance], isAssumed);
+        foreach (var instance in single) AddGroup(null, [instance], assumed);
         // A drain sees only sockets, and IPVS forwards connections without one.
         var balanced = services.Select(static service => service.Address).ToHashSet();
         return new()
@@ -146,7 +146,7 @@ internal sealed class NodeImport
         return members;
     }
 
-    private void AddGroup(Statement? sync, List<InstanceImport> members, bool isAssumed)
+    private void AddGroup(Statement? sync, List<InstanceImport> members, Dictionary<string, int> assumed)
     {
         var (first, header) = (members[0], sync ?? members[0].Block);
         var id = ids.Next(header.Value ?? "");
@@ -163,7 +163,7 @@ internal sealed class NodeImport
             },
         });
         var bonus = AddRules(id, first, EffectiveTracks(sync, members)) - first.Priority
-            + (!isAssumed ? 0 : first.IsMaster || first.Priority >= 254 ? -1 : 1);
+            + assumed.GetValueOrDefault(first.Name);
         locations.Add(new()
         {
             Id = ids.Next($"{id}-on-{node}"), Resource = id, Node = node, Score = first.Priority + bonus,
@@ -172,7 +172,7 @@ internal sealed class NodeImport
         foreach (var member in members)
         {
             if (member.ToRouter(ids.Next($"{member.Name}-{node}"), node, id, member.Priority + bonus) is { } router
-                && !isAssumed)
+                && assumed.Count == 0)
                 routers.Add(router);
             AddHooks(member.Block, id);
         }
