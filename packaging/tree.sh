@@ -27,6 +27,7 @@ fill_tree() {
     install -m 755 "$root"/packaging/ocf/haappliance/* "$tree/usr/lib/ocf/resource.d/haappliance/"
     install -m 644 "$root"/packaging/default/* "$tree/etc/default/"
     install -m 644 "$root"/packaging/logrotate "$tree/etc/logrotate.d/ha-appliance"
+    install -D -m 755 -t "$tree/etc/needrestart/restart.d" "$root"/packaging/needrestart/*
     install -D -m 644 "$root/packaging/completion/ha-agent.bash" \
         "$tree/usr/share/bash-completion/completions/ha-agent"
     install -D -m 644 "$root/packaging/completion/_ha-agent" "$tree/usr/share/zsh/vendor-completions/_ha-agent"
