@@ -2,6 +2,7 @@ using Ha.Agent.Addresses.Routing;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
+using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Routing;
@@ -29,11 +30,17 @@ internal static class BgpCommand
         }
 
         var routes = routing.Addresses.Select(address => (Address: address, State: StateOf(reading, address))).ToList();
+        var withoutBfd = reading.FindWithoutBfd();
         Console.Out.Write(new StringBuilder()
-            .AppendTable(["NEIGHBOR", "AS", $"SESSION IN {reading.Daemon.Name}"], routing.Neighbors.Select(neighbor =>
-                (string[])[neighbor.Address, $"{neighbor.As}", reading.Sessions is null ? "unknown"
-                    : reading.SessionWith(neighbor.Address)?.State ?? "not configured"]))
+            .AppendTable(["NEIGHBOR", "AS", $"SESSION IN {reading.Daemon.Name}", "BFD"],
+                routing.Neighbors.Select(neighbor => RowOf(reading, neighbor, withoutBfd)))
             .AppendTable(["ADDRESS", "ROUTE"], routes.Select(static one => (string[])[one.Address, one.State.Text])));
+        if (withoutBfd.Count > 0)
+        {
+            Console.Out.WriteLine($"\n{RoutingMessages.BfdDown(cluster.Node, withoutBfd, routing.HoldTime).Text}; "
+                + $"{RoutingMessages.RemedyEnableBfd(cluster.Node).Text}.");
+        }
+
         if (routes.TrueForAll(static route => route.State.IsGood)) return ExitCode.Done;
         if (Advice(reading, cluster.Node) is { } advice) Console.Out.WriteLine($"\n{advice}");
         return ExitCode.Failed;
@@ -50,6 +57,14 @@ internal static class BgpCommand
             : $"{reading.Daemon.Name} has its own configuration, which the cluster does not change. Add this to {where}"
                 + $":\n\n    {Lines(reading, node).ReplaceLineEndings("\n    ")}\n";
     }
+
+    private static string[] RowOf(SessionReading reading, BgpNeighbor neighbor, List<string> withoutBfd) =>
+    [
+        neighbor.Address, $"{neighbor.As}",
+        reading.Sessions is null ? "unknown" : reading.SessionWith(neighbor.Address)?.State ?? "not configured",
+        !reading.Routing.UsesBfd(neighbor) ? "off"
+            : withoutBfd.Concat(reading.Missing).Contains(neighbor.Address) ? "down" : "up",
+    ];
 
     private static string Lines(SessionReading reading, string node)
     {

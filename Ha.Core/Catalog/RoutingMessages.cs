@@ -21,6 +21,14 @@ public static class RoutingMessages
     public static Message BgpSessionsDown(string node, IReadOnlyList<string> neighbors) =>
         Message.Of($"{node} has no BGP session with {neighbors:or}");
 
+    public static Message BfdDown(string node, IReadOnlyList<string> neighbors, TimeSpan holdTime) =>
+        Message.Of($"{node} has no BFD session with {neighbors:or}, so its route would outlast a failure by up to "
+            + $"{holdTime}");
+
+    public static Message RemedyEnableBfd(string node) =>
+        Message.Of($"enable BFD on both sides, and allow UDP port 3784. With BIRD, set net.ipv4.ip_local_port_range on "
+            + $"{node} to '49152 65535' and restart BIRD. If the router has no BFD, set bgp.bfd to false");
+
     public static Message BirdNotConfigured(string node, string detail) =>
         Message.Of($"BIRD on {node} does not use the current BGP settings: {detail:text}");
 

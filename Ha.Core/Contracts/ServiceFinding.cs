@@ -9,7 +9,7 @@ namespace Ha.Core.Contracts;
 /// <c>certificateOrder</c>, <c>managedCertificateExpiry</c>, <c>acmeClientMissing</c>, <c>realServersDown</c>,
 /// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c>,
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
-/// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
+/// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c> or <c>cloudAddressContested</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
@@ -87,6 +87,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>A node lacks some of its BGP sessions.</summary>
     public const string BgpSessionDown = "bgpSessionDown";
+
+    /// <summary>A BGP session is established, but its BFD session is not.</summary>
+    public const string BfdDown = "bfdDown";
 
     /// <summary>BIRD's generated file cannot be written, or BIRD rejects its configuration.</summary>
     public const string BirdNotConfigured = "birdNotConfigured";

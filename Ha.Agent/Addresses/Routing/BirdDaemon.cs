@@ -32,6 +32,11 @@ internal sealed class BirdDaemon(string socket = "/run/bird/bird.ctl") : IRoutin
         Run($"show route {NodeRouting.PrefixOf(address)} export '{session.Name}'")
             .Contains($"\n{RouteLine}", StringComparison.Ordinal);
 
+    // The columns are the address, the interface and the state.
+    public bool IsBfdUp(BgpSession session) => Run("show bfd sessions").Split('\n').Any(line =>
+        line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [var neighbor, _, "Up", ..]
+        && neighbor.Split('-')[^1] == session.Neighbor);
+
     /// <summary>Makes BIRD read its files. Sessions whose settings are unchanged continue.</summary>
     /// <returns>Why BIRD keeps its previous configuration; null if it does not.</returns>
     public string? Reload() => Run("configure").TrimEnd().Split('\n')[^1] is ['8' or '9', ..] error

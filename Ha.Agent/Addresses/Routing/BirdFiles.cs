@@ -6,7 +6,7 @@ namespace Ha.Agent.Addresses.Routing;
 
 /// <summary>
 /// BIRD's files on this host. The agent owns one generated file. It replaces <c>bird.conf</c> only while that is still
-/// Debian's example.
+/// the package's example.
 /// </summary>
 internal sealed class BirdFiles(string root = "")
 {
@@ -40,10 +40,15 @@ internal sealed class BirdFiles(string root = "")
         var text = BirdText.Generated(routing);
         var isChanged = Read(generated) != text;
         if (isChanged) Write(generated, text);
-        if (routing is null || Main != Read(root + "/usr/share/bird2/bird.conf")) return isChanged && IsIncluded;
+        if (routing is null || !IsExample()) return isChanged && IsIncluded;
         Write(main, BirdText.Main(RouterId(routing, node)));
         return true;
     }
+
+    // Debian's packages keep a copy of the example, and the RPM does not.
+    private bool IsExample() =>
+        ((string[])["bird2", "bird3"]).Select(package => Read($"{root}/usr/share/{package}/bird.conf"))
+            .OfType<string>().ToList() is [_, ..] copies ? copies.Contains(Main) : BirdText.IsExample(Main);
 
     private static string? Read(string? path) => File.Exists(path) ? File.ReadAllText(path) : null;
 

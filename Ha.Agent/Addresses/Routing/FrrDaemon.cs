@@ -30,9 +30,14 @@ internal sealed class FrrDaemon(string socket = "/run/frr/bgpd.vty") : IRoutingD
         ];
     }
 
+    // With add-path, each path has its own list.
     public bool Announces(BgpSession session, string address) =>
-        Run($"show bgp {NodeRouting.FamilyOf(address)} unicast {NodeRouting.PrefixOf(address)} json")
-            ?["advertisedTo"]?[session.Name] is not null;
+        Run($"show bgp {NodeRouting.FamilyOf(address)} unicast {NodeRouting.PrefixOf(address)} json") is { } route
+        && (route["paths"] as JsonArray ?? []).Prepend(route)
+            .Any(part => part?["advertisedTo"]?[session.Name] is not null);
+
+    public bool IsBfdUp(BgpSession session) =>
+        $"{Run($"show bgp neighbors {session.Name} json")?[session.Name]?["peerBfdInfo"]?["status"]}" == "Up";
 
     // Without a BGP instance the output is a plain sentence.
     private JsonObject? Run(string command)

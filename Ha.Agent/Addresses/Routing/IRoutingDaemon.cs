@@ -13,4 +13,7 @@ internal interface IRoutingDaemon
 
     /// <summary>Whether the daemon exports the host route of an address to a neighbor.</summary>
     bool Announces(BgpSession session, string address);
+
+    /// <summary>Whether BFD watches a neighbor. BGP is established without it too.</summary>
+    bool IsBfdUp(BgpSession session);
 }

@@ -137,6 +137,13 @@ internal sealed class RouteWatch : IDisposable
             }
         }
 
+        if (reading.FindWithoutBfd() is [_, ..] unwatched)
+        {
+            yield return new(view.Node, view.Node, ServiceFinding.BfdDown,
+                RoutingMessages.BfdDown(view.Node, unwatched, reading.Routing.HoldTime).Text,
+                RoutingMessages.RemedyEnableBfd(view.Node).Text);
+        }
+
         // A node without any session is reported as waiting.
         if (reading.Missing is [_, ..] missing && missing.Count < reading.Routing.Neighbors.Length)
         {

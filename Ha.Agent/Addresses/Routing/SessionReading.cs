@@ -51,6 +51,20 @@ internal sealed record SessionReading(IRoutingDaemon Daemon, NodeRouting Routing
         }
     }
 
+    /// <summary>The neighbors whose established session should have BFD, but has not.</summary>
+    public List<string> FindWithoutBfd()
+    {
+        try
+        {
+            return [.. Routing.Neighbors.Where(Routing.UsesBfd).Select(static neighbor => neighbor.Address)
+                .Where(address => SessionWith(address) is { IsEstablished: true } found && !Daemon.IsBfdUp(found))];
+        }
+        catch (IOException error) when (Shortage.Of(error) is null)
+        {
+            return [];
+        }
+    }
+
     private IEnumerable<BgpSession> EstablishedFor(string address) => Routing.NeighborsFor(address)
         .Select(neighbor => SessionWith(neighbor.Address)).OfType<BgpSession>()
         .Where(static session => session.IsEstablished);

@@ -13,6 +13,12 @@ public static class BirdText
     public static bool IsIncludedBy(string main) =>
         main.Split('\n').Any(static line => line.TrimStart().StartsWith(Include, StringComparison.Ordinal));
 
+    /// <summary>Whether a file has only the statements of BIRD's example, which exchange no route.</summary>
+    public static bool IsExample(string main) =>
+        string.Concat(main.Split('\n').SelectMany(static line => line.Split('#')[0]).Where(static c => c > ' '))
+        == "logsyslogall;protocoldevice{}protocoldirect{disabled;ipv4;ipv6;}protocolkernel{ipv4{exportall;};}"
+            + "protocolkernel{ipv6{exportall;};}protocolstatic{ipv4;}";
+
     public static string Main(string routerId) => $$"""
         {{MainMark}} You may edit it; keep the last line.
         log syslog all;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Ha.Agent.Addresses.Routing;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
@@ -89,6 +90,46 @@ public sealed class RoutingDaemonTests : IDisposable
         Assert.NotNull(bird.Reload());
     }
 
+    [Theory]
+    [InlineData("bird3", "", true)]
+    [InlineData("none", "", true)]
+    [InlineData("none", "router id 10.0.0.1;", false)]
+    public void ExampleOfBird3OrTheRpm_IsReplacedUnlessEdited(string copy, string edit, bool isReplaced)
+    {
+        Directory.Move($"{root}/usr/share/bird2", $"{root}/usr/share/{copy}");
+        File.AppendAllText(Main, edit);
+
+        Assert.Equal(isReplaced, new BirdFiles(root).Update(Routing("2001:db8::1"), "s1"));
+    }
+
+    [Fact]
+    public void FrrsLines_ImportNothingAndSetTheBfdInterval_AndBfdAndAddPathAreRead()
+    {
+        using var lab = new Laboratory(new Dictionary<string, string>());
+        var (birdHost, frrHost) = (lab.Client, lab.Gateway);
+        var (bird, frr) = (new BirdDaemon($"{root}/bird.ctl"), new FrrDaemon($"{root}/bgpd.vty"));
+        var bgp = Routing("").Bgp with { Bfd = true, BfdInterval = TimeSpan.FromMilliseconds(700) };
+        var toFrr = Routing(frrHost.Address) with { Bgp = bgp };
+        var toBird = Routing(birdHost.Address) with { Bgp = bgp };
+        birdHost.Run("nft", "table ip t { chain c { type filter hook input priority 0; udp dport 3784 drop; }; }");
+        foreach (var host in (LabHost[])[birdHost, frrHost]) host.Run("ip", "addr", "add", Address, "dev", "lo");
+        File.WriteAllText(Main, "router id 10.0.0.1; protocol device {} protocol bfd {}\n"
+            + BirdText.Generated(toFrr).Replace("import", "add paths rx; import", StringComparison.Ordinal));
+        using var birdProcess = birdHost.StartServer("bird", "bird", "-f", "-c", Main, "-s", $"{root}/bird.ctl");
+        using var frrProcess = StartFrr(frrHost, FrrText.Advice(toBird, "10.0.0.2", existing: [])
+            + $"\nrouter bgp {bgp.LocalAs}\n neighbor {birdHost.Address} addpath-tx-all-paths");
+        SessionReading[] Both() => [SessionReading.Of(bird, toFrr), SessionReading.Of(frr, toBird)];
+        JsonNode Show(string what) =>
+            JsonNode.Parse(Command.Run(["vtysh", "--vty_socket", root, "-c", $"show {what} json"]))!;
+
+        Await(() => Both().All(static one => one.FindObstacle(Address) is null && one.FindWithoutBfd().Count == 1));
+        birdHost.Run("nft", "delete table ip t");
+        Await(() => Both().All(static one => one.FindObstacle(Address) is null && one.FindWithoutBfd().Count == 0));
+
+        Assert.Equal(700, (int)Show("bfd peers")[0]!["transmit-interval"]!);
+        Assert.NotNull(Assert.Single(Show($"bgp ipv4 unicast {Address}/32")["paths"]!.AsArray())!["advertisedTo"]);
+    }
+
     public void Dispose() => Directory.Delete(root, recursive: true);
 
     private static NodeRouting Routing(string neighbor)
@@ -107,7 +148,7 @@ public sealed class RoutingDaemonTests : IDisposable
         File.WriteAllText($"{root}/frr.conf", configuration + "\n");
         return host.StartServer("frr", "unshare", "--mount", "sh", "-ec", $"""
             mount -t tmpfs none /run; mount -t tmpfs none /var/tmp; mkdir -m 777 /run/frr
-            for name in zebra bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null --vty_socket {root}; done
+            for name in zebra bfdd bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null --vty_socket {root}; done
             vtysh --vty_socket {root} -f {root}/frr.conf
             """);
     }
