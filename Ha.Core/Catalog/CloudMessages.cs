@@ -36,6 +36,17 @@ public static class CloudMessages
     public static Message RemedyCheckCloudApi(string node) =>
         Message.Of($"check the credentials and the provider's status; 'ha-agent cloud' on {node} tests them");
 
+    public static Message RemedyReachEc2(string node) =>
+        Message.Of($"run 'ha-agent cloud' on {node}. Without the Elastic IP it may have no public address, and then "
+            + $"needs a VPC endpoint for EC2");
+
+    public static Message CloudPublicAddressReleased(string address) =>
+        Message.Of($"AWS releases a node's public address when it gets {address}, which ends SSH sessions to that "
+            + $"address. A standby without a public address needs a VPC endpoint for EC2, or it cannot take over");
+
+    public static WaitCondition WaitForCloudApi(string address) =>
+        new(WaitKind.Service, address, Message.Of($"the provider's API to accept its calls for {address}"));
+
     public static Message RemedyReclaimCloudAddress(string peer) =>
         Message.Of($"if {peer} is off, assign the address in the provider's console. A witness makes that automatic");
 }

@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
@@ -77,6 +78,31 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    public void FailbackAndStandbyDuringAnApiOutage_LeaveTheAddressWhereClientsArrive()
+    {
+        using var api = CloudNetwork.StartHetzner(pair);
+        S1.Shell("echo interval=3 >>/root/cloud.conf");
+        Follow("Set up a pair");
+        pair.AwaitHealthy(S1);
+        pair.Edit("""{ "options": { "failback": true } }""");
+        S1.Host.Die();
+        pair.AwaitServedBy(S2);
+        pair.Await(() => Snapshot(S2) is { Transition: null });
+        api.IsDownFor = static _ => true;
+        using var clients = new ConnectionAttempts(pair.Lab, Address);
+
+        pair.Boot(S1);
+        pair.Await(() => Snapshot(S2) is { Transition: null } cluster
+            && cluster.Groups[^1] is { ActiveOn: ["s2"] } group && group.Resources[^1].Nodes[0].WaitsFor is not null);
+
+        Assert.Equal(1, S2.Try("ha-agent", "standby", "--wait").ExitCode);
+        Assert.Empty(clients.Finish());
+        api.IsDownFor = static _ => false;
+        S2.Run("ha-agent", "cleanup");
+        pair.AwaitHealthy(S1);
+    }
+
+    [Fact]
     public void WithAWitness_APartitionMovesNothing_AndAFailedNodesAddressMovesOnce()
     {
         using var api = CloudNetwork.StartHetzner(pair);
@@ -126,7 +152,8 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
         using var moto = new Moto(pair.Lab.Gateway, Moto.ManualPolicy);
         CloudNetwork.WriteSettings(pair, "AWS", $"endpoint={moto.Url}\nmetadata_endpoint={moto.Url}\n"
             + $"instance.s1={moto.Instance(0)}\ninstance.s2={moto.Instance(1)}\n");
-        Follow("Set up a pair");
+        Assert.Contains(CloudMessages.CloudPublicAddressReleased(Address).Text,
+            pair.Follow(CloudNetwork.Manual, "Set up a pair"), StringComparison.Ordinal);
         AwaitHolder("s1");
         pair.Await(() => S1.Try("ha-agent", "switchover").ExitCode == 0);
         AwaitHolder("s2");

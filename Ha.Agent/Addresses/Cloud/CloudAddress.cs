@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Model;
 using Ha.Core.Monitoring.Health;
 
@@ -29,12 +30,16 @@ internal sealed class CloudAddress : IDisposable
     private int course;
     private bool isClosed;
     private volatile bool isRoutedHere;
+    private volatile bool runsOnPeer;
+    private volatile string? lastOwner;
+    private bool isWaiting;
 
     public CloudAddress(
         ResourceDefinition resource, NodeView view, CloudDriver driver, CloudMarker marker, Func<bool> hasAuthority)
     {
         (this.resource, this.view, this.driver, this.marker) = (resource, view, driver, marker);
         (this.hasAuthority, state) = (hasAuthority, NewState(marker.Read()));
+        isRoutedHere = state.Role == CloudRole.Owner;
         thread = new("cloud address", Turn, view.Warn);
         thread.Wake();
     }
@@ -57,6 +62,16 @@ internal sealed class CloudAddress : IDisposable
 
     private Message Holder => CloudMessages.CloudHolder(state.Holder ?? "", HolderNode?.Name);
 
+    /// <summary>Follows the resource's owner. Does not block.</summary>
+    /// <returns>Whether <see cref="Recheck"/> is due.</returns>
+    public bool Observe(ClusterSnapshot cluster)
+    {
+        var (owner, before) = (CloudOwnership.OwnerOf(cluster, resource.Id), runsOnPeer);
+        lastOwner = owner?.Name ?? lastOwner ?? CloudOwnership.PredecessorOf(cluster, Address)?.Name;
+        runsOnPeer = owner is { IsLocal: false };
+        return runsOnPeer != before;
+    }
+
     /// <summary>Takes the current definition, and reads the holder soon.</summary>
     public void Recheck(ResourceDefinition current)
     {
@@ -66,6 +81,7 @@ internal sealed class CloudAddress : IDisposable
             resource = current;
             if (isChanged) Change(() => state = NewState(state.Role));
             state.Recheck(LoopClocks.Monotonic);
+            ReportCondition();
         }
 
         thread.Wake();
@@ -83,10 +99,11 @@ internal sealed class CloudAddress : IDisposable
             while (!isClosed && !state.IsSettled && call.Left - Reserve is { Ticks: > 0 } left)
                 Monitor.Wait(gate, left);
             if (isClosed) return new(OperationOutcome.Cancelled, "The agent is shutting down.");
-            if (HolderNode is not { IsLocal: false, State: NodeState.Online, Mode: NodeMode.Active } peer)
+            if (view.Cluster() is not { } cluster
+                || CloudOwnership.FindFallback(cluster, resource, state, lastOwner) is not { } peer)
                 return OperationResult.Succeeded();
             var cause = error ?? CloudMessages.CloudAssignmentUnconfirmed().Text;
-            return OperationResult.Failed($"{CloudMessages.CloudStartFailed(Address, peer.Name, cause).Text}.");
+            return OperationResult.Failed($"{CloudMessages.CloudStartFailed(Address, peer, cause).Text}.");
         }
     }
 
@@ -101,7 +118,8 @@ internal sealed class CloudAddress : IDisposable
         {
             var (node, isClaiming) = (view.Node, state.Role == CloudRole.Claiming);
             var findings = new List<ServiceFinding>();
-            var remedy = CloudMessages.RemedyCheckCloudApi(node);
+            var remedy = resource.Parameters[CloudParameters.Driver] == CloudParameters.AwsElasticIp && !isRoutedHere
+                ? CloudMessages.RemedyReachEc2(node) : CloudMessages.RemedyCheckCloudApi(node);
             if (state.IsFailing)
                 Add(ServiceFinding.CloudApiFailed, CloudMessages.CloudApiFailed(node, Address, error!), remedy);
             if (!state.IsMisdirected(LoopClocks.Monotonic)) return findings;
@@ -128,7 +146,8 @@ internal sealed class CloudAddress : IDisposable
     {
         lock (gate)
         {
-            isClosed = true;
+            (isClosed, runsOnPeer) = (true, false);
+            ReportCondition();
             child?.Kill();
             Monitor.PulseAll(gate);
         }
@@ -204,5 +223,15 @@ internal sealed class CloudAddress : IDisposable
 
         if (result.Error is null) isRoutedHere = call == CloudCall.Assign || state.IsHeldHere;
         if (state.Role != role) marker.Write(state.Role);
+        ReportCondition();
+    }
+
+    // The condition prevents planned moves. It must not prevent a failover, whose start retries sooner.
+    private void ReportCondition()
+    {
+        var mustWait = runsOnPeer && state is { IsFailing: true, Role: CloudRole.Standby };
+        if (mustWait != isWaiting && view.Post(
+            new ConditionSeen(resource.Id, mustWait ? CloudMessages.WaitForCloudApi(Address) : WaitCondition.None)))
+            isWaiting = mustWait;
     }
 }

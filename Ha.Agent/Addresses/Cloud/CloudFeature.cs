@@ -57,7 +57,9 @@ internal sealed class CloudFeature : Feature, IAgentClass
         }
 
         var current = (snapshot.View?.Id, moved, snapshot.Maintenance);
-        if (current != observed) thread.Wake();
+        var isDue = current != observed;
+        foreach (var (_, address) in byAddress) isDue |= address.Observe(snapshot);
+        if (isDue) thread.Wake();
         observed = current;
     }
 

@@ -18,6 +18,18 @@ internal sealed class Ec2Api(HttpClient http, ImmutableSortedDictionary<string, 
     public (string Name, string Value) Target =>
         (instance.StartsWith("eni-", StringComparison.Ordinal) ? "NetworkInterfaceId" : "InstanceId", instance);
 
+    /// <summary>Each partition of AWS has its own domain.</summary>
+    public static string EndpointOf(string region) => $"https://ec2.{region}." + region.Split('-') switch
+    {
+        ["cn", ..] => "amazonaws.com.cn",
+        ["eusc", ..] => "amazonaws.eu",
+        ["us", "iso", ..] => "c2s.ic.gov",
+        ["us", "isob", ..] => "sc2s.sgov.gov",
+        ["eu", "isoe", ..] => "cloud.adc-e.uk",
+        ["us", "isof", ..] => "csp.hci.ic.gov",
+        _ => "amazonaws.com",
+    };
+
     public static string Text(XElement? parent, string name) => Children(parent, name).FirstOrDefault()?.Value ?? "";
 
     public static IEnumerable<XElement> Items(XElement? parent, string set) =>
@@ -29,7 +41,7 @@ internal sealed class Ec2Api(HttpClient http, ImmutableSortedDictionary<string, 
 
     public async Task<XElement> CallAsync(string action, params (string Name, string Value)[] parameters)
     {
-        var url = new Uri(settings.GetValueOrDefault(CloudParameters.Endpoint, $"https://ec2.{region}.amazonaws.com"));
+        var url = new Uri(settings.GetValueOrDefault(CloudParameters.Endpoint, EndpointOf(region)));
         var body = $"Action={action}&Version=2016-11-15"
             + string.Concat(parameters.Select(static one => $"&{one.Name}={Uri.EscapeDataString(one.Value)}"));
         using var request = new HttpRequestMessage(HttpMethod.Post, url)

@@ -20,8 +20,10 @@ internal sealed class HetznerFloatingIp(HttpClient http, ImmutableSortedDictiona
 
     public async Task<string> ReadAsync(bool verify)
     {
-        var (path, holder) = await FindAsync();
+        var (path, holder, isBlocked) = await FindAsync();
         if (!verify) return holder;
+        if (isBlocked)
+            throw new ProviderException($"Hetzner has blocked {address}; ask its support to unblock the address");
         await SendAsync(HttpMethod.Get, $"servers/{server}");
         try
         {
@@ -38,7 +40,7 @@ internal sealed class HetznerFloatingIp(HttpClient http, ImmutableSortedDictiona
 
     public async Task AssignAsync()
     {
-        var (path, holder) = await RetryAsync(FindAsync);
+        var (path, holder, _) = await RetryAsync(FindAsync);
         if (holder == $"{server}") return;
         try
         {
@@ -67,13 +69,17 @@ internal sealed class HetznerFloatingIp(HttpClient http, ImmutableSortedDictiona
         }
     }
 
-    private async Task<(string Path, string Holder)> FindAsync()
+    private async Task<(string Path, string Holder, bool IsBlocked)> FindAsync()
     {
         for (var page = 1; page <= MaxPages; page++)
         {
             var list = await SendAsync(HttpMethod.Get, $"floating_ips?per_page=50&page={page}");
             if ((list["floating_ips"] as JsonArray)?.FirstOrDefault(Contains) is { } found)
-                return ($"floating_ips/{(long?)found["id"]}", $"{(long?)found["server"]}");
+            {
+                return ($"floating_ips/{(long?)found["id"]}", $"{(long?)found["server"]}",
+                    (bool?)found["blocked"] == true);
+            }
+
             if (list["meta"]?["pagination"]?["next_page"] is null) break;
         }
 

@@ -1,6 +1,7 @@
 using Ha.Agent.Addresses.Providers;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Model;
@@ -39,5 +40,8 @@ internal static class CloudSetup
         if (CloudCommand.Verify(active, nodes[0]).Select(static one => one.Result.Error).OfType<string>()
             .FirstOrDefault() is { } error)
             throw new SetupException($"nothing was changed, because the test of the provider's API failed: {error}");
+        if (first.Parameters[CloudParameters.Driver] != CloudParameters.AwsElasticIp) return;
+        Console.Out.WriteLine(
+            $"Warning: {CloudMessages.CloudPublicAddressReleased(first.Parameters[CloudParameters.Address]).Text}.");
     }
 }

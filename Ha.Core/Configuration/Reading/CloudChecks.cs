@@ -5,7 +5,7 @@ using static Ha.Core.Primitives.FileFindings;
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>Checks the resources of type <c>builtin:cloud-ip</c>.</summary>
-internal sealed class CloudChecks(ConfigurationDocument document, DocumentNames names)
+internal sealed class CloudChecks(ConfigurationDocument document, DocumentNames names, bool heldBefore)
 {
     /// <summary>Each has a thread, and a share of the provider's rate limit.</summary>
     private const int MaxAddresses = 16;
@@ -23,6 +23,7 @@ internal sealed class CloudChecks(ConfigurationDocument document, DocumentNames 
 
     private readonly DocumentFindings findings = names.Findings;
     private readonly HashSet<string> addresses = new(StringComparer.Ordinal);
+    private readonly HashSet<string> elasticIpTargets = new(StringComparer.Ordinal);
 
     public void Run()
     {
@@ -64,6 +65,7 @@ internal sealed class CloudChecks(ConfigurationDocument document, DocumentNames 
         }
 
         CheckInstances(at, values);
+        if (driver == AwsElasticIp) CheckDisplacement(at, [.. instances.Select(name => values[name])]);
         if (!values.TryGetValue(Address, out var address)) return;
         if (!addresses.Add(address))
             findings.Error(Pointer.To(at, Address), $"{Quote(address)} is a cloud address already", "remove one");
@@ -119,6 +121,18 @@ internal sealed class CloudChecks(ConfigurationDocument document, DocumentNames 
             findings.Warning(at, $"node {node} has no ID at the provider, so it cannot take the address",
                 $"add `\"{InstancePrefix}{node}\"`");
         }
+    }
+
+    // A stored configuration must still open.
+    private void CheckDisplacement(string at, List<string> targets)
+    {
+        const string Advice = "give each Elastic IP its own network interface (`eni-…`) on every node, or use only one";
+        var shared = targets.Find(elasticIpTargets.Contains);
+        elasticIpTargets.UnionWith(targets);
+        if (shared is null) return;
+        var problem = $"two Elastic IPs would displace each other on {Quote(shared)}";
+        if (heldBefore) findings.Warning(at, problem, Advice);
+        else findings.Error(at, problem, Advice);
     }
 
     // The services of a translated address listen on all addresses of the node.

@@ -74,7 +74,7 @@ public static class ConfigurationReader
         new VirtualServerChecks(document, names).Run();
         new RoleChecks(document, names).Run();
         new BgpChecks(document, names).Run();
-        new CloudChecks(document, names).Run();
+        new CloudChecks(document, names, facts.HeldBefore).Run();
         CheckConflicts(document, findings);
     }
 

@@ -42,6 +42,18 @@ public sealed class AwsDriverTests : IDisposable
         }
     }
 
+    [Fact]
+    public void Verification_FailsOnANodeWhoseOwnElasticIpWouldBeDisplaced()
+    {
+        using var moto = new Moto(lab.Gateway, Moto.ManualPolicy);
+        Run(moto, "assign", $"driver=aws-eip\naddress={Moto.OtherAddress}\n{moto.Key}", moto.Instance(0));
+        var settings = $"driver=aws-eip\naddress={RoutedPair.Address}\n{moto.Key}verify=true\n";
+
+        Assert.Contains(
+            Moto.OtherAddress, Run(moto, "read", settings, moto.Instance(0)).Error, StringComparison.Ordinal);
+        Assert.Equal(0, Run(moto, "read", settings, moto.Instance(1)).ExitCode);
+    }
+
     public void Dispose() => lab.Dispose();
 
     private void AssertMoves(Moto moto, string settings, Func<int, string> idOf)

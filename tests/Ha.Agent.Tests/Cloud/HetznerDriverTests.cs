@@ -44,6 +44,15 @@ public sealed class HetznerDriverTests : IDisposable
         Assert.Equal(1, (await RunAsync("assign")).Code);
     }
 
+    [Fact]
+    public async Task BlockedAddress_FailsTheVerification_ButStillFollowsItsOwner()
+    {
+        api.IsBlocked = true;
+
+        Assert.Equal(1, (await RunAsync("read", "verify=true")).Code);
+        Assert.Equal(0, (await RunAsync("assign")).Code);
+    }
+
     [Theory]
     [InlineData("", 0)]
     [InlineData("token=" + FakeHetzner.ReadOnlyToken, 1)]
@@ -101,6 +110,7 @@ public sealed class HetznerDriverTests : IDisposable
             null => (bool?)schema["nullable"] == true,
             JsonObject => type == "object",
             JsonArray => type == "array",
+            JsonValue flag when flag.TryGetValue(out bool _) => type == "boolean",
             _ when value.GetValueKind() == System.Text.Json.JsonValueKind.Number => type is "integer" or "number",
             _ => type == "string" && schema["enum"]?.AsArray().Any(one => JsonNode.DeepEquals(one, value)) != false,
         }, $"{value?.GetPath()} does not match {schema.GetPath()}");

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Primitives;
 
@@ -56,6 +57,23 @@ public sealed class CloudDocumentTests
     [InlineData(Script + " nat=true", true)]
     public void AddressIsTranslated_IfTheProviderUsesNat(string settings, bool isTranslated) => Assert.Equal(
         isTranslated, new ServiceTopology(Documents.Good(With(settings))).TranslatedAddresses.Contains("203.0.113.10"));
+
+    [Theory]
+    [InlineData("", false, FindingSeverity.Error)]
+    [InlineData("", true, FindingSeverity.Warning)]
+    [InlineData(" instance.s1=eni-1 instance.s2=eni-2", false, null)]
+    public void SecondElasticIp_NeedsItsOwnInterfaces(string targets, bool isStored, FindingSeverity? severity)
+    {
+        var document = JsonNode.Parse(With(ElasticIp))!;
+        var second = JsonNode.Parse(With($"{ElasticIp} address=203.0.113.11{targets}"))!["resources"]![0]!.DeepClone();
+        second["id"] = "second";
+        document["resources"]!.AsArray().Add(second);
+
+        var reading = ConfigurationReader.Read(
+            System.Text.Encoding.UTF8.GetBytes($"{document}"), Documents.Facts with { HeldBefore = isStored });
+
+        Assert.Equal(severity, reading.Findings.SingleOrDefault()?.Severity);
+    }
 
     private static string With(string settings)
     {

@@ -51,6 +51,8 @@ internal sealed class FakeHetzner : IDisposable
 
     public bool FailsActions { get; set; }
 
+    public bool IsBlocked { get; set; }
+
     /// <summary>Called when the provider's network follows a new holder.</summary>
     public Action<long?> Routed { get; set; } = static _ => { };
 
@@ -155,8 +157,11 @@ internal sealed class FakeHetzner : IDisposable
             _ => Error(404, "not_found"),
         };
 
-    private JsonObject FloatingIp(int id) =>
-        new() { ["id"] = id, ["ip"] = id == Id ? address : $"198.51.100.{id}", ["server"] = id == Id ? Holder : 1 };
+    private JsonObject FloatingIp(int id) => new()
+    {
+        ["id"] = id, ["ip"] = id == Id ? address : $"198.51.100.{id}", ["server"] = id == Id ? Holder : 1,
+        ["blocked"] = IsBlocked,
+    };
 
     private JsonObject Page(int page) => new()
     {

@@ -5,12 +5,12 @@ using Ha.Lab.Hosts;
 namespace Ha.Lab.Routed;
 
 /// <summary>
-/// moto, an independent implementation of AWS's APIs, on a host of the lab. It has two instances, an Elastic IP, two
+/// moto, an independent implementation of AWS's APIs, on a host of the lab. It has two instances, two Elastic IPs, two
 /// route tables, and a user whose signatures it verifies.
 /// </summary>
 internal sealed class Moto : IDisposable
 {
-    public const string Region = "eu-central-1";
+    public const string Region = "eu-central-1", OtherAddress = "203.0.113.11";
 
     // moto 5.1 has a metadata service without the session tokens that new instances require.
     private const string Server = """
@@ -45,6 +45,7 @@ internal sealed class Moto : IDisposable
                 aws_secret_access_key="b") for name in ("ec2", "iam"))
             instances = ec2.run_instances(ImageId="ami-12c6146b", MinCount=2, MaxCount=2)["Instances"]
             ec2.allocate_address(Domain="vpc", Address="{{RoutedPair.Address}}")
+            ec2.allocate_address(Domain="vpc", Address="{{OtherAddress}}")
             vpc = instances[0]["VpcId"]
             iam.create_user(UserName="ha")
             iam.put_user_policy(UserName="ha", PolicyName="ha", PolicyDocument=sys.argv[1])

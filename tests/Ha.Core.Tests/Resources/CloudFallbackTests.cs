@@ -1,0 +1,44 @@
+using Ha.Core.Contracts;
+using Ha.Core.Model;
+using Ha.Core.Monitoring.Health;
+using static Ha.Core.Tests.Engine.HaproxyCluster;
+
+namespace Ha.Core.Tests.Resources;
+
+/// <summary>A start on s2, which has never been able to read the holder.</summary>
+public sealed class CloudFallbackTests
+{
+    private static readonly ResourceDefinition Cloud = new() { Id = "cloud", Class = "builtin", Type = "cloud-ip" };
+
+    private readonly CloudAssignment state = new("s2", Long, CloudRole.Claiming);
+
+    [Theory]
+    [InlineData("s1", "s1")]
+    [InlineData("s2", null)]
+    [InlineData(null, null)]
+    public void Start_FailsIfAPeerHadTheAddress(string? former, string? fallback) =>
+        Assert.Equal(fallback, CloudOwnership.FindFallback(Warm()["s2"].Snapshot, Cloud, state, former));
+
+    [Theory]
+    [InlineData(false, "s1")]
+    [InlineData(true, null)]
+    public void Start_FailsAStandbyUnlessItIsForced(bool force, string? fallback)
+    {
+        var cluster = Warm();
+        cluster["s1"].Clients = 1;
+        cluster["s1"].Ask(Ask(CommandKind.Standby) with { Node = "s1", Force = force });
+        cluster.Run(Second);
+
+        Assert.Equal(fallback, CloudOwnership.FindFallback(cluster["s2"].Snapshot, Cloud, state, "s1"));
+    }
+
+    [Fact]
+    public void Start_SucceedsInAFailover()
+    {
+        var cluster = Warm();
+        cluster["s1"].PowerOff();
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Long);
+
+        Assert.Null(CloudOwnership.FindFallback(cluster["s2"].Snapshot, Cloud, state, "s1"));
+    }
+}
