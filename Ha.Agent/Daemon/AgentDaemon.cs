@@ -7,6 +7,7 @@ using Ha.Agent.LoadBalancing;
 using Ha.Agent.LoadBalancing.Ipvs;
 using Ha.Agent.Monitoring;
 using Ha.Agent.Monitoring.Drills;
+using Ha.Agent.Monitoring.Moves;
 using Ha.Agent.Node;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
@@ -60,6 +61,7 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(new ConnectivityFeature(agent, addresses.Keeper));
         features.Add(new IncidentFeature(agent, haproxy.Instances));
         features.Add(new NodeDrills(agent, haproxy));
+        features.Add(new MoveFeature(agent.View, addresses.Keeper));
         features.Add(BackupFeature.Of(agent));
         features.Add(RespawnedPrograms.Of(agent, () => stops.Take(PosixSignal.SIGTERM)));
         var safety = features.Add(new SafetyFeature(agent, watchdog.Open));

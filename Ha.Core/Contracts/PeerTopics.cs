@@ -102,6 +102,10 @@ public static class PeerTopics
         "server-state", Agent, "ServerStateResponse", State, "0.3.0",
         "That server's health and sessions on the sender"));
 
+    public static PeerTopic MoveProbes { get; } = Declare(new(
+        "move-probes", Agent, "MoveProbe", State, "0.4.0",
+        "A request to test ports after a planned move, or its results"));
+
     public static PeerTopic HaproxyFiles { get; } = Declare(new(
         "haproxy-files", Api, "FilesMessage", Secret, "0.1.0",
         "A request for HAProxy's files, or the compressed files"));

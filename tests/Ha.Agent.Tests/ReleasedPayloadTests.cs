@@ -6,6 +6,7 @@ using Ha.Agent.Administration.Validation;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Monitoring.Incidents;
+using Ha.Agent.Monitoring.Moves;
 using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Node.Journal;
 using Ha.Core.Configuration.Reading;
@@ -39,6 +40,7 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.AlertSenders] = HaJson.Default.ImmutableArrayAlertSender,
             [PeerTopics.ServerStateRequest] = HaJson.Default.ServerStateRequest,
             [PeerTopics.ServerStateResponse] = HaJson.Default.ServerStateResponse,
+            [PeerTopics.MoveProbes] = MoveJson.Default.MoveProbe,
         };
 
     [Fact]

@@ -1,6 +1,8 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Lab;
+using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Ha.Lab.Routed;
@@ -32,6 +34,39 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
 
         S2.Host.Die();
         pair.AwaitServedBy(S1);
+    }
+
+    [Fact]
+    public void SwitchoverToARouteThatTheRouterRejects_FailsAndIsUndone()
+    {
+        using var router = BgpRouter.Start(pair.Lab, pair.Lab.Gateway, "bird",
+            Recipe.Block(BgpRouter.Manual, "Configure the router", "bird")
+                .Replace("import where", "import where from != 10.2.0.2 &&", StringComparison.Ordinal));
+        SetUp();
+        pair.Await(() => Snapshot(S1)?.ClientLooks is [{ Problem: null }]);
+
+        Assert.Equal(1, S1.Try("ha-agent", "switchover").ExitCode);
+
+        Assert.Contains(
+            MoveMessages.MoveSuspectsRouter("s2").Text, Snapshot(S1)!.Operations[0].Detail, StringComparison.Ordinal);
+        pair.AwaitHealthy(S1);
+    }
+
+    [Fact]
+    public void Shutdown_SwitchesOverBeforeTheRoutingDaemonStops()
+    {
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        SetUp();
+        // One transaction stops both, as in a reboot.
+        S1.Shell("printf '[Unit]\\nConflicts=bird.service ha-agent.service\\n' >/run/systemd/system/down.target");
+
+        AssertNoneRefused(() =>
+        {
+            S1.Run("systemctl", "start", "down.target");
+            pair.Await(() => S1.Try("systemctl", "is-active", "bird", "ha-agent").Output == "inactive\ninactive\n");
+        }, Address);
+
+        pair.AwaitServedBy(S2);
     }
 
     [Theory]

@@ -10,7 +10,6 @@ internal sealed class ResetWitness : IDisposable
 {
     public const int MaxConnections = 8;
 
-    private const ushort AllProtocols = 0x0300; // ETH_P_ALL in network order
     private const int SeenBytes = 96;
     private const int MaxPackets = 256;
     private const int SixHeaderBytes = 40;
@@ -26,14 +25,7 @@ internal sealed class ResetWitness : IDisposable
     public ResetWitness(IEnumerable<ClientConnection> connections)
     {
         this.connections = [.. connections.Take(MaxConnections)];
-        // Datagram mode strips link headers. With protocol 0 nothing arrives before the filter is attached.
-        descriptor = Libc.Socket(Libc.Packet, Libc.Datagram | Libc.NonBlocking | Libc.SocketCloseOnExec, 0);
-        if (descriptor < 0) return;
-        Span<byte> everything = stackalloc byte[20];
-        everything.Clear();
-        MemoryMarshal.Write(everything, (ushort)Libc.Packet);
-        MemoryMarshal.Write(everything[2..], AllProtocols);
-        if (SocketFilter.Attach(descriptor, Filter()) == Errno.None) _ = Libc.Bind(descriptor, everything);
+        descriptor = SocketFilter.OpenCapture(Filter());
     }
 
     /// <summary>Whether clients have answered, and none was reset.</summary>
@@ -54,13 +46,7 @@ internal sealed class ResetWitness : IDisposable
     private ulong[] Filter()
     {
         var ports = connections.Select(static connection => connection.ClientPort).Distinct().ToArray();
-        var program = new List<ulong>
-        {
-            // Load the offset of the ports into X. The first nibble is the IP version.
-            SocketFilter.Instruction(0x30, 0, 0, 0), SocketFilter.Instruction(0x54, 0, 0, 0xF0),
-            SocketFilter.Instruction(0x15, 2, 0, 0x60), SocketFilter.Instruction(0xB1, 0, 0, 0),
-            SocketFilter.Instruction(0x05, 0, 0, 1), SocketFilter.Instruction(0x01, 0, 0, SixHeaderBytes),
-        };
+        var program = new List<ulong>(SocketFilter.LoadTransportOffset);
         for (var which = 0u; which < 2; which++)
         {
             program.Add(SocketFilter.Instruction(0x48, 0, 0, which * 2));

@@ -29,6 +29,8 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// <summary>The newest first.</summary>
     public List<CommandSnapshot> All { get; } = [];
 
+    public MoveTrials Trials => field ??= new(step, nodes, events, running, intents, cluster, switchovers);
+
     /// <summary>A command is about to change the intents.</summary>
     public void NoteStart(string id, Command command)
     {
@@ -48,7 +50,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public void Evaluate(ImmutableArray<GroupPlacement> placements)
     {
         // A command that is rolled back ends when its groups run again.
-        if (switchovers.RollBackAfter(placements)) return;
+        if (switchovers.RollBackAfter(placements) || Trials.Advance()) return;
         foreach (var operation in Running())
         {
             if (CommandOf(operation) is { } command && (switchovers.FindFailure(operation.Id, command, placements)
@@ -80,6 +82,8 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             End(operation.Id, CommandState.Failed, CommandResultMessages.CommandResultCoordinatorChanged());
         }
     }
+
+    public void Note(MoveVerified verified) => Trials.End(verified);
 
     public void NoteSteps(ImmutableArray<TransitionAction> actions) => UpdateSteps(actions, (steps, action) =>
         steps.Any(step => step.Title == action.Title && step.State == StepState.Running)
@@ -179,9 +183,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             : CommandResultMessages.CommandResultPartlyApplied($"{running.Active.Version}", rejections);
     }
 
-    // Omits commands that await something else: fence devices, a Heartbeat peer, or the end of a drain.
+    // Omits commands that await something else: fence devices, a test, a Heartbeat peer, or the end of a drain.
     private List<CommandSnapshot> Running() => [.. All.Where(command =>
-        command.State == CommandState.Running && !manual.IsInProgress(command.Id)
+        command.State == CommandState.Running && !manual.IsInProgress(command.Id) && !Trials.IsPending(command.Id)
         && sharing.Agreement?.IsInProgress(command.Id) != true
         && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
             && !switchovers.IsRolledBack(command.Id)))];

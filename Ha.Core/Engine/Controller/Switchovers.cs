@@ -21,6 +21,8 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
     /// <summary>Records what runs before a command changes the intents.</summary>
     public void Begin(string id, Command command)
     {
+        // It stops nothing, but the failback that it causes can fail.
+        if (command is Command.Online) begun[id] = new Switchover(command, intents.Current, []);
         if (!IsSwitchover(command)) return;
         begun[id] = new Switchover(command, intents.Current, [.. running.Active.Groups
             .Where(group => command is Command.Standby standby
@@ -36,6 +38,15 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
 
     public bool IsRolledBack(string id) => begun.GetValueOrDefault(id)?.Failure is not null;
 
+    /// <summary>Records that a command has failed although its groups run.</summary>
+    /// <returns>The intents without the command.</returns>
+    public ClusterIntents Fail(string id, string group, Message cause)
+    {
+        if (!begun.TryGetValue(id, out var switchover)) return intents.Current;
+        switchover.Failure = (group, cause);
+        return FailedIntents.RollBack(switchover.Command, intents.Current, switchover.Before, running.Active.Groups);
+    }
+
     /// <summary>Rolls back the commands that would leave a group without a node in this plan.</summary>
     /// <returns>True if the intents have changed, so that the plan is void.</returns>
     public bool RollBackBefore(ImmutableArray<GroupPlacement> plan) => begun.Count > 0 && RollBack(plan,
@@ -49,7 +60,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
     /// <summary>Why a command has failed as a switchover; null if it was not rolled back and stopped nothing.</summary>
     public Message? FindFailure(string id, Command command, ImmutableArray<GroupPlacement> placements)
     {
-        if (!IsSwitchover(command)) return null;
+        if (!IsSwitchover(command) && !IsRolledBack(id)) return null;
         var known = begun.GetValueOrDefault(id);
         var down = placements.FirstOrDefault(placement => !placement.Blocked
             && (known?.Ran.Contains(placement.Group) ?? placement.NextTryOn is not null)

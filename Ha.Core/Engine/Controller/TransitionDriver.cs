@@ -69,6 +69,7 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
     {
         var (graph, cause) = (decided.Graph, step.Plans.Cause);
         RememberRootCause();
+        commands.Trials.Begin(placements, rootCause, commands.All);
         var move = MoveClassifier.Classify(running.Active, state, graph, rootCause);
         var message = TransitionMessages.TransitionStarted(
             move, PlanSummary.Of(running.Active, placements, decided, cause), cause.Description);

@@ -1,0 +1,108 @@
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Core.Monitoring.Health;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Monitoring.Moves;
+
+/// <summary>Verifies planned moves: the coordinator polls both sides until it has enough evidence.</summary>
+internal sealed class MoveFeature : Feature
+{
+    private const int MaxInbox = 256;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100), Idle = TimeSpan.FromHours(1);
+
+    private readonly NodeView view;
+    private readonly MoveResponder responder;
+    private readonly OnDemandThread thread;
+    private readonly ReachedPorts reached = new();
+    private readonly ConcurrentDictionary<string, (VerifyMove Move, MoveEvidence Evidence)> moves = new();
+    private readonly ConcurrentQueue<SideMessageReceived> inbox = new();
+    private MonotonicTime pollAt;
+
+    public MoveFeature(NodeView view, VirtualIpKeeper keeper) =>
+        (this.view, responder, thread) = (view, new(view, keeper), new("moves", Turn, view.Warn));
+
+    public override void Register(FeatureRoutes routes)
+    {
+        routes.OnEffect<VerifyMove>(Begin);
+        routes.OnMessage(PeerTopics.MoveProbes, Receive);
+    }
+
+    public override void Observe(ClusterSnapshot snapshot) => reached.Observe(snapshot, LoopClocks.Monotonic);
+
+    public override void Dispose() => thread.Dispose();
+
+    private void Begin(VerifyMove move)
+    {
+        var configuration = view.Configuration();
+        if (reached.Before(move, configuration) is not [_, ..] ports)
+        {
+            view.Post(new MoveVerified(move.Number, unreachable: null));
+            return;
+        }
+
+        var slowest = ports.Select(port => configuration.Find(port.Resource)!.AddressKind)
+            .MaxBy(MoveEvidence.ConvergenceOf);
+        moves[$"{Guid.NewGuid():N}"] = (move, new(ports, slowest, LoopClocks.Monotonic));
+        thread.Wake();
+    }
+
+    private void Receive(SideMessageReceived message)
+    {
+        if (inbox.Count < MaxInbox) inbox.Enqueue(message);
+        thread.Wake();
+    }
+
+    private TimeSpan Turn()
+    {
+        var requests = ReadInbox();
+        var now = LoopClocks.Monotonic;
+        foreach (var (id, (move, evidence)) in moves)
+        {
+            if (evidence.HasEnded(now))
+            {
+                if (view.Post(new MoveVerified(move.Number, evidence.Unreachable))) moves.TryRemove(id, out _);
+            }
+            else if (now >= pollAt)
+            {
+                foreach (var node in (string[])[move.To, move.From]) Send(node, new(id, move.To, evidence.Ports));
+            }
+        }
+
+        if (now >= pollAt) pollAt = now + Interval;
+        // Requests accumulate while a connection times out.
+        foreach (var (node, request) in requests.DistinctBy(static one => one.Request.Id))
+        {
+            if (responder.Test(request) is { } results) Send(node, request with { Ports = [], Results = results });
+        }
+
+        return moves.IsEmpty ? Idle : Interval;
+    }
+
+    // Records the responses, and returns the requests.
+    private List<(string Node, MoveProbe Request)> ReadInbox()
+    {
+        var requests = new List<(string, MoveProbe)>();
+        for (var left = inbox.Count; left > 0 && inbox.TryDequeue(out var message); left--)
+        {
+            if (MoveProbe.Parse(message.Text) is not { } probe) continue;
+            if (probe.Results is not { } results) requests.Add((message.Peer, probe));
+            else if (!moves.TryGetValue(probe.Id, out var known)) continue;
+            else if (message.Peer == known.Move.To) known.Evidence.NoteOwner(results, LoopClocks.Monotonic);
+            else known.Evidence.NoteFormerOwner(results, LoopClocks.Monotonic);
+        }
+
+        return requests;
+    }
+
+    private void Send(string node, MoveProbe probe)
+    {
+        var text = JsonSerializer.Serialize(probe, MoveJson.Default.MoveProbe);
+        if (node == view.Node) Receive(new(node, PeerTopics.MoveProbes.Name, text));
+        else view.Post(new SendSideMessage(node, PeerTopics.MoveProbes, text));
+    }
+}

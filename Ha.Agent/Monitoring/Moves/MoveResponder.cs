@@ -1,0 +1,43 @@
+using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Node.Loop;
+using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
+
+namespace Ha.Agent.Monitoring.Moves;
+
+/// <summary>Tests this node's side of a move for the coordinator. Belongs to one thread.</summary>
+internal sealed class MoveResponder(NodeView view, VirtualIpKeeper keeper)
+{
+    private const int MaxMoves = 4;
+
+    private readonly OrderedDictionary<string, NewOwnerProbe> arrivals = new(StringComparer.Ordinal);
+
+    /// <summary>Null if this node does not know one of the virtual IPs.</summary>
+    public ImmutableArray<PortEvidence>? Test(MoveProbe request)
+    {
+        var ports = new List<IPEndPoint>();
+        foreach (var port in request.Ports)
+        {
+            if (view.Configuration().Find(port.Resource)?.Vip is not { } vip) return null;
+            ports.Add(new(IPAddress.Parse(vip.Address), port.Port));
+        }
+
+        if (request.Owner != view.Node)
+            return TestFromHere(ports, [.. request.Ports.Select(static port => port.Resource)]);
+        if (arrivals.TryAdd(request.Id, new()) && arrivals.Count > MaxMoves) arrivals.RemoveAt(0);
+        return arrivals[request.Id].Run(ports);
+    }
+
+    private ImmutableArray<PortEvidence> TestFromHere(List<IPEndPoint> ports, HashSet<string> resources)
+    {
+        var isUnannounced =
+            keeper.Managed.Any(vip => resources.Contains(vip.Resource) && vip.Left is { IsTaken: false });
+        var results = FormerOwnerProbe.Run(ports, mayReachItself: (view.Cluster()?.Groups ?? [])
+            .SelectMany(static group => group.Resources).Where(resource => resources.Contains(resource.Id))
+            .SelectMany(static resource => resource.Nodes)
+            .Any(on => on.Node == view.Node && on is not { State: ResourceState.Stopped, Drain: null }));
+        // A draining node sends to the new owner's MAC address, which clients cannot do if the switch drops its ARP.
+        return !isUnannounced ? results
+            : [.. results.Select(static result => result == PortEvidence.Reached ? PortEvidence.None : result)];
+    }
+}

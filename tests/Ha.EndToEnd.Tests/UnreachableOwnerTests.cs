@@ -1,0 +1,57 @@
+using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
+using Ha.Lab.Probing;
+using Xunit.Abstractions;
+
+namespace Ha.EndToEnd.Tests;
+
+public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterScenario(output)
+{
+    [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void MoveBehindAFirewall_IsUndoneWithoutCuttingAConnection_UnlessOnlyThePeerIsBlocked()
+    {
+        Begin();
+        using var clients = new ConnectedClients(Cluster.Lab, 5);
+        FilterOnS2("drop");
+
+        AssertEndsOn(S1, exitCode: 1, S1.Cli("standby", "--wait"));
+        FilterOnS2($"ip saddr {S1.Node.Address} drop");
+        AssertEndsOn(S2, exitCode: 0, S2.Cli("takeover", "--wait"));
+
+        Assert.Equal(0, clients.Cut);
+    }
+
+    [Fact]
+    public void WithoutNewClients_TheFormerOwnersProbeDecides()
+    {
+        Begin();
+        FilterOnS2("reject");
+        AssertEndsOn(S1, exitCode: 1, S2.Cli("takeover", "--wait"));
+
+        using var clients = new ConnectedClients(Cluster.Lab, 5);
+        FilterOnS2($"ip saddr != {S1.Node.Address} drop");
+        var moved = S2.Cli("takeover", "--wait");
+
+        Assert.Equal(0, moved.ExitCode);
+        var command = S2.Snapshot!.Operations[0];
+        Assert.InRange(command.FinishedAt!.Value - command.RequestedAt, TimeSpan.Zero, TimeSpan.FromSeconds(15));
+    }
+
+    private void Begin()
+    {
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
+        WaitUntil(() => S2.Node.Processes("haproxy").Count > 0 && Cluster.Nodes.All(static node =>
+            node.Snapshot is { Transition: null, ClientLooks: [{ Problem: null }] }), "s2 does not reach the service");
+    }
+
+    private void FilterOnS2(string rule) => S2.Node.Run("nft", "add table ip test; flush table ip test; table ip test "
+        + $"{{ chain c {{ type filter hook input priority 0; ip daddr {Laboratory.VirtualAddress} {rule}; }}; }}");
+
+    private void AssertEndsOn(HaNode owner, int exitCode, Lab.CommandResult result)
+    {
+        Print(result.Output + result.Error);
+        Assert.Equal(exitCode, result.ExitCode);
+        Probe.WaitUntilServedBy(owner.Node, Soon);
+    }
+}
