@@ -26,7 +26,8 @@ internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> 
         if (now >= nextScan) Scan(now);
         var packet = new WitnessPacket(datagram);
         if (datagram.Length != WitnessPacket.Length || clusters.GetValueOrDefault(packet.Cluster) is not { } cluster
-            || !packet.IsSignedWith(cluster.SigningKey) || !cluster.Admits(now)) return Ignore(now);
+            || !packet.IsSignedWith(cluster.SigningKey)
+            || !cluster.Budget.Admits(packet.Nonce, packet.Revision == cluster.Revision, now)) return Ignore(now);
         if (cluster.Code is { } code)
         {
             if (packet.Verb == WitnessVerb.Activate) Activate(code, cluster.Credential, packet.Value.ToArray());
@@ -87,8 +88,7 @@ internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> 
 
     private sealed class ServedCluster(WitnessCredential credential, byte[] signingKey)
     {
-        private MonotonicTime windowEnd;
-        private int requests;
+        public RequestBudget Budget { get; } = new();
 
         public WitnessCredential Credential => credential;
 
@@ -101,11 +101,5 @@ internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> 
         public Guid Revision { get; set; } = Guid.NewGuid();
 
         public byte[] Value { get; set; } = [];
-
-        public bool Admits(MonotonicTime now)
-        {
-            if (now >= windowEnd) (windowEnd, requests) = (now + Second, 0);
-            return ++requests <= MaxPerSecond;
-        }
     }
 }

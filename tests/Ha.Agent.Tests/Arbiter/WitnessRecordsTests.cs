@@ -72,6 +72,20 @@ public sealed class WitnessRecordsTests : IDisposable
         Assert.Equal([1], Read(busy)!.Value.Value);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2000)]
+    public void ReplayedRequests_DoNotStarveRenewals(int captured)
+    {
+        var key = Join();
+        var revision = Read(key)!.Value.Revision;
+        var old = Enumerable.Range(0, captured).Select(_ => Request(key, WitnessVerb.Read, Guid.Empty, [])).ToList();
+        for (var sent = 0; sent < 2000; sent++) Send(old[sent % captured], key);
+
+        Assert.Equal([1], Send(Request(key, WitnessVerb.Write, revision, [1]), key)!.Value.Value);
+        Assert.Equal(captured == 1, Read(key) is not null);
+    }
+
     [Fact]
     public void CodeWithoutItsKey_GivesNoAccess_AndIsDeletedOnceTheKeyHasArrived()
     {
