@@ -27,7 +27,7 @@ internal static class FencingVerbs
                 }, Limit(line));
             }, generation, Reason, Wait, WaitTimeout, lost);
         var alone = Operation("start-alone",
-            "Start resources without waiting for nodes not seen since boot", CommandKind.StartAlone,
+            "Serve without absent nodes, quorum or the witness, until they return", CommandKind.StartAlone,
             static (command, _) => command);
         alone.Validators.Add(static result =>
         {

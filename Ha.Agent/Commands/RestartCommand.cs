@@ -3,7 +3,9 @@ using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Commands;
 
@@ -23,7 +25,8 @@ internal static class RestartCommand
     public static bool IsPossible => HostServices.IsActive(Unit);
 
     /// <summary>Waits until the agent has rejoined, because only then may the next node restart.</summary>
-    public static int Run(AgentPaths paths)
+    /// <param name="isGuarded">Whether to refuse a restart that would stop the service.</param>
+    public static int Run(AgentPaths paths, bool isGuarded = false)
     {
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
         if (reading.Configuration is not { } configuration)
@@ -57,6 +60,11 @@ internal static class RestartCommand
             }
 
             var unnoticed = configuration.HaCf.Deadtime >= Reload.MinDeadtime;
+            if (isGuarded && Standstill.AfterRestart(before, unnoticed) is { } problem)
+            {
+                Console.Error.WriteLine($"not restarted: {StandstillMessages.StandstillCanBeForced(problem).Text}");
+                return ExitCode.Refused;
+            }
             // A killed agent hands nothing over, and systemd restarts it at once.
             if (unnoticed) Kill(paths);
             else HostServices.Control("restart", Unit);

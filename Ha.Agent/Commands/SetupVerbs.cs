@@ -83,9 +83,10 @@ internal static class SetupVerbs
             (paths, line) => BgpCommand.Run(paths, line.GetValue(lines)), lines);
         yield return Verb("cloud", "Test this node's cloud credentials, and show where the provider sends each address",
             static (paths, _) => CloudCommand.Run(paths));
+        var anyway = Flag("--force", "Proceed even if the service stops for lack of quorum or the witness");
         yield return Verb("restart", "Restart the agent with the installed version and ha.cf; resources keep running",
-            static (paths, _) => RestartCommand.Run(paths));
+            (paths, line) => RestartCommand.Run(paths, isGuarded: !line.GetValue(anyway)), anyway);
         yield return Verb("reload", "Reload ha.cf, authkeys and haresources; same as restart",
-            static (paths, _) => RestartCommand.Run(paths));
+            (paths, line) => RestartCommand.Run(paths, isGuarded: !line.GetValue(anyway)), anyway);
     }
 }

@@ -5,6 +5,7 @@ using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Node.Media;
+using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Engine;
@@ -32,6 +33,7 @@ internal sealed class HeartbeatFeature : Feature
         {
             Configuration = agent.Configuration, History = agent.Store.Current, Intents = intents, Warnings = warnings,
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
+            HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory),
             CanDrain = PacketFilter.Lack is null,
             Hardware = HostHardware.Read(agent.Routes),
         };

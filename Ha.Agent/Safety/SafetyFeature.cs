@@ -15,6 +15,7 @@ internal sealed class SafetyFeature : Feature
 {
     private readonly AgentReports reports;
     private readonly ArbiterCalls arbiter;
+    private readonly CessionFile cession;
     private readonly Watchdog? watchdog;
 
     /// <param name="watchdog">Opened with the settings of the initial configuration.</param>
@@ -25,6 +26,7 @@ internal sealed class SafetyFeature : Feature
         Fences = new(
             agent.Node, agent.Paths.ConfigDirectory, agent.Groups, agent.Inputs.TryPost, watchdog?.Defect?.Text);
         arbiter = new(Identity, ArbiterProgram.Own, agent.Inputs.TryPost);
+        cession = new(agent.Paths.StateDirectory, agent.Inputs.TryPost, text => reports.Log(LogLevel.Warning, text));
         Fences.Configure(agent.Configuration.Safety);
         arbiter.Configure(agent.Configuration.Safety);
         if (watchdog is null) return;
@@ -41,6 +43,7 @@ internal sealed class SafetyFeature : Feature
     {
         routes.OnEffect<FenceNode>(Fences.Run);
         routes.OnEffect<QueryArbiter>(arbiter.Submit);
+        routes.OnEffect<StoreCession>(cession.Store);
         routes.OnBlockingRequest(ControlMethod.Power, call => call.Request.Node is { } node
             ? call.Reply with { Power = Fences.QueryStatus(node) } : call.Fail("method power needs the field node"));
     }

@@ -24,4 +24,7 @@ public static class ArbiterMessages
         Message.Of($"check that ha-witness is running at {address}, and that no firewall blocks this UDP port");
 
     public static Message RemedyCheckEtcd() => Message.Of($"check etcd; 'ha-agent status --verbose' shows the error");
+
+    public static Message ArbiterGrantInherited(string node, string peer) =>
+        Message.Of($"Node {node} serves without the arbiter: {peer} has left, and stays passive until it rejoins.");
 }

@@ -24,6 +24,12 @@ public static class AuthorityMessages
     public static Message AuthorityYieldsToGrantHolder(string node, string peer) =>
         Message.Of($"Node {node} stays passive and does not fence: {peer} holds the arbiter's grant.");
 
+    public static Message AuthorityReleasesCededGrant(string node, string peer) =>
+        Message.Of($"Node {node} releases its resources and cedes the arbiter's grant to {peer}.");
+
+    public static Message AuthorityPassiveAfterCession(string node, string peer) =>
+        Message.Of($"Node {node} stays passive: it has ceded the arbiter's grant to {peer}.");
+
     public static Message AuthorityKeepsAndFences(string node, string peer) =>
         Message.Of($"Node {node} keeps its resources and fences unreachable node {peer}.");
 
@@ -87,6 +93,14 @@ public static class AuthorityMessages
         Message.Of($"the node has not seen its peer since boot (waitForAll)");
 
     public static Message AuthorityPeerHoldsGrant() => Message.Of($"the peer holds the arbiter's grant");
+
+    public static Message AuthorityNoGrant() =>
+        Message.Of($"the only member gets no grant from the witness or arbiter, and may not serve without its peer");
+
+    public static Message AuthorityGrantCeded() => Message.Of($"the node has ceded the arbiter's grant to its peer");
+
+    public static Message AuthorityAwaitsOwner(string peer) =>
+        Message.Of($"contact has just returned, and {peer}, which served last, may be about to rejoin");
 
     public static Message AuthorityNoPingNode() => Message.Of($"the node reaches neither its peer nor a ping node");
 

@@ -60,13 +60,13 @@ public static class GuaranteeMessages
         Message.Of($"A partition without quorum stops its resources, or its watchdogs reset it within {stop:exact}. "
             + $"The majority recovers them after {delay:exact}.");
 
-    public static Message GuaranteeStopUnenforced() =>
+    public static Message GuaranteeStopUnenforced(bool hasFencing) =>
         Message.Of($"A partition without quorum stops its resources, but no watchdog enforces that. The majority "
-            + $"recovers them only after fencing.");
+            + $"recovers them {Recovery(hasFencing)}.");
 
-    public static Message GuaranteeFreeze() =>
+    public static Message GuaranteeFreeze(bool hasFencing) =>
         Message.Of($"A partition without quorum keeps its resources and starts no others. The majority recovers them "
-            + $"only after fencing.");
+            + $"{Recovery(hasFencing)}.");
 
     public static Message GuaranteeIgnore() =>
         Message.Of($"A partition without quorum continues. Without fencing, every partition serves.");
@@ -75,9 +75,9 @@ public static class GuaranteeMessages
         Message.Of($"Watchdogs reset a partition without quorum within {stop:exact}. The majority recovers its "
             + $"resources after {delay:exact}.");
 
-    public static Message GuaranteeSelfFenceWithoutWatchdog() =>
+    public static Message GuaranteeSelfFenceWithoutWatchdog(bool hasFencing) =>
         Message.Of($"A partition without quorum stops its resources, because it has no watchdogs to reset it. The "
-            + $"majority recovers them only after fencing.");
+            + $"majority recovers them {Recovery(hasFencing)}.");
 
     public static Message GuaranteeWithStalls(Message guarantee, Message effect) => Message.Of($"{guarantee} {effect}");
 
@@ -158,6 +158,12 @@ public static class GuaranteeMessages
 
     public static Message GuaranteeLimitManualRecovery(IReadOnlyList<string> nodes) =>
         Message.Of($"failover from {nodes:or} before an operator confirms that the node is off");
+
+    public static Message GuaranteeLimitUnfencedMinority() =>
+        Message.Of($"a single owner until the partition without quorum has stopped its resources");
+
+    private static string Recovery(bool hasFencing) =>
+        hasFencing ? "only after fencing" : "after the deadtime, without fencing";
 
     private static string Grant(bool hasArbiter) =>
         hasArbiter ? " An unreachable node that holds the arbiter's grant is not fenced." : "";

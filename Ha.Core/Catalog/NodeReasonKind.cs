@@ -50,6 +50,9 @@ public enum NodeReasonKind
     /// <summary>After a split-brain: the node had the most client traffic.</summary>
     ServedClients,
 
+    /// <summary>The node has lost the group only with its authority, and still has its connections.</summary>
+    ServedLast,
+
     /// <summary>After a split-brain: the node had kept its connectivity.</summary>
     StayedConnected,
 

@@ -28,6 +28,7 @@ public static class NodeReasonMessages
             NodeReasonKind.TakenOverEarly => Message.Of($"did not respond, so {subject} took over early"),
             NodeReasonKind.Pinned => Message.Of($"was selected by an operator"),
             NodeReasonKind.ServedClients => Message.Of($"served the clients during the partition"),
+            NodeReasonKind.ServedLast => Message.Of($"served the clients before the interruption"),
             NodeReasonKind.StayedConnected => Message.Of($"stayed connected during the partition"),
             NodeReasonKind.RanLongest => Message.Of($"has run it longest"),
             NodeReasonKind.LocationBans => Message.Of($"is banned by constraint {subject}"),

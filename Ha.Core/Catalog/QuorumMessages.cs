@@ -16,6 +16,9 @@ public static class QuorumMessages
 
     public static Message QuorumMajority(int votes, int expected) => Message.Of($"{votes} of {expected} votes");
 
+    public static Message QuorumOverridden(int votes, int expected) =>
+        Message.Of($"{votes} of {expected} votes, which an operator has accepted with start-alone");
+
     public static Message QuorumTie(int votes, int expected, int needed, IReadOnlyList<string> missing) =>
         Message.Of($"{votes} of {expected} votes is a tie ({needed} needed; missing: {missing})");
 
@@ -26,7 +29,7 @@ public static class QuorumMessages
         Message.Of($"Node {node} starts without {peer}, which it has not seen since boot but which is confirmed off.");
 
     public static Message QuorumStartsAlone(string node, IReadOnlyList<string> missing, string actor, string? reason) =>
-        Message.Of($"Node {node} starts without {missing:and}, not seen since boot. Requested by "
+        Message.Of($"Node {node} starts without {missing:and}. Requested by "
             + $"{actor}{InParentheses(reason)}.");
 
     private static string InParentheses(string? text) => string.IsNullOrEmpty(text) ? "" : $" ({text})";

@@ -50,7 +50,8 @@ public sealed record ActiveConfiguration
     /// Whether a node without authority must stop the resource. Without a virtual IP, a cloned HAProxy gets no client,
     /// and stopping it would only cut its connections. A watchdog resets a node that runs anything without authority.
     /// </summary>
-    public bool NeedsAuthority(ResourceDefinition resource) => Protection != ProtectionMode.Arbiter
+    public bool NeedsAuthority(ResourceDefinition resource) =>
+        Protection is not (ProtectionMode.Arbiter or ProtectionMode.Quorum)
         || Safety.Watchdog is not null || Model.Options.FencingEnabled
         || !resource.IsHaproxy || GroupOf(resource.Id) is not { IsClone: true };
 

@@ -52,6 +52,13 @@ public sealed record NodeSituation
     /// <summary>The groups for whose services another member has newer managed files; null if none.</summary>
     public ImmutableArray<string>? OutdatedGroups { get; init; }
 
+    /// <summary>The virtual IPs that it has lost with its authority, and no node has run since; null if none.</summary>
+    public ImmutableArray<string>? ReleasedAddresses { get; init; }
+
+    /// <summary>Whether it needs the arbiter's grant to serve without its peer, and cannot get it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CannotGetGrant { get; init; }
+
     /// <summary>How long ago that report was made, ms.</summary>
     public long ReportAgeMs { get; init; }
 }

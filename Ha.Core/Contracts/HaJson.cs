@@ -21,6 +21,7 @@ namespace Ha.Core.Contracts;
         typeof(CamelCaseEnumConverter<FenceOutcome>), typeof(CamelCaseEnumConverter<Contracts.FencePhase>),
         typeof(CamelCaseEnumConverter<Contracts.FenceReason>), typeof(CamelCaseEnumConverter<PingState>),
         typeof(CamelCaseEnumConverter<NodeLoss>), typeof(CamelCaseEnumConverter<VerdictLevel>),
+        typeof(CamelCaseEnumConverter<AuthorityObstacle>),
         typeof(CamelCaseEnumConverter<VerdictAction>), typeof(CamelCaseEnumConverter<Contracts.ServiceEffect>),
         typeof(CamelCaseEnumConverter<Contracts.NodePresence>),
         typeof(CamelCaseEnumConverter<Right>), typeof(CamelCaseEnumConverter<DeliveryState>),

@@ -79,6 +79,9 @@ public sealed record OperatorCommand
     /// </summary>
     public bool Force { get; init; }
 
+    /// <summary>True if no shutdown follows a standby, so that the cluster may depend on the node's vote.</summary>
+    public bool? StaysMember { get; init; }
+
     /// <summary>The name of the user or token. Never empty.</summary>
     public required string Actor { get; init; }
 
@@ -131,7 +134,7 @@ public enum CommandKind
     /// </summary>
     Fence = 10,
 
-    /// <summary>Lets the receiving node start without the peers that it has not seen since boot.</summary>
+    /// <summary>Lets the receiving node serve without its absent peers, quorum or the arbiter.</summary>
     StartAlone = 11,
 }
 
@@ -224,6 +227,6 @@ public enum RejectionCode
     /// <summary>No trusted fence device can power off the node from here.</summary>
     CannotBeFenced = 17,
 
-    /// <summary>The configuration omits groups that are running. Can be forced.</summary>
+    /// <summary>The configuration omits running groups, or the service needs a node's vote. Can be forced.</summary>
     ServiceWouldStop = 18,
 }

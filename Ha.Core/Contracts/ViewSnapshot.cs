@@ -13,4 +13,7 @@ public sealed record ViewSnapshot(string Id, string Coordinator, ImmutableArray<
     /// <summary>The reachable nodes whose software has no managed files. Known only inside the agent.</summary>
     [JsonIgnore]
     public ImmutableArray<string> WithoutManagedFiles { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>How split-brain protection restricts the members; null if it does not, or from an older node.</summary>
+    public AuthoritySnapshot? Authority { get; init; }
 }

@@ -112,6 +112,9 @@ public sealed class QueryArbiter : ClusterEffect
     /// <summary>True acquires or renews the grant; false releases it.</summary>
     public required bool Want { get; init; }
 
+    /// <summary>A holder whose uplink is lost offers the grant, and a node whose uplink works claims it.</summary>
+    public Uplink Uplink { get; init; }
+
     /// <summary>After this time the result is Unknown.</summary>
     public required TimeSpan Timeout { get; init; }
 }

@@ -120,6 +120,9 @@ public sealed class ArbiterResponded : ClusterInput
     /// <summary>Null if the grant is free or its holder is unknown.</summary>
     public string? Holder { get; init; }
 
+    /// <summary>Whether the peer has claimed the grant that this node offers.</summary>
+    public bool IsClaimed { get; init; }
+
     /// <summary>Why the arbiter did not respond, in one line; null if it did.</summary>
     public string? Problem { get; init; }
 }

@@ -42,6 +42,9 @@ public sealed record EngineOptions
     /// <summary>Whether an earlier run of the agent has seen all nodes since boot.</summary>
     public bool SeenFullView { get; init; }
 
+    /// <summary>The last value of <see cref="StoreCession"/>, also of an earlier boot.</summary>
+    public bool HasCededGrant { get; init; }
+
     /// <summary>
     /// Whether <see cref="Driver.RenewAuthority"/> feeds a watchdog. If not, configurations that rely on one are
     /// rejected.

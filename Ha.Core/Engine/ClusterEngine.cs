@@ -142,6 +142,7 @@ public sealed class ClusterEngine
 
     private void BeginView(ViewChange change)
     {
+        fencing.BeginView();
         controller.BeginView(change);
         configuration.BeginView();
     }
@@ -205,7 +206,8 @@ public sealed class ClusterEngine
                 if (fencing.EvaluateStall(membership.Stalls.End()) is { } loss) controller.Release(loss);
                 membership.SendHeartbeat();
                 break;
-            case FenceCompleted or FenceDevicesSeen or ArbiterResponded or PingCompleted or ClientTrafficSeen:
+            case FenceCompleted or FenceDevicesSeen or ArbiterResponded or PingCompleted or ClientTrafficSeen
+                or GatewayChanged or CessionStored:
                 fencing.Handle(input);
                 break;
             case OperatorCommanded commanded:
@@ -252,7 +254,7 @@ public sealed class ClusterEngine
         }
         else if (type.SequenceEqual(MessageTypes.ShutdownDone))
         {
-            if (membership.ReceiveLeave(peer)) fencing.NoteDeparture();
+            if (membership.ReceiveLeave(peer)) fencing.NoteLeave(peer, message);
         }
         else if (type.SequenceEqual(ClusterMessageTypes.View))
         {

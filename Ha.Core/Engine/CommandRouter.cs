@@ -48,7 +48,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         switch (typed)
         {
             case Command.StartAlone alone:
-                fencing.Quorum.StartAlone(alone);
+                fencing.StartAlone(alone);
                 commands.End(id, CommandState.Succeeded, $"{command.Node} is no longer waiting for its peers");
                 break;
             case Command.ConfirmOff confirmation:
@@ -128,7 +128,8 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         };
         if (commands.All.FirstOrDefault(operation => operation.Command?.Id == command.Id) is { } known)
             return new CommandAnswer(known.Id, null);
-        if ((Refuse(command) ?? configuration.Submissions.Refuse(command, proposed)) is { } rejection)
+        if ((Refuse(command) ?? fencing.RefuseStandby(command) ?? configuration.Submissions.Refuse(command, proposed))
+            is { } rejection)
         {
             refusals.Report(command, rejection);
             return new CommandAnswer(null, rejection);
@@ -168,7 +169,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         {
             Command.ConfirmOff confirmation => fencing.Manual.Refuse(confirmation),
             Command.Fence fence => fencing.Manual.Refuse(fence),
-            Command.StartAlone alone => fencing.Quorum.Refuse(alone),
+            Command.StartAlone alone => fencing.Refuse(alone),
             _ => controller.Placement.Refuse(command),
         };
     }

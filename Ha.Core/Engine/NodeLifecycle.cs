@@ -94,7 +94,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         if (controller.IsInTransition && departure.Phase != DeparturePhase.OutOfTime) return;
         // The driver ends that soon on a node that is being stopped.
         if (local.AnyDrain && departure.Phase == DeparturePhase.HandingOver) return;
-        Leave();
+        if (local.AnyActive || fencing.PrepareLeave()) Leave();
     }
 
     // A Heartbeat peer never fails back if this node restarts during its takeover, so the agent exits only afterwards.
@@ -145,6 +145,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     {
         sender.Begin(MessageTypes.ShutdownDone);
         sender.Encoder.Add(FieldNames.Status, "dead"u8);
+        if (fencing.CedesGrant) sender.Encoder.AddDecimal(ClusterFields.CedesGrant, 1);
         sender.Send();
         leaveSequence = sender.LastSequence;
     }

@@ -45,7 +45,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
     public void YieldToDuplicate()
     {
         if (transport.Identity.TakeRejection() is { } why && local.AnyToRelease && !local.Releasing)
-            controller.Release(why);
+            controller.Release(why, everything: true);
     }
 
     /// <summary>In an asymmetric partition only the receiving side knows of both owners, so it steps down.</summary>
@@ -103,8 +103,11 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
     private void LoseView(Peer peer)
     {
         var paused = membership.Stalls.HasJustEnded;
+        // A standby that was cut off has a view of its own, but starts nothing. One that follows a third node may.
+        var isReplaced = (fencing.AuthorityCanExpire && peer.Report is { } report && HasReplacedUs(report))
+            || (!nodes.IsPair && fencing.Quorum.LossStopsResources && peer.AnnouncedView.Proposer != peer.Index);
         LeaveView();
-        if (!paused && !fencing.AuthorityCanExpire)
+        if (!paused && !isReplaced)
         {
             transport.Events.Emit(EventKind.AuthorityLost, EventSeverity.Warning, nodes.LocalName,
                 MembershipMessages.MembershipLost(nodes.LocalName, peer.Name));

@@ -49,6 +49,9 @@ public sealed class Quorum
 
     public bool HaveQuorum { get; private set; }
 
+    /// <summary>Whether the view acts with too few votes.</summary>
+    public bool IsOverridden { get; private set; }
+
     /// <summary><c>Never</c> while there is quorum, and before it is first gained.</summary>
     public MonotonicTime LostAt { get; private set; } = MonotonicTime.Never;
 
@@ -77,6 +80,16 @@ public sealed class Quorum
         return Reevaluate(now);
     }
 
+    public int VotesOf(int node) => votes[node];
+
+    /// <returns>True when <see cref="HaveQuorum"/> or <see cref="Why"/> changed.</returns>
+    public bool Override(bool isOverridden, MonotonicTime now)
+    {
+        if (isOverridden == IsOverridden) return false;
+        IsOverridden = isOverridden;
+        return Reevaluate(now);
+    }
+
     private bool Reevaluate(MonotonicTime now)
     {
         var had = (HaveQuorum, tally);
@@ -96,11 +109,12 @@ public sealed class Quorum
             members |= 1UL << member.Node;
         }
 
-        HaveQuorum = view is not null && Present >= Needed && SeenFullView;
+        HaveQuorum = view is not null && (Present >= Needed || IsOverridden) && SeenFullView;
         var isMajority = HaveQuorum && !(IsPair && Present < Expected);
         tally = view is null ? default : new(SeenFullView, Present, isMajority ? 0 : members);
         Why = view is null ? QuorumMessages.QuorumNoMembership()
             : !SeenFullView ? QuorumMessages.QuorumWaitsForAll(Missing())
+            : HaveQuorum && Present < Needed ? QuorumMessages.QuorumOverridden(Present, Expected)
             : isMajority ? QuorumMessages.QuorumMajority(Present, Expected)
             : HaveQuorum ? QuorumMessages.QuorumOneOfTwo(Missing())
             : 2 * Present == Expected ? QuorumMessages.QuorumTie(Present, Expected, Needed, Missing())

@@ -64,6 +64,17 @@ internal sealed record NodeReport
     /// <summary>Why the arbiter does not respond; null if it does or there is none.</summary>
     public string? ArbiterProblem { get; init; }
 
+    /// <summary>Whether the node cedes the arbiter's grant when it leaves, and accepts a ceded one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SupportsCession { get; init; }
+
+    /// <summary>Whether an operator has let this node and its members serve without quorum.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool OverridesQuorum { get; init; }
+
+    /// <summary>As <see cref="NodeSituation.ReleasedAddresses"/>.</summary>
+    public ImmutableArray<string>? ReleasedAddresses { get; init; }
+
     /// <summary>What on this node prevents an early takeover.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public EarlyObstacle EarlyObstacle { get; init; }

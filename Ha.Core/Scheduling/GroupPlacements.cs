@@ -1,4 +1,5 @@
 using Ha.Core.Configuration;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.History;
 using Ha.Core.Policy.Plan;
 
@@ -46,8 +47,13 @@ public static class GroupPlacements
             new(new GroupPlacement(group.Id, nodes, blocked is not null, reason.Text), reason);
     }
 
+    internal static bool LacksGrant(ActiveConfiguration configuration, ClusterState state) =>
+        configuration.Protection == ProtectionMode.Arbiter
+        && state.Nodes.Where(node => node.Presence == NodePresence.Member).ToList() is [{ CannotGetGrant: true }];
+
     private static Message WhyNotNow(ActiveConfiguration configuration, ClusterState state)
     {
+        if (LacksGrant(configuration, state)) return AuthorityMessages.AuthorityNoGrant();
         if (!state.HaveQuorum)
         {
             var members = state.Nodes.Where(node => node.Presence == NodePresence.Member).Select(node => node.Name);

@@ -15,9 +15,10 @@ internal static class ModelBuilder
     public static ClusterModel Build(ActiveConfiguration configuration, ClusterState state,
         HashSet<(string Node, string Resource)> stopped, NodeBans bans)
     {
-        var model = configuration.Model;
+        var model = state.HaveQuorum ? configuration.Model : ExemptFromQuorum(configuration);
         var pins = Pins(configuration, state).ToList();
         var loose = MovingTogether(configuration, [.. pins.Select(static pin => pin.Resource)]);
+        var former = FormerOwners.Find(configuration, state).ToList();
         return model with
         {
             Options = model.Options with
@@ -32,11 +33,12 @@ internal static class ModelBuilder
             Locations =
             [
                 .. model.Locations, .. pins, .. SplitOwners.Find(configuration, state),
-                .. bans.Constraints, .. HeldElsewhere(state),
+                .. bans.Constraints, .. HeldElsewhere(state), .. former,
             ],
             Orders = bans.Orders,
             Settled = state.Settled.Where(placement => placement.Node is not null)
-                .ToImmutableSortedDictionary(other => other.Group, other => other.Node!, StringComparer.Ordinal),
+                .ToImmutableSortedDictionary(other => other.Group, other => other.Node!, StringComparer.Ordinal)
+                .SetItems(FormerOwners.Decisive(former)),
             // A node that is powered off runs nothing.
             History = [.. state.Nodes.Where(node => node.Presence != NodePresence.Off)
                 .SelectMany(node => Histories(configuration, node, state.At, stopped, bans))],
@@ -44,6 +46,14 @@ internal static class ModelBuilder
             Now = state.At,
         };
     }
+
+    // A configured requirement comes first, and so prevails.
+    private static ClusterModel ExemptFromQuorum(ActiveConfiguration configuration) => configuration.Model with
+    {
+        Resources = [.. configuration.Model.Resources.Select(resource =>
+            configuration.GroupNamed(resource.Id)?.Resources.Any(configuration.NeedsAuthority) != false ? resource
+            : resource with { Meta = resource.Meta.Add(AttributeSet.Of(KeyValuePair.Create("requires", "nothing"))) })],
+    };
 
     private static NodeModel DescribeNode(
         ActiveConfiguration configuration, NodeSituation node, ClusterIntents intents)

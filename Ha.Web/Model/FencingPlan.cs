@@ -46,15 +46,18 @@ public sealed record FencingPlan(ClusterSnapshot Cluster, NodeSnapshot Node, str
 
     public CommandPlan? StartAlone()
     {
-        var missing = string.Join(" and ", Cluster.Nodes.Where(other => other is { IsLocal: false, Generation: 0 }
-            && !NodeStates.IsFenced(other)).Select(other => other.Name));
-        var isIdle = !Cluster.Groups.IsEmpty && Cluster.Groups.All(group => group.ActiveOn.IsEmpty);
+        var isHeld = Standstill.EndsWithStartAlone(Cluster);
+
+        // An older agent names no obstacle, and accepts the command only for peers that it has never seen.
+        var missing = string.Join(" and ", Cluster.Nodes.Where(other => !other.IsLocal && !NodeStates.IsFenced(other)
+            && (isHeld ? other.State != NodeState.Online : other.Generation == 0)).Select(other => other.Name));
+        var isIdle = isHeld || (!Cluster.Groups.IsEmpty && Cluster.Groups.All(group => group.ActiveOn.IsEmpty));
         return !Node.IsLocal || missing.Length == 0 || !isIdle ? null : new CommandPlan(
             $"Start {Node.Name} without {missing}?", $"Start {Node.Name} alone",
             [
                 $"{Node.Name} stops waiting for {missing}, and starts the resources.",
                 $"Verify first that nothing runs on {missing}. Otherwise this causes a split-brain, unless a fence "
-                    + "device or an arbiter prevents it.",
+                    + "device prevents it.",
             ],
             $"{Node.Name} does not wait for {missing} any longer.",
             (reason, _) => ClusterCommand.StartAlone(Node.Name, reason) with { Api = Api })

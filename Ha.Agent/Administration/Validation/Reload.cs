@@ -1,6 +1,8 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.Control;
 using Ha.Agent.Node.Loop;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Administration.Validation;
 
@@ -41,6 +43,7 @@ internal static class Reload
         if (ActiveMediaFile.Refusal(paths.RuntimeDirectory, configuration) is { } alone)
             return $"not reloaded; {alone}. If no other node is running, use: systemctl restart ha-agent";
         isUnnoticed = configuration.HaCf.Deadtime >= MinDeadtime;
-        return null;
+        return Standstill.AfterRestart(ControlClient.TryReadSnapshot(paths), isUnnoticed) is { } problem
+            ? $"not reloaded; {problem.Text}" : null;
     }
 }

@@ -16,7 +16,10 @@ internal sealed class Evacuation(LocalServices host, Func<OperatorCommand, bool>
         if (host.Configuration().GroupOf(resource) is not { IsClone: true } || !host.Serves(resource)
             || host.Haproxies.Find(resource) is not { } haproxy) return;
         // The expiry ends the standby if this agent fails meanwhile.
-        var standby = Command(CommandKind.Standby) with { Until = DateTimeOffset.UtcNow + DrainTimeout + StartTimeout };
+        var standby = Command(CommandKind.Standby) with
+        {
+            Until = DateTimeOffset.UtcNow + DrainTimeout + StartTimeout, StaysMember = true,
+        };
         if (!execute(standby)) return;
         Await(DrainTimeout, () => host.Cluster()?.Operations
             .FirstOrDefault(operation => operation.Command?.Id == standby.Id)?.FinishedAt is not null);

@@ -1,3 +1,4 @@
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Connectivity;
@@ -22,6 +23,10 @@ internal sealed class GatewayPings
 
     /// <summary>The last reply of a lost gateway; null if it is not lost, or this node has peers.</summary>
     public DateTimeOffset? LostSince => isLost ? repliedAt : null;
+
+    /// <summary>Unknown well before it is lost, so that a failed gateway favours neither node.</summary>
+    public Uplink UplinkAt(MonotonicTime now) => isLost ? Uplink.Lost
+        : !hasRepliedAlone || now - startedAt >= Timeout ? Uplink.Unknown : Uplink.Works;
 
     /// <summary>Ends an attempt that has timed out, and returns whether a new one begins.</summary>
     public bool Advance(MonotonicTime now, bool hasPeers)

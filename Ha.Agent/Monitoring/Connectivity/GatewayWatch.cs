@@ -2,13 +2,15 @@ using Ha.Agent.Checks;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Connectivity;
 
 /// <summary>
 /// Pings the default gateway of the virtual IPs' network. A node without peers cannot otherwise know that it is cut off
-/// from clients. The result affects only health and incidents, and a gateway that has never replied is ignored.
+/// from clients. The result affects health, incidents and the arbiter's grant. A gateway that has never
+/// replied is ignored.
 /// </summary>
 internal sealed class GatewayWatch : IDisposable
 {
@@ -26,6 +28,8 @@ internal sealed class GatewayWatch : IDisposable
     private readonly GatewayPings pings = new();
     private (Socket Socket, byte[] Request)? attempt;
     private IPAddress? gateway;
+
+    public Uplink Uplink => pings.UplinkAt(LoopClocks.Monotonic);
 
     /// <summary>Whether an address is a virtual IP. As a gateway, it falls silent when its holder fails.</summary>
     public static bool IsVirtualIp(ClusterSnapshot cluster, IPAddress address) =>

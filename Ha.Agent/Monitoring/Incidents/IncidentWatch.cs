@@ -33,6 +33,7 @@ internal sealed class IncidentWatch : IDisposable
     private volatile GatewayLoss? gatewayLoss;
     private ClusterSnapshot? observed;
     private int sendingDebt;
+    private Uplink uplink;
 
     /// <param name="file">The stored incidents. The watch disposes of it.</param>
     /// <param name="post">Hands events and messages to the engine.</param>
@@ -106,6 +107,7 @@ internal sealed class IncidentWatch : IDisposable
             publication.Renew();
         }
 
+        if (gateway.Uplink is var state && state != uplink && post(new GatewayChanged(state))) uplink = state;
         var now = DateTimeOffset.UtcNow;
         foreach (var report in tracker.Update(now)) post(report);
         var messages = unsent.Count == 0 ? outbox.Take(tracker, now) : [];

@@ -153,7 +153,7 @@ internal sealed class ArbiterCalls : IDisposable
         deadline = LoopClocks.Monotonic + limit;
         var verb = query.Want ? ArbiterVerb.Take : ArbiterVerb.GiveBack;
         // A failed send is handled as a missed reply.
-        client.Dialog.Send(new(query.Number, verb, (long)(limit.TotalMilliseconds * PartForClient)),
+        client.Dialog.Send(new(query.Number, verb, (long)(limit.TotalMilliseconds * PartForClient), query.Uplink),
             ArbiterJson.Default.ArbiterRequest);
     }
 
@@ -172,7 +172,7 @@ internal sealed class ArbiterCalls : IDisposable
         Respond(new ArbiterResponded
         {
             Number = reply.Number, Grant = reply.Grant, Epoch = reply.Epoch, Revision = reply.Revision,
-            Holder = reply.Holder, Problem = reply.Problem,
+            Holder = reply.Holder, Problem = reply.Problem, IsClaimed = reply.IsClaimed,
             Lease = reply.Grant == ArbiterGrant.Mine ? TimeSpan.FromMilliseconds(settings!.LeaseMs) : TimeSpan.Zero,
         });
     }

@@ -58,7 +58,8 @@ internal static class ArbiterClient
             for (var round = 0; round < MaxRounds; round++)
             {
                 var step = register.Decide(
-                    found, request.Verb, LoopClocks.Monotonic, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+                    found, request.Verb, LoopClocks.Monotonic, DateTimeOffset.UtcNow.ToUnixTimeSeconds(),
+                    request.Uplink);
                 if (step.Write is { } next)
                 {
                     if (grant.Replace(next, until)) return Reply(request, step.Grant, next);
@@ -89,6 +90,7 @@ internal static class ArbiterClient
         new(request.Number, granted)
         {
             Epoch = record?.Epoch ?? 0, Revision = record?.Revision ?? 0, Holder = record?.Holder,
+            IsClaimed = granted == ArbiterGrant.Mine && record?.Claimed == true,
         };
 
     private static void Compact(EtcdGrant grant, MonotonicTime until)

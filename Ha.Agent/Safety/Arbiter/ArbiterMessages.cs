@@ -1,4 +1,5 @@
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Safety.Arbiter;
 
@@ -53,7 +54,7 @@ internal enum ArbiterVerb
 }
 
 /// <param name="Number">Echoed in the reply.</param>
-internal sealed record ArbiterRequest(long Number, ArbiterVerb Verb, long WithinMs);
+internal sealed record ArbiterRequest(long Number, ArbiterVerb Verb, long WithinMs, Uplink Uplink = Uplink.Unknown);
 
 internal sealed record ArbiterReply(long Number, ArbiterGrant Grant)
 {
@@ -63,6 +64,9 @@ internal sealed record ArbiterReply(long Number, ArbiterGrant Grant)
 
     /// <summary>Null if the grant is free or its holder is unknown.</summary>
     public string? Holder { get; init; }
+
+    /// <summary>Whether the peer has claimed the grant that this node offers.</summary>
+    public bool IsClaimed { get; init; }
 
     /// <summary>Why the arbiter did not respond.</summary>
     public string? Problem { get; init; }

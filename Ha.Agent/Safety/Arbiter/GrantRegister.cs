@@ -1,9 +1,10 @@
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Safety.Arbiter;
 
-/// <summary>A cluster's record at the arbiter. Each write has a unique mark, so no two records are equal.</summary>
+/// <summary>A cluster's record at the arbiter. Each write but a claim has a new mark, so none are equal.</summary>
 internal sealed record GrantRecord
 {
     /// <summary>Increases when the arbiter has lost the record.</summary>
@@ -22,6 +23,9 @@ internal sealed record GrantRecord
     public required long LeaseMs { get; init; }
 
     public required string Mark { get; init; }
+
+    /// <summary>Null unless an isolated holder offers the grant; then whether its peer has claimed it.</summary>
+    public bool? Claimed { get; init; }
 }
 
 /// <summary>The decision derived from a record.</summary>
@@ -45,7 +49,8 @@ internal sealed class GrantRegister(ArbiterSettings settings, string generation)
 
     /// <param name="now">Taken after the record was read.</param>
     /// <param name="unixSeconds">Wall-clock time, which makes a new epoch likely to exceed earlier ones.</param>
-    public GrantStep Decide(GrantRecord? found, ArbiterVerb verb, MonotonicTime now, long unixSeconds)
+    public GrantStep Decide(
+        GrantRecord? found, ArbiterVerb verb, MonotonicTime now, long unixSeconds, Uplink uplink = Uplink.Unknown)
     {
         if (found is null || (found.Epoch, found.Revision).CompareTo(seen) < 0)
         {
@@ -62,9 +67,15 @@ internal sealed class GrantRegister(ArbiterSettings settings, string generation)
             return new(ArbiterGrant.Unknown, Next(found.Epoch, found.Revision, null, 0, now), now);
         if (verb == ArbiterVerb.Take && (isMine || now >= freeAt))
         {
-            return new(ArbiterGrant.Mine, Next(
-                found.Epoch, isMine ? found.Revision : found.Revision + 1, settings.Node, settings.LeaseMs, now), now);
+            var next = Next(
+                found.Epoch, isMine ? found.Revision : found.Revision + 1, settings.Node, settings.LeaseMs, now);
+            if (uplink == Uplink.Lost) next = next with { Claimed = isMine && found.Claimed == true };
+            return new(ArbiterGrant.Mine, next, now);
         }
+
+        // A claim keeps the mark, so it neither renews nor ends the holder's lease.
+        if (verb == ArbiterVerb.Take && uplink == Uplink.Works && found.Claimed == false)
+            return new(ArbiterGrant.Others, found with { Claimed = true }, freeAt);
 
         return new(found.Holder is not null && !isMine && now < freeAt ? ArbiterGrant.Others : ArbiterGrant.Unknown,
             null, freeAt);

@@ -49,9 +49,9 @@ internal static class FencingEndpoints
         node.MapPost("/start-alone", StartAlone).WithName("startNodeAlone")
             .WithSummary("Start a node without its peers")
             .WithDescription(
-                "Lets a node that waits for all peers start without those that it has not seen since boot. Send the " +
-                "request to that node. If a missing node is running the services, this causes split-brain unless " +
-                "fence devices or an arbiter prevent it.")
+                "Lets a node serve that waits for all peers, has no quorum, or reaches neither its peer nor the " +
+                "arbiter. Send the request to that node. If a missing node is running the services, this causes " +
+                "split-brain unless fence devices prevent it.")
             .WithMetadata(TakesIdempotencyKey.Yes).WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.WrongBelief, ProblemType.KeyReused);
     }

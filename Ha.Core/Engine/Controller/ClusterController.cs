@@ -196,18 +196,21 @@ internal sealed class ClusterController
     }
 
     /// <summary>Reports that this node may not keep its resources, and stops them.</summary>
-    public void Release(Message why)
+    /// <param name="everything">Includes the resources that need no authority.</param>
+    public void Release(Message why, bool everything = false)
     {
         var node = nodes.LocalName;
         events.Emit(EventKind.AuthorityLost, EventSeverity.Error, node, local.AnyToGiveUp
             ? ResourceMessages.ResourcesReleasing(node, why) : ResourceMessages.ResourcesNoneToRelease(node, why));
-        StopAll(ResourceMessages.ResourcesReleasingReason(node, why));
+        fencing.NoteRelease();
+        StopAll(ResourceMessages.ResourcesReleasingReason(node, why),
+            everything ? null : running.Active.NeedsAuthority);
     }
 
     /// <summary>Stops all resources on this node, and discards all pending actions.</summary>
-    public void StopAll(Message why)
+    public void StopAll(Message why, Func<ResourceDefinition, bool>? only = null)
     {
-        local.ReleaseAll(step.Effects);
+        local.ReleaseAll(step.Effects, only);
         step.RequestReport();
         transition.Abort(why);
     }

@@ -47,7 +47,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     public ClusterState State(ClusterTime at) => new()
     {
         Nodes = [.. nodes.Names.Select((name, index) =>
-            fencing.Connectivity.Describe(DescribeNode(name, index, at.Monotonic), index, at.Monotonic))],
+            fencing.Describe(DescribeNode(name, index, at.Monotonic), index, at.Monotonic))],
         HaveQuorum = fencing.HasQuorum,
         Intents = WithoutRefusing(executor.Intents),
         HeldByHeartbeat = sharing.HeldByPeer(),

@@ -67,18 +67,19 @@ internal sealed partial class LocalResourceSet
     /// Stops all managed groups in parallel: first a group's virtual IPs, so that no further client arrives, then the
     /// rest in reverse order.
     /// </summary>
-    public void ReleaseAll(EffectList effects)
+    public void ReleaseAll(EffectList effects, Func<ResourceDefinition, bool>? only)
     {
         KeepFormer();
         Releases++;
         releasing.Clear();
         releasing.AddRange(resources.Where(other => other.Definition.IsVip));
         releasing.AddRange(resources.Where(other => !other.Definition.IsVip).Reverse());
+        if (only is not null) releasing.RemoveAll(other => !only(other.Definition));
         foreach (var resource in resources)
         {
             resource.Next = null;
             // Whatever the answer would be, it is stopped.
-            if (resource.InRetry is { Kind: OperationKind.Probe }) resource.TakeRetry();
+            if (resource.InRetry is { Kind: OperationKind.Probe } && releasing.Contains(resource)) resource.TakeRetry();
         }
 
         ContinueRelease(effects);

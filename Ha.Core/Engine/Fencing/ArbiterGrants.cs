@@ -6,10 +6,14 @@ namespace Ha.Core.Engine.Fencing;
 /// The arbiter of two nodes. A node that runs resources, or whose peer is unreachable, requests the grant and renews
 /// it. A response is valid from the time of its request; one from an older epoch is ignored.
 /// </summary>
-internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running)
+internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
+    GrantCession cession)
 {
     /// <summary>How often a holder can try to renew its grant before it may act on it no longer.</summary>
     private const int ChancesToRenew = 3;
+
+    /// <summary>How many leases an isolated node gives its peer to take the grant that the peer has claimed.</summary>
+    private const int LeasesToYield = 3;
 
     private long request;
     private MonotonicTime requestedAt = MonotonicTime.Never;
@@ -22,6 +26,21 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     private string? lastProblem;
     private MonotonicTime silentSince = MonotonicTime.Never;
     private bool isMissed;
+    private MonotonicTime yieldsUntil;
+    private MonotonicTime othersSince = MonotonicTime.Never;
+    private long completedRequest;
+    private long? requestBeforeLeave;
+
+    public GrantCession Cession => cession;
+
+    /// <summary>Whether a node without its peer needs the grant. With fence devices, it can fence instead.</summary>
+    public bool IsDecisive => running.Safety.HasArbiter && !running.FencingEnabled;
+
+    /// <summary>Whether the last request has failed.</summary>
+    public bool IsSilent => lastProblem is not null;
+
+    /// <summary>When the arbiter last began to respond again after half a lease or more.</summary>
+    public MonotonicTime BackSince { get; private set; } = MonotonicTime.LongAgo;
 
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
@@ -59,15 +78,37 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     public ArbiterEvidence Evidence()
     {
         if (!running.Safety.HasArbiter) return ArbiterEvidence.NotConfigured;
-        if (step.At < GrantUntil) return ArbiterEvidence.Mine;
+        if (cession.HasCeded || step.At < yieldsUntil) return ArbiterEvidence.Ceded;
+        if (step.At < GrantUntil || cession.Waiver != GrantWaiver.None) return ArbiterEvidence.Mine;
         return grant == ArbiterGrant.Others && step.At < confirmedAt + running.Safety.ArbiterLease
             ? ArbiterEvidence.Others : ArbiterEvidence.Unknown;
     }
 
-    public void QueryWhenDue(bool isWanted)
+    /// <summary>A peer reports a problem only after a lease. Until then, it probably shares this node's.</summary>
+    public bool IsSilentTo(Peer peer) => peer.Report?.ArbiterProblem is not null || (IsSilent && !isMissed);
+
+    /// <returns>Whether this node, which runs nothing, may send its leave message.</returns>
+    public bool PrepareLeave()
+    {
+        if (!IsDecisive) return true;
+        if (requestBeforeLeave is null) QuerySoon();
+        requestBeforeLeave ??= request;
+        return cession.PrepareLeave(
+            IsSilent || IsSilentTo(nodes.Peers[0]) ? false : completedRequest > requestBeforeLeave ? true : null);
+    }
+
+    /// <summary>This node has installed a view with its peer.</summary>
+    public void NoteRejoin()
+    {
+        yieldsUntil = default;
+        cession.EndWaiver();
+    }
+
+    /// <param name="isServing">An owner also renews its grant between two views, and after a restart.</param>
+    public void QueryWhenDue(bool isWanted, bool isServing, Uplink uplink)
     {
         NextDeadline = MonotonicTime.Never;
-        if (!running.Safety.HasArbiter || nodes.View is null) return;
+        if (!running.Safety.HasArbiter || (nodes.View is null && !isServing)) return;
         // While a request is open, its response causes the next step. A deadline that is already due would spin.
         var isOpen = requestedAt != MonotonicTime.Never;
         NextDeadline = MonotonicTime.Min(GrantUntil > step.At ? GrantUntil : MonotonicTime.Never,
@@ -77,7 +118,8 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         requestedAt = step.At;
         // The grant is returned, so the peer may get it from now on.
         if (!isWanted) GrantUntil = default;
-        step.Effects.Add(new QueryArbiter { Number = ++request, Want = isWanted, Timeout = QueryTimeout });
+        step.Effects.Add(
+            new QueryArbiter { Number = ++request, Want = isWanted, Timeout = QueryTimeout, Uplink = uplink });
     }
 
     public void QuerySoon()
@@ -91,6 +133,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     {
         if (response.Number != request || requestedAt == MonotonicTime.Never) return;
         var asked = requestedAt;
+        completedRequest = request;
         requestedAt = MonotonicTime.Never;
         if (response.Problem is { } problem) Miss(problem, asked);
         else Note(response);
@@ -106,6 +149,9 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         seen = (response.Epoch, response.Revision);
         grant = response.Grant;
         confirmedAt = asked;
+        ReviewWaiver();
+        if (response.IsClaimed && !nodes.IsMember(nodes.Peers[0]))
+            yieldsUntil = step.At + (LeasesToYield * running.Safety.ArbiterLease);
         var lease = response.Lease < running.Safety.ArbiterLease ? response.Lease : running.Safety.ArbiterLease;
         GrantUntil = response.Grant == ArbiterGrant.Mine
             ? asked + SelfFencing.LeaseValidity(lease, running.Safety.Watchdog) : default;
@@ -120,6 +166,15 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
             Witness = running.Safety.Witness,
             UnreachableFrom = [.. Problems().Select(static found => found.Node).OrderBy(nodes.IndexOf)],
         };
+
+    // A peer that keeps renewing the grant is serving after all: the operator was wrong, or it has lost its disk.
+    private void ReviewWaiver()
+    {
+        othersSince = grant == ArbiterGrant.Others && cession.Waiver != GrantWaiver.None
+            ? MonotonicTime.Min(othersSince, step.At) : MonotonicTime.Never;
+        if (othersSince < step.At - (2 * running.Safety.ArbiterLease)
+            || (grant == ArbiterGrant.Mine && cession.Waiver == GrantWaiver.ByOperator)) cession.EndWaiver();
+    }
 
     private IEnumerable<(string Node, string Problem)> Problems()
     {
@@ -136,6 +191,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     {
         var isNew = lastProblem != problem;
         lastProblem = problem;
+        othersSince = MonotonicTime.Never;
         if (silentSince == MonotonicTime.Never) silentSince = asked;
         if (!isMissed && step.At - silentSince >= running.Safety.ArbiterLease)
         {
@@ -160,6 +216,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
             step.RequestReport();
         }
 
+        if (silentSince <= step.At - (running.Safety.ArbiterLease / 2)) BackSince = step.At;
         isMissed = false;
         lastProblem = null;
         silentSince = MonotonicTime.Never;

@@ -27,7 +27,9 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     /// Whether this node runs resources, or its peer is absent. A standby returns the grant, but only after the
     /// authority that it derived from the grant has ended: the peer can get a returned grant immediately.
     /// </summary>
-    public bool WantsGrant => running.Safety.HasArbiter && quorum.Current.SeenFullView && (YieldsGrant
+    public bool WantsGrant => running.Safety.HasArbiter && quorum.Current.SeenFullView && (HasCededGrant
+        ? step.At < arbiter.GrantUntil && (Holdings.Current != HeldResources.Nothing || step.At < renewal.Until)
+        : YieldsGrant
         ? (local.AnyActive || (HoldsGrant && !nodes.IsLeaving))
             && renewal.Until > MonotonicTime.Max(ProvenUntil(), step.At)
         : local.AnyActive
@@ -37,7 +39,9 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
 
     public bool HoldsGrant => arbiter.Evidence() == ArbiterEvidence.Mine;
 
-    private bool NeedsProof => IsProven && local.AnyToRelease && Holdings.Current != HeldResources.Nothing;
+    private bool HasCededGrant => arbiter.Evidence() == ArbiterEvidence.Ceded;
+
+    private bool NeedsProof => IsProven && Holdings.AnyToRelease;
 
     private bool YieldsGrant => running.Safety.HasArbiter && Holdings.IsStandby;
 
@@ -64,9 +68,10 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     public Message? FindLoss()
     {
         NextDeadline = MonotonicTime.Never;
-        if (local.Releasing || nodes.IsLeaving || nodes.View is null) return null;
+        if (local.Releasing || nodes.IsLeaving) return null;
+        if (nodes.View is null) return FindLossWithoutView();
         if (nodes.IsPair && pair.Row is { Action: AuthorityAction.ReleaseNow or AuthorityAction.WaitForAll } row)
-            return local.AnyToRelease ? row.Reason : null;
+            return Holdings.AnyToRelease ? row.Reason : null;
         if (!NeedsProof || !quorum.Current.SeenFullView) return null;
 
         var end = MonotonicTime.Max(MonotonicTime.Max(renewal.Until, ProvenUntil()), AdoptedUntil());
@@ -100,6 +105,8 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     public MonotonicTime ProvenUntil()
     {
         var proof = YieldsGrant ? default : arbiter.GrantUntil;
+        if (arbiter.Cession.Waiver != GrantWaiver.None || (quorum.Current.IsOverridden && !nodes.IsPair))
+            proof = MonotonicTime.Max(proof, step.At + ProofLasts);
         var needed = nodes.IsPair ? 1 : quorum.Current.Needed - 1;
         // The date that so many members have echoed: tried for each of them.
         foreach (var candidate in nodes.Peers)
@@ -126,7 +133,17 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
             ? AuthorityMessages.AuthorityExpiredInStall()
             : null;
 
-    private bool MayAct() => nodes.View is not null && quorum.Current.SeenFullView
+    // An excluded node usually rejoins at once. If it cannot, no coordinator orders it to stop.
+    private Message? FindLossWithoutView()
+    {
+        var isProtected = IsProven || (!nodes.IsPair && quorum.LossStopsResources);
+        if (!nodes.HasBeenMember || !isProtected || !Holdings.AnyToRelease) return null;
+        if (renewal.Until <= step.At) return Expired;
+        NextDeadline = renewal.Until;
+        return null;
+    }
+
+    private bool MayAct() => nodes.View is null ? HoldsGrant && Holdings.IsServing : quorum.Current.SeenFullView
         && (nodes.IsPair ? pair.Row is null or { MayKeep: true } or { MayTakeOver: true } or { MayFence: true }
             : quorum.Current.HaveQuorum || running.Active.Model.Options.NoQuorumPolicy
                 is NoQuorumPolicy.Ignore or NoQuorumPolicy.Freeze);

@@ -57,6 +57,9 @@ public enum ArbiterEvidence
     Unknown = 4,
 
     NotConfigured = 8,
+
+    /// <summary>This node leaves the grant to its peer: it is isolated, or has promised that at its shutdown.</summary>
+    Ceded = 16,
 }
 
 [Flags]

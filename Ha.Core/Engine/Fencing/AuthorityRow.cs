@@ -19,7 +19,7 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
     public YesNo Watchdog { get; init; } = YesNo.No | YesNo.Yes;
 
     public ArbiterEvidence Arbiter { get; init; } = ArbiterEvidence.Mine | ArbiterEvidence.Others
-        | ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured;
+        | ArbiterEvidence.Unknown | ArbiterEvidence.NotConfigured | ArbiterEvidence.Ceded;
 
     public PingEvidence Ping { get; init; } = PingEvidence.Some | PingEvidence.Lost | PingEvidence.NotConfigured;
 

@@ -39,6 +39,10 @@ public static class AuthorityTable
         new("6", StayPassive, AuthorityYieldsToGrantHolder)
         { Peer = Gone, Arbiter = Others, Holds = Nothing, Reason = AuthorityPeerHoldsGrant() },
 
+        new("5 ceded", ReleaseNow, AuthorityReleasesCededGrant)
+        { Peer = Gone, Arbiter = Ceded, Holds = Anything, Reason = AuthorityGrantCeded() },
+        new("6 ceded", StayPassive, AuthorityPassiveAfterCession)
+        { Peer = Gone, Arbiter = Ceded, Holds = Nothing, Reason = AuthorityGrantCeded() },
         new("7", KeepAndFence, AuthorityKeepsAndFences)
         { Peer = Gone, Fencing = Try, Arbiter = NotOthers, Holds = Exclusive },
         new("7 clones", KeepAndFence, AuthorityKeepsClonesAndFences)

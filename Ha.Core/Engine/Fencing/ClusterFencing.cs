@@ -36,6 +36,8 @@ internal sealed class ClusterFencing
     private readonly Authority authority;
     private readonly StartGate gate;
     private readonly AutomaticFencing automatic;
+    private readonly AuthorityStatus status;
+    private readonly ReleasedAddresses released;
 
     public ClusterFencing(EngineOptions options, EngineStep step, RunningConfiguration running, EventLog events,
         LocalResourceSet local, ClusterMembership membership, Fencer fencer)
@@ -51,12 +53,14 @@ internal sealed class ClusterFencing
         Quorum = new QuorumTracker(options, step, nodes, events, running, fencer);
         Connectivity = new Reachability(options, step, nodes, events, running, local, fencer, membership);
         Manual = new ManualFencing(step, nodes, running, fencer);
-        arbiter = new ArbiterGrants(step, nodes, events, running);
+        arbiter = new ArbiterGrants(step, nodes, events, running, new GrantCession(options, step, nodes, events));
         var holdings = new Holdings(nodes, running, local);
         pair = new PairDecision(step, nodes, events, running, holdings, fencer, arbiter, Connectivity);
         authority = new Authority(options, step, nodes, running, local, Quorum, arbiter, pair);
         gate = new StartGate(options, step, nodes, running, membership, Quorum, Connectivity, authority);
         automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);
+        status = new AuthorityStatus(nodes, running, Quorum, arbiter, fencer);
+        released = new ReleasedAddresses(step, nodes, local);
     }
 
     public QuorumTracker Quorum { get; }
@@ -70,6 +74,8 @@ internal sealed class ClusterFencing
     public bool AuthorityCanExpire => authority.IsProven;
 
     public bool HasAuthorityExpired => authority.HasExpired;
+
+    public bool CedesGrant => arbiter.Cession.IsStored;
 
     /// <summary>What this configuration keeps and what it does not (docs/concepts/split-brain-protection.md).</summary>
     public string Promise =>
@@ -115,6 +121,12 @@ internal sealed class ClusterFencing
             case ArbiterResponded response:
                 arbiter.Receive(response);
                 break;
+            case CessionStored:
+                arbiter.Cession.NoteStored();
+                break;
+            case GatewayChanged gateway:
+                Connectivity.Gateway = gateway.State;
+                break;
             case PingCompleted ping:
                 Connectivity.Receive(ping);
                 break;
@@ -149,12 +161,52 @@ internal sealed class ClusterFencing
     /// <summary>This node or its peer has left, so the arbiter's grant must change hands soon.</summary>
     public void NoteDeparture() => arbiter.QuerySoon();
 
+    public void NoteLeave(Peer peer, in HeartbeatMessage message)
+    {
+        arbiter.Cession.NoteLeave(peer, arbiter.IsDecisive && message.TryGet(ClusterFields.CedesGrant, out _));
+        NoteDeparture();
+    }
+
+    /// <returns>Whether this node, which runs nothing, may send its leave message.</returns>
+    public bool PrepareLeave() => arbiter.PrepareLeave();
+
+    public void BeginView()
+    {
+        if (nodes.AgreedView.Members.Length > 1) arbiter.NoteRejoin();
+    }
+
+    /// <summary>This node is about to release its resources.</summary>
+    public void NoteRelease()
+    {
+        if (authority.IsProven || !nodes.IsPair) released.NoteLoss();
+    }
+
+    public CommandRejection? RefuseStandby(OperatorCommand command) => status.RefuseStandby(command);
+
+    public CommandRejection? Refuse(Command.StartAlone command) => status.Refuse(command);
+
+    public void StartAlone(Command.StartAlone command)
+    {
+        Quorum.StartAlone(command);
+        arbiter.Cession.StartAlone(arbiter.IsDecisive && arbiter.IsSilent);
+    }
+
+    public NodeSituation Describe(NodeSituation node, int index, MonotonicTime at) =>
+        Connectivity.Describe(node, index, at) with
+        {
+            ReleasedAddresses = nodes.Find(index) is { } peer ? peer.Report?.ReleasedAddresses : released.All,
+            CannotGetGrant = status.CannotGetGrant(index),
+        };
+
     /// <returns>Why this node must release its resources; null if it may keep them.</returns>
     public Message? EvaluateAuthority()
     {
         gate.AdvanceTime();
         Connectivity.ClassifyLosses(arbiter.ShowsPeerRunning);
         Quorum.Evaluate();
+        arbiter.Cession.RevokeWhenRejoined();
+        if (Quorum.IsMissing) released.NoteLoss();
+        else released.ForgetRunning();
         if (nodes.IsPair && nodes.View is not null) pair.Evaluate(nodes.Peers[0], Quorum.Current.SeenFullView);
         return authority.FindLoss();
     }
@@ -162,11 +214,13 @@ internal sealed class ClusterFencing
     /// <returns>Why this node must release its resources; null if it may keep them.</returns>
     public Message? EvaluateStall(TimeSpan length) => authority.FindLossInStall(length);
 
-    public void PollArbiter() => arbiter.QueryWhenDue(authority.WantsGrant);
+    public void PollArbiter() => arbiter.QueryWhenDue(
+        authority.WantsGrant, nodes.View is null && authority.Holdings.IsServing, Connectivity.Uplink);
 
     public void RenewAuthority() => authority.RenewWhileAllowed();
 
-    public string? WhyNothingMayStart() => gate.WhyNothingMayStart(pair.Row);
+    public string? WhyNothingMayStart() =>
+        gate.WhyNothingMayStart(pair.Row, MonotonicTime.Max(arbiter.BackSince, Quorum.LackedAt));
 
     /// <summary>Fences a peer for as long as the plan requires it and this node is allowed to.</summary>
     public void Fence(Peer peer, bool isRequired)
@@ -218,11 +272,14 @@ internal sealed class ClusterFencing
         Fencings = running.FencingEnabled ? [.. fencer.History.TakeLast(MaxFenceRecords)] : [],
         FenceDevices = devices.All,
         ArbiterProblem = arbiter.Problem,
+        SupportsCession = arbiter.IsDecisive,
+        OverridesQuorum = Quorum.Overrides,
+        ReleasedAddresses = released.All,
     };
 
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => snapshot with
     {
-        View = snapshot.View is { } view ? view with { HasQuorum = HasQuorum } : null,
+        View = snapshot.View is { } view ? view with { HasQuorum = HasQuorum, Authority = status.Read() } : null,
         Nodes = [.. snapshot.Nodes.Select((node, index) => node with { Loss = LossOf(index) })],
         Warnings = [.. snapshot.Warnings, .. Warnings(), .. arbiter.Warnings()],
         Fencing = Read(),

@@ -14,21 +14,56 @@ internal sealed class Holdings(NodeTable nodes, RunningConfiguration running, Lo
         ? peer.State == NodeState.Online && StandsBy(peer.Report)
         : nodes.IsMember(peer) && PairDecision.EvidenceOf(peer) == PeerEvidence.Ok);
 
+    /// <summary>Whether a resource that must run only once is known to run here.</summary>
+    public bool IsServing
+    {
+        get
+        {
+            foreach (var resource in local.All)
+            {
+                if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Definition.Id))
+                    return true;
+            }
+
+            return false;
+        }
+    }
+
+    /// <summary>Whether a loss of authority leaves anything to stop.</summary>
+    public bool AnyToRelease
+    {
+        get
+        {
+            foreach (var resource in local.All)
+            {
+                if (resource is { MayRun: true, IsUnmanaged: false, StopFailure: null }
+                    && running.Active.NeedsAuthority(resource.Definition)) return true;
+            }
+
+            return false;
+        }
+    }
+
+    /// <summary>Whether a peer reports a resource that must run only once.</summary>
+    public static bool Serves(NodeReport? report, RunningConfiguration running)
+    {
+        foreach (var resource in report?.Resources ?? [])
+        {
+            if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Id)) return true;
+        }
+
+        return false;
+    }
+
     private bool StandsBy(NodeReport? peerReport)
     {
-        if (peerReport is null) return false;
         foreach (var resource in local.All)
         {
             if (resource is { IsActive: true, Early: EarlyClaim.None } && running.BelongsToOne(resource.Definition.Id))
                 return false;
         }
 
-        foreach (var resource in peerReport.Resources)
-        {
-            if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Id)) return true;
-        }
-
-        return false;
+        return Serves(peerReport, running);
     }
 
     private bool NeedsAuthority()

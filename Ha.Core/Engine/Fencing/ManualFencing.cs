@@ -59,7 +59,8 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
         if (!running.FencingEnabled)
         {
             return new(RejectionCode.WrongBelief,
-                "fencing is not configured, so no failover waits for a confirmation");
+                "fencing is not configured, so no failover waits for a confirmation; a node without quorum or its "
+                + "witness serves after 'ha-agent start-alone'");
         }
 
         return fencer.WhyNotAcknowledged(command.Node, command.Generation) is { } why

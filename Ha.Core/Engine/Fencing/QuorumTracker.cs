@@ -1,4 +1,5 @@
 using Ha.Core.Engine.Transport;
+using Ha.Core.Policy.Model;
 
 namespace Ha.Core.Engine.Fencing;
 
@@ -10,20 +11,43 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
     RunningConfiguration running, Fencer fencer)
 {
     private bool fullViewNoted;
+    private MembershipView? lastQuorate;
 
     public Quorum Current { get; private set; } =
         new(nodes.Names, running.Active.Votes, running.Safety.WaitForAll, options.SeenFullView);
+
+    /// <summary>Whether an operator has let this node serve without quorum. That ends when quorum returns.</summary>
+    public bool Overrides { get; private set; }
+
+    /// <summary>The last time at which this node was in a view without quorum, after it had had quorum.</summary>
+    public MonotonicTime LackedAt { get; private set; } = MonotonicTime.LongAgo;
+
+    public bool IsMissing => nodes.View is not null && !Current.HaveQuorum
+        && running.Active.Model.Options.NoQuorumPolicy != NoQuorumPolicy.Ignore;
+
+    public bool LossStopsResources =>
+        running.Active.Model.Options.NoQuorumPolicy is NoQuorumPolicy.Stop or NoQuorumPolicy.Fence;
+
+    /// <summary>Whether the nodes whose loss has ended the quorum could have one by themselves.</summary>
+    public bool MayBeElsewhere => nodes.Peers
+        .Where(peer => !nodes.IsMember(peer) && peer.State != NodeState.Left
+            && lastQuorate?.Contains(peer.Index) != false)
+        .Sum(peer => Current.VotesOf(peer.Index)) >= Current.Needed;
 
     public void Configure()
     {
         var active = running.Active;
         Current = new Quorum(nodes.Names, active.Votes, active.Safety.WaitForAll, Current.SeenFullView);
         Current.Update(nodes.View, step.At);
+        ApplyOverride();
     }
 
     public void Evaluate()
     {
-        if (Current.Update(nodes.View, step.At)) ReportChange();
+        var hasChanged = Current.Update(nodes.View, step.At);
+        if (ApplyOverride() || hasChanged) ReportChange();
+        if (Current.HaveQuorum) lastQuorate = nodes.View;
+        else if (IsMissing && lastQuorate is not null) LackedAt = step.At;
         LearnWhoHasMetAll();
         if (Current.SeenFullView && !fullViewNoted && running.Safety.WaitForAll)
         {
@@ -46,7 +70,7 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
             QuorumMessages.QuorumStartsWithPeerOff(nodes.LocalName, nodes.Peers[0].Name));
     }
 
-    public CommandRejection? Refuse(Command.StartAlone command)
+    public CommandRejection? Refuse(Command.StartAlone command, bool lacksGrant)
     {
         if (command.Node != nodes.LocalName)
         {
@@ -54,10 +78,10 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
                 $"{nodes.LocalName} cannot start another node alone: send the command to {command.Node}");
         }
 
-        if (Current.SeenFullView)
+        if (Current.SeenFullView && !IsMissing && !lacksGrant)
         {
             return new(RejectionCode.WrongBelief,
-                $"{nodes.LocalName} is not waiting: it has seen all nodes since boot, or does not need to");
+                $"{nodes.LocalName} is not waiting for its peers, quorum or a silent arbiter; see 'ha-agent status'");
         }
 
         return nodes.Peers.FirstOrDefault(peer => peer.IsAlive && !peer.IsDeaf && !nodes.IsMember(peer)) is { } coming
@@ -69,11 +93,21 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
     {
         string[] missing = [.. nodes.Peers.Where(peer => !nodes.IsMember(peer)).Select(static peer => peer.Name)];
         NeedNotWait();
+        Overrides = IsMissing;
         events.Emit(EventKind.AuthorityDecided, EventSeverity.Warning, nodes.LocalName,
             QuorumMessages.QuorumStartsAlone(nodes.LocalName, missing, command.Actor, command.Reason));
     }
 
     private static string Detail(Peer coming) => $"{coming.Reason}" is { Length: > 0 } reason ? $" ({reason})" : "";
+
+    private bool ApplyOverride()
+    {
+        var lacksVotes = Current.Present < Current.Needed;
+        Overrides &= lacksVotes;
+        var isRequested = Overrides;
+        foreach (var peer in nodes.Peers) isRequested |= nodes.IsMember(peer) && peer.Report?.OverridesQuorum == true;
+        return Current.Override(isRequested && lacksVotes, step.At);
+    }
 
     private void NeedNotWait()
     {

@@ -22,6 +22,12 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     /// <summary>Whether this node serves clients during a partition.</summary>
     public SplitEvidence Split { get; } = new(step, nodes, local);
 
+    public Uplink Gateway { get; set; }
+
+    public Uplink Uplink => nodes.View is not { Members.Length: 1 } ? Uplink.Unknown
+        : IsIsolated || Gateway == Uplink.Lost ? Uplink.Lost
+        : pings.Responding is not null ? Uplink.Works : Gateway;
+
     public bool HasPingNodes => pings.Any;
 
     // Both counts must have been as they are for so long before a group moves: one side notices a loss earlier.

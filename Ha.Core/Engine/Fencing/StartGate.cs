@@ -9,6 +9,7 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
     ClusterMembership membership, QuorumTracker quorum, Reachability reach, Authority authority)
 {
     private static readonly Message AwaitsMembers = AuthorityMessages.AuthorityAwaitsMembers();
+    private static readonly TimeSpan MaxOwnerWait = TimeSpan.FromSeconds(2);
 
     /// <summary>When the authority of an unreachable peer expires.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
@@ -21,10 +22,30 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
     }
 
     /// <summary>Why nothing is started now, although this node coordinates; null when the policy may decide.</summary>
-    public string? WhyNothingMayStart(AuthorityRow? row)
+    /// <param name="contactSince">When quorum or the arbiter has last returned.</param>
+    public string? WhyNothingMayStart(AuthorityRow? row, MonotonicTime contactSince) =>
+        FindObstacle(row) ?? WaitForOwner(contactSince)?.Text;
+
+    // After an interruption of the whole network, the owner returns a moment later, and still has its connections.
+    private Message? WaitForOwner(MonotonicTime contactSince)
+    {
+        var end = contactSince + (options.Deadtime < MaxOwnerWait ? options.Deadtime : MaxOwnerWait);
+        if (end <= step.At || !quorum.Current.HaveQuorum || running.FencingEnabled) return null;
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer.State != NodeState.Dead || !Holdings.Serves(peer.Past.Report, running)) continue;
+            NextDeadline = MonotonicTime.Min(NextDeadline, end);
+            return AuthorityMessages.AuthorityAwaitsOwner(peer.Name);
+        }
+
+        return null;
+    }
+
+    private string? FindObstacle(AuthorityRow? row)
     {
         if (!quorum.Current.SeenFullView) return quorum.Current.Why.Text;
-        if (authority.RequireProof() is { } expired) return expired.Text;
+        if (authority.RequireProof() is { } expired)
+            return (row is { Reason.IsNone: false } ? row.Reason : expired).Text;
 
         if (nodes.IsPair)
         {

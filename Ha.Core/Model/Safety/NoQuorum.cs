@@ -23,7 +23,7 @@ public enum NoQuorumDemand
 /// T_nq, counted from the last proof of authority; null when nothing bounds it.
 /// </param>
 /// <param name="RecoverAfter">Time from a lost node's last packet until its resources may be recovered without fencing;
-/// null if fencing is required.</param>
+/// null if only fencing makes that safe.</param>
 public sealed record NoQuorum(
     NoQuorumDemand Demand, TimeSpan? QuietWithin, TimeSpan? RecoverAfter, Message Description)
 {
@@ -33,18 +33,19 @@ public sealed record NoQuorum(
         TimeSpan? quiet = safety.Watchdog is null
             ? null : SelfFencing.GoneWithin(safety.AuthorityValidity, safety.Watchdog);
         TimeSpan? recover = safety.Watchdog is null ? null : SelfFencing.TakeoverDelayOf(safety, deadtime);
+        var fences = !safety.Devices.IsEmpty;
         return policy switch
         {
             NoQuorumPolicy.Stop => new(NoQuorumDemand.StopAll, quiet, recover, quiet is { } bound
                 ? GuaranteeMessages.GuaranteeStopEnforced(bound, recover!.Value)
-                : GuaranteeMessages.GuaranteeStopUnenforced()),
-            NoQuorumPolicy.Freeze => new(NoQuorumDemand.Freeze, null, null, GuaranteeMessages.GuaranteeFreeze()),
+                : GuaranteeMessages.GuaranteeStopUnenforced(fences)),
+            NoQuorumPolicy.Freeze => new(NoQuorumDemand.Freeze, null, null, GuaranteeMessages.GuaranteeFreeze(fences)),
             NoQuorumPolicy.Ignore => new(NoQuorumDemand.GoOn, null, TimeSpan.Zero, GuaranteeMessages.GuaranteeIgnore()),
             NoQuorumPolicy.Fence when quiet is { } bound => new(NoQuorumDemand.FenceSelf, quiet, recover,
                 GuaranteeMessages.GuaranteeSelfFence(bound, recover!.Value)),
             // Without a watchdog a node cannot fence itself; it can only stop its resources.
             NoQuorumPolicy.Fence => new(NoQuorumDemand.StopAll, null, null,
-                GuaranteeMessages.GuaranteeSelfFenceWithoutWatchdog()),
+                GuaranteeMessages.GuaranteeSelfFenceWithoutWatchdog(fences)),
         };
     }
 }

@@ -130,9 +130,11 @@ public sealed record SafetyGuarantee(PromiseMode Mode, Message Guaranteed, Immut
             ignored ? fenced ? GuaranteeLimitFenceRace() : GuaranteeLimitPartition()
                 : nodes.Length % 2 == 0 ? GuaranteeLimitTie(half + 1, half) : GuaranteeLimitMinority(half + 1),
         };
-        if (!ignored && !fenced && !enforced) limits.Add(GuaranteeLimitManualRecovery(unfenced));
+        var hasDevices = !safety.Devices.IsEmpty;
+        if (!ignored && !fenced && !enforced)
+            limits.Add(hasDevices ? GuaranteeLimitManualRecovery(unfenced) : GuaranteeLimitUnfencedMinority());
         if (enforced) limits.Add(GuaranteeLimitWatchdog());
-        if (fenced || (!enforced && !ignored)) limits.Add(GuaranteeLimitFalseConfirmation());
+        if (fenced || (hasDevices && !enforced && !ignored)) limits.Add(GuaranteeLimitFalseConfirmation());
         var guaranteed = ignored ? GuaranteeQuorumIgnored(fenced)
             : GuaranteeQuorum(half + 1, nodes.Length, rule.Description);
         return new(PromiseMode.Quorum, guaranteed, [.. limits])

@@ -33,6 +33,12 @@ public static class DrillRules
             return null;
         }
 
+        if (request.Kind is DrillKind.KillAgent or DrillKind.Cut && Standstill.Without(cluster, on) is { } problem)
+        {
+            refusal = new(RejectionCode.NoOtherNode, problem.Text);
+            return null;
+        }
+
         var there = cluster.Groups.Where(one => one.ActiveOn.SequenceEqual([on])).ToList();
         // A drill that disrupts the whole node affects all its services.
         var concerned = request.Kind is DrillKind.KillAgent or DrillKind.Cut ? there.Where(IsForClients) : [group];

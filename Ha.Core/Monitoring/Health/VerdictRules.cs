@@ -49,6 +49,7 @@ public static class VerdictRules
         Devices(problems, cluster);
         if (cluster.Arbiter is { UnreachableFrom.IsEmpty: false } arbiter) problems.Add(Arbiter(cluster, arbiter));
         problems.AddRange(AlertProblems.Of(cluster));
+        Standstill.Revise(problems, cluster);
         if (cluster.Groups.IsEmpty && problems.Count == 0)
         {
             problems.Add(
@@ -66,7 +67,8 @@ public static class VerdictRules
         ];
         return new(sorted.IsEmpty ? VerdictLevel.Well : sorted[0].Level, Summary(cluster, sorted), sorted)
         {
-            Services = ServiceStates.Of(cluster, isStale: now - cluster.TakenAt > Stale),
+            Services = ServiceStates.Of(
+                cluster, isStale: now - cluster.TakenAt > Stale || Standstill.IsMinority(cluster)),
         };
     }
 
@@ -260,7 +262,8 @@ public static class VerdictRules
 
         // In maintenance mode nothing is monitored, so the summary does not claim that a service is active.
         var moving = cluster.Groups.Any(static group => group.State == GroupState.Moving);
-        if (!problems.IsEmpty && (moving || cluster.Maintenance || cluster.Groups.IsEmpty))
+        if (!problems.IsEmpty && (moving || cluster.Maintenance || cluster.Groups.IsEmpty
+            || Standstill.IsMinority(cluster)))
             return Headline(problems[0]);
         var placement = Placement(cluster);
         return problems.IsEmpty
@@ -292,7 +295,8 @@ public static class VerdictRules
     ];
 
     private static VerdictProblem Remedied(VerdictProblem problem, ClusterSnapshot cluster, GroupSnapshot group) =>
-        group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())
+        Standstill.Remedy(cluster) is { } command ? problem.WithRemedy(command)
+        : group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())
         : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
             is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby
             ? problem.WithRemedy(remedy) with

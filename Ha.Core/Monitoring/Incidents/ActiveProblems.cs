@@ -62,7 +62,8 @@ internal sealed class ActiveProblems
     {
         VerdictLevel.Warning => !problem.Is(nameof(ClusterHealthMessages.HealthGroupMoving))
             && !problem.Is(nameof(ClusterHealthMessages.HealthGroupStopping)),
-        VerdictLevel.Down => !isIsolated || problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated)),
+        VerdictLevel.Down => !isIsolated || problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated))
+            || problem.Is(nameof(StandstillMessages.HealthNodeInMinority)),
         VerdictLevel.Well or VerdictLevel.Unknown => false,
     };
 }

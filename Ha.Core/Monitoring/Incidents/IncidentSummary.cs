@@ -63,6 +63,7 @@ internal static class IncidentSummary
     // An isolated node counts through its outage, which another node can refute.
     private static IEnumerable<IncidentProblem> Severe(Incident incident) => incident.Problems.Where(static entry =>
         entry.Problem.Level == VerdictLevel.Down
+        && !entry.Problem.Is(nameof(StandstillMessages.HealthNodeInMinority))
         && !entry.Problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated)));
 
     private static string? TitleOf(Incident incident) => incident.Problems.Select(static entry => entry.Problem)
@@ -72,7 +73,9 @@ internal static class IncidentSummary
             .Where(static problem => problem.Service is not null))
         .Select(static problem => problem.Brief())
         .Concat(incident.Outages.Select(static outage => outage.Cause))
-        .Concat(Severe(incident).Concat(incident.Problems).Select(static entry => entry.Problem.Brief()))
+        .Concat(Severe(incident).Concat(incident.Problems
+                .OrderBy(static entry => !entry.Problem.Is(nameof(StandstillMessages.HealthNodeInMinority))))
+            .Select(static entry => entry.Problem.Brief()))
         .Select(FailoverCandidates.OneLine).FirstOrDefault(static text => text.Length > 0);
 
     private static Message EffectOf(Incident incident, bool isActive)

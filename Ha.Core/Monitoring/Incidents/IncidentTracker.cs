@@ -1,4 +1,5 @@
 using Ha.Core.Driver;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Core.Monitoring.Incidents;
 
@@ -192,7 +193,9 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         if (isSettled)
         {
             var horizon = Period.Later(store.EvictedUntil, timelines.Max(static timeline => timeline.CompleteFrom));
-            revision.Apply(Outages.Of(timelines[0], timelines[1..]),
+            // A minority's open gap becomes an outage only once the other nodes could have refuted it.
+            var isMinority = Standstill.IsMinority(cluster);
+            revision.Apply(Outages.Of(timelines[0], timelines[1..]).FindAll(gap => !isMinority || gap.To is not null),
                 Period.IsFuture(horizon, now) ? now - TimelineRecorder.Revisable : horizon);
             foreach (var problem in unassigned) revision.Add(problem);
             foreach (var split in SplitBrains.Of(timelines, cluster)) revision.AddEnded(split);

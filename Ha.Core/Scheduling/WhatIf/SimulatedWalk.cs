@@ -36,7 +36,7 @@ public sealed record SimulatedWalk
     public static SimulatedWalk Run(ActiveConfiguration configuration, ClusterState before, ClusterState assumed)
     {
         var transitions = ImmutableArray.CreateBuilder<SimulatedTransition>();
-        var state = assumed;
+        (configuration, var state) = SimulatedAuthority.Apply(configuration, assumed);
         var service = new SimulatedService(configuration, before);
         service.Pass(state);
         var settles = false;

@@ -1,5 +1,6 @@
 using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Arbiter;
@@ -19,9 +20,9 @@ public sealed class GrantRegisterTests
             SeenEpoch = seen?.Epoch ?? 0, SeenRevision = seen?.Revision ?? 0,
         }, $"{node}/{machine}/{Guid.NewGuid()}");
 
-    private ArbiterGrant Ask(GrantRegister register, ArbiterVerb verb = ArbiterVerb.Take)
+    private ArbiterGrant Ask(GrantRegister register, ArbiterVerb verb = ArbiterVerb.Take, Uplink uplink = default)
     {
-        var step = register.Decide(stored, verb, now, Calendar);
+        var step = register.Decide(stored, verb, now, Calendar, uplink);
         stored = step.Write ?? stored;
         return step.Grant;
     }
@@ -149,5 +150,23 @@ public sealed class GrantRegisterTests
         var before = stored;
         Ask(Of("s1"), ArbiterVerb.Look);
         Assert.Same(before, stored);
+    }
+
+    [Theory]
+    [InlineData(Uplink.Lost, Uplink.Works, true)]
+    [InlineData(Uplink.Lost, Uplink.Lost, false)]
+    [InlineData(Uplink.Lost, Uplink.Unknown, false)]
+    [InlineData(Uplink.Works, Uplink.Works, null)]
+    public void OnlyAConnectedPeerClaimsAnOfferedGrant_AndTheHolderKeepsIt(Uplink holder, Uplink peer, bool? claimed)
+    {
+        var (s1, s2) = (Of("s1"), Of("s2"));
+        Begin(s1, s2);
+        Assert.Equal(ArbiterGrant.Mine, Ask(s1, uplink: holder));
+        Assert.Equal(ArbiterGrant.Others, Ask(s2, uplink: peer));
+        Assert.Equal(ArbiterGrant.Mine, Ask(s1, uplink: holder));
+        Assert.Equal(claimed, stored!.Claimed);
+
+        Ask(s1, uplink: Uplink.Works);
+        Assert.Null(stored.Claimed);
     }
 }

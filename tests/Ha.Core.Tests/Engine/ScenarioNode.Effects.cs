@@ -51,6 +51,11 @@ internal sealed partial class ScenarioNode
             case RenewAuthority renewal:
                 AuthorityUntil = renewal.Until;
                 break;
+            case StoreCession cession:
+                if (IsDiskFull) break;
+                HasCededGrant = cession.HasCeded;
+                if (cession.HasCeded) cluster.At(cluster.Now, () => Step(new CessionStored()));
+                break;
             case RememberFullView:
                 seenFullView = true;
                 break;
@@ -63,6 +68,7 @@ internal sealed partial class ScenarioNode
                 break;
             case QueryArbiter request:
                 var requested = (engine, incarnation);
+                Uplink = request.Uplink;
                 var problem = cluster.ArbiterProblem(Name);
                 var grant = problem is null ? cluster.Arbiter(Name, request.Want) : ArbiterGrant.Unknown;
                 var holder = cluster.Names.FirstOrDefault(one => grant != ArbiterGrant.Unknown
@@ -75,6 +81,8 @@ internal sealed partial class ScenarioNode
                         {
                             Number = request.Number, Grant = grant, Lease = Lease, Epoch = 1, Problem = problem,
                             Holder = holder,
+                            IsClaimed = grant == ArbiterGrant.Mine && Uplink == Uplink.Lost
+                                && cluster.Names.Any(name => cluster[name].Uplink == Uplink.Works),
                         });
                     }
                 });

@@ -134,7 +134,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
         Generation++;
         incarnation++;
         Halted = null;
-        var options = cluster.Options(Name, Generation) with { SeenFullView = seenFullView };
+        var options = cluster.Options(Name, Generation)
+            with { SeenFullView = seenFullView, HasCededGrant = HasCededGrant };
         engine = new ClusterEngine(Uuid is { } uuid ? options with { Uuid = uuid } : options);
         Step(TimeAdvanced.Instance);
     }
@@ -156,6 +157,17 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
 
     /// <summary>Its agent says that it is about to collect garbage.</summary>
     public void ExpectPause() => Step(StallExpected.Instance);
+
+    public bool HasCededGrant { get; set; }
+
+    public bool IsDiskFull { get; set; }
+
+    /// <summary>What its last request to the arbiter said.</summary>
+    public Uplink Uplink { get; private set; }
+
+    public ClusterState PlannerState => engine!.State(Clock);
+
+    public void SeesGateway(Uplink state) => Step(new GatewayChanged(state));
 
     public void ExpectRestart() => Step(StallExpected.Restart);
 

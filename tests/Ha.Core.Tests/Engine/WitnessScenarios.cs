@@ -29,7 +29,7 @@ public sealed class WitnessScenarios
         Partition(holder: null);
         cluster.Run(2 * Second);
         Assert.Empty(cluster.HoldersOf(Address));
-        Assert.Equal(["s2"], cluster.HoldersOf(Haproxy));
+        Assert.Equal(["s1", "s2"], cluster.HoldersOf(Haproxy));
 
         Grant("s2");
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Long);

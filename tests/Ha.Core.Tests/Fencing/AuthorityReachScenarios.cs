@@ -38,6 +38,25 @@ public sealed class AuthorityReachScenarios
         }) { Configured = Fenced },
         new("5", (cluster, _) => Cut(cluster, granted: "s2")) { Configured = Arbitrated },
         new("6", (cluster, _) => Cut(cluster, granted: "s1")) { Configured = Arbitrated },
+        new("5 ceded", (cluster, pings) =>
+        {
+            cluster.Arbitrate(10 * Second);
+            cluster.Run(5 * Second);
+            Cut(cluster);
+            pings.Lose("s1");
+        }) { Configured = Arbitrated },
+        new("6 ceded", (cluster, _) =>
+        {
+            cluster["s2"].KillAgent();
+            cluster["s2"].HasCededGrant = true;
+            Cut(cluster);
+            cluster["s2"].Start();
+        }) { Configured = Arbitrated },
+        new("7 clones", (cluster, pings) =>
+        {
+            pings.Lose("s2");
+            cluster["s1"].PowerOff();
+        }) { Configured = static _ => Fenced(HaproxyCluster.Warm().Options("s1", 1).Configuration) },
         new("7", (cluster, _) => Cut(cluster)) { Configured = Fenced },
         new("8", (cluster, pings) =>
         {
@@ -85,7 +104,7 @@ public sealed class AuthorityReachScenarios
         var cluster = new ScenarioCluster(AutoFailback.Off) { Reconfigure = way.Configured, PingNodes = ["gateway"] };
         var pings = new PingRounds(cluster);
         cluster.StartAll();
-        cluster.RunUntil(() => cluster.HoldersOf(Proxy).SequenceEqual(["s1"]), 5 * Second);
+        cluster.RunUntil(() => cluster["s1"].Runs(Proxy), 5 * Second);
         cluster.Run(3 * Second);
 
         way.Happens(cluster, pings);

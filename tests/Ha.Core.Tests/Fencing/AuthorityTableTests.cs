@@ -39,25 +39,27 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         var hits = AuthorityTable.Rows.ToDictionary(row => row.Id, _ => 0);
         foreach (var mode in Values<UnprotectedMode>())
         {
-            Assert.Equal(2304, Combinations(mode).Count());
+            Assert.Equal(2880, Combinations(mode).Count());
             foreach (var inputs in Combinations(mode)) hits[AuthorityTable.Decide(inputs).Id]++;
         }
 
-        Assert.Equal(2 * 2304, hits.Values.Sum());
+        Assert.Equal(2 * 2880, hits.Values.Sum());
         output.WriteLine(string.Join('\n', hits.Select(hit => $"{hit.Key,-12}{hit.Value,6}")));
         Assert.DoesNotContain(0, hits.Values);
         Assert.Equal(hits.Count, AuthorityTable.Rows.Length);
     }
 
-    // One line per row: how many of the 2,304 it decides in classic and in veto mode. A change here is a change of who
+    // One line per row: how many of the 2,880 it decides in classic and in veto mode. A change here is a change of who
     // may act, and is made only with docs/internals/partition-handling.md.
     [Theory]
-    [InlineData("1", 576, 576)]
-    [InlineData("2", 576, 576)]
-    [InlineData("3", 288, 288)]
-    [InlineData("4", 432, 432)]
+    [InlineData("1", 720, 720)]
+    [InlineData("2", 720, 720)]
+    [InlineData("3", 360, 360)]
+    [InlineData("4", 540, 540)]
     [InlineData("5", 72, 72)]
     [InlineData("6", 36, 36)]
+    [InlineData("5 ceded", 72, 72)]
+    [InlineData("6 ceded", 36, 36)]
     [InlineData("7", 36, 36)]
     [InlineData("7 clones", 8, 8)]
     [InlineData("8", 8, 8)]

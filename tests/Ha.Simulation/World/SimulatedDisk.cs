@@ -24,6 +24,9 @@ public sealed class SimulatedDisk(uint generation, SplitMix64 random)
     /// <summary>Writes fail: the file system is full or read-only.</summary>
     public bool IsFull { get; set; }
 
+    /// <summary>Whether the file of a ceded grant exists.</summary>
+    public bool HasCededGrant { get; set; }
+
     /// <summary>A life has left no trace: its generation could not be written before the power was lost.</summary>
     public bool HasForgottenALife { get; private set; }
 

@@ -99,7 +99,7 @@ public sealed partial class SimulatedNode
         Generation = generation;
         var options = profile.Options(Index, Documents.Read(now), generation, random.Next(), HasOtherKey) with
         {
-            SeenFullView = SeenFullView,
+            SeenFullView = SeenFullView, HasCededGrant = Disk.HasCededGrant,
         };
         engine = new ClusterEngine(options);
         recorder = profile.Recorded && Index == 0 ? new StepRecorder(options) : null;

@@ -49,6 +49,9 @@ public sealed partial class SimulatedWorld
             case WorldEventKind.ArbiterHears:
                 ArbiterReceives((ArbiterRequest)next.Item!);
                 break;
+            case WorldEventKind.ArbiterReplies when next.Item is CessionStored stored:
+                if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, stored);
+                break;
             case WorldEventKind.ArbiterReplies:
                 ArbiterReplies(nodes[next.Node], (uint)next.Index, (ArbiterResponded)next.Item!);
                 break;
@@ -146,6 +149,15 @@ public sealed partial class SimulatedWorld
         if (reached < 0 || reached >= query.TimesOutAt) Reply(query, query.TimesOutAt, Silence(query));
     }
 
+    private void Store(long at, SimulatedNode node, StoreCession cession)
+    {
+        if (node.Disk.IsFull && cession.HasCeded) return;
+        node.Disk.HasCededGrant = cession.HasCeded;
+        if (!cession.HasCeded) return;
+        Queue.Schedule(
+            at + ReadingTime, WorldEventKind.ArbiterReplies, node.Index, (int)node.Generation, new CessionStored());
+    }
+
     private void ArbiterReceives(ArbiterRequest request)
     {
         var response = arbiter.Answer(now, request);
@@ -175,7 +187,7 @@ public sealed partial class SimulatedWorld
         Queue.Schedule(at, WorldEventKind.ArbiterReplies, request.Node, (int)request.Generation, response);
 
     private static ArbiterResponded Silence(ArbiterRequest request) =>
-        new() { Number = request.Number, Grant = ArbiterGrant.Unknown };
+        new() { Number = request.Number, Grant = ArbiterGrant.Unknown, Problem = "no response" };
 
     private bool Lives(int node, uint generation) =>
         nodes[node].State != AgentState.Down && nodes[node].Generation == generation;

@@ -60,6 +60,9 @@ public sealed partial class SimulatedWorld
                     break;
                 case GuardAddresses:
                     break;
+                case StoreCession cession:
+                    Store(at, node, cession);
+                    break;
                 case RememberFullView:
                     node.SeenFullView = true;
                     break;
