@@ -9,6 +9,7 @@
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
 #                                  together: all), packages (systemd hosts), machines (virtual machines)
 #   ./test.sh faults [--seed N] [--minutes 15] [--only KIND] [--topology NAME] [--labs N] [--list]
+#   ./test.sh faults --guarantees all [--seed N] [--minutes 15]
 #                                  random faults on a real cluster (docs/internals/fault-injection.md);
 #                                  'troubles' is a deprecated alias
 #   ./test.sh seeds [100000] [--from N]
@@ -121,6 +122,11 @@ run_troubles() {
     need_root
     need_packages "${lab_packages[@]}" curl e2fsprogs perl-base strace
     use_native_lab
+    # Routed pairs install the package on systemd hosts.
+    if [[ " $* " =~ \ --guarantees\ [^\ ]*(all|bgp|cloud) ]]; then
+        need_packages "${server_packages[@]}" bird2
+        PACKAGE_COMPRESSION=none step "building the package" ./package.sh --deb
+    fi
     exec dotnet "$lab" troubles "$@"
 }
 

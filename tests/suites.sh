@@ -262,6 +262,8 @@ run_suites() {
     if [ "$tier" = release ]; then
         run_seeded oldest-sdk
         run_seeded faults --seed $((SRANDOM % 1000000 + 1))
+        run_seeded faults --guarantees all --minutes 60 --seed $((SRANDOM % 1000000 + 1))
+        run_seeded seeds 20000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))
         run_seeded model 2000
         run_seeded merges 20000 --from $((SRANDOM % 1000000000 + 1))
         run_seeded keepalived 200 --from $((SRANDOM % 1000000000 + 1))

@@ -8,6 +8,8 @@ public static class StandstillMessages
 
     public static Message StandstillWithoutQuorum() => Message.Of($"it has no quorum");
 
+    public static Message StandstillWithoutNetwork() => Message.Of($"no other host responds to it either");
+
     public static Message StandstillWithoutGrant(string arbiter) => Message.Of($"it gets no grant from the {arbiter}");
 
     public static Message StandstillPeerHoldsGrant(string peer, string arbiter) =>

@@ -39,4 +39,7 @@ public enum AuthorityObstacle
 
     /// <summary>An unreachable node cannot be fenced.</summary>
     FencingFailed = 6,
+
+    /// <summary>The standby of an unprotected pair reaches neither its peer nor any other host.</summary>
+    NoNetwork = 7,
 }

@@ -18,6 +18,7 @@ internal static class ModelBuilder
         var model = state.HaveQuorum ? configuration.Model : ExemptFromQuorum(configuration);
         var pins = Pins(configuration, state).ToList();
         var keepers = SplitOwners.Find(configuration, state).ToList();
+        var former = FormerOwners.Find(configuration, state).ToList();
         // Both owners of a split-brain have the same infinite stickiness, to which no score can add.
         var loose = MovingTogether(configuration, [.. pins.Concat(keepers)
             .Where(static choice => choice.Score >= Score.Infinity).Select(static choice => choice.Resource)]);
@@ -35,7 +36,7 @@ internal static class ModelBuilder
             Locations =
             [
                 .. model.Locations, .. pins, .. keepers,
-                .. bans.Constraints, .. HeldElsewhere(state), .. FormerOwners.Find(configuration, state),
+                .. bans.Constraints, .. HeldElsewhere(state), .. former,
             ],
             Orders = bans.Orders,
             Settled = state.Settled.Where(placement => placement.Node is not null)

@@ -1,8 +1,10 @@
+using Ha.Core.Engine.Membership;
+
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>What keeps the members from serving, and what would if one of them were gone.</summary>
-internal sealed class AuthorityStatus(
-    NodeTable nodes, RunningConfiguration running, QuorumTracker quorum, ArbiterGrants arbiter, Fencer fencer)
+internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration running, QuorumTracker quorum,
+    ArbiterGrants arbiter, Fencer fencer, OwnNetwork network)
 {
     public AuthoritySnapshot? Read()
     {
@@ -34,12 +36,13 @@ internal sealed class AuthorityStatus(
     public CommandRejection? Refuse(Command.StartAlone command) => quorum.Refuse(command, FindObstacle() switch
     {
         AuthorityObstacle.NoGrant => arbiter.IsSilent,
-        var other => other == AuthorityObstacle.GrantCeded,
+        var other => other is AuthorityObstacle.GrantCeded or AuthorityObstacle.NoNetwork,
     });
 
     private AuthorityObstacle FindObstacle()
     {
         if (!quorum.Current.SeenFullView) return AuthorityObstacle.WaitsForAll;
+        if (network is { IsCutOff: true, PossiblyServing: not null }) return AuthorityObstacle.NoNetwork;
         if (quorum.IsMissing) return AuthorityObstacle.NoQuorum;
         if (nodes.Peers.Where(peer => !nodes.IsMember(peer) && !fencer.IsConfirmed(peer.Name, peer.Generation))
             .ToList() is not [var first, ..] absent) return AuthorityObstacle.None;
@@ -62,7 +65,7 @@ internal sealed class AuthorityStatus(
         AuthorityObstacle.NoQuorum => quorum.MayBeElsewhere,
         AuthorityObstacle.NoGrant =>
             nodes.Peers[0].State != NodeState.Left && nodes.Peers[0].Past.Report?.ArbiterProblem is null,
-        AuthorityObstacle.PeerHoldsGrant or AuthorityObstacle.GrantCeded => true,
+        AuthorityObstacle.PeerHoldsGrant or AuthorityObstacle.GrantCeded or AuthorityObstacle.NoNetwork => true,
         AuthorityObstacle.None or AuthorityObstacle.WaitsForAll or AuthorityObstacle.FencingFailed => false,
     };
 

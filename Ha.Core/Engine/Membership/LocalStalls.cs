@@ -84,7 +84,7 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
 
         if (FindLeftUnseen() is { } left) return left;
         unawareUntil = null;
-        return FindSilentSinceReturn() ?? network.FindPossiblyServing();
+        return FindSilentSinceReturn() ?? network.AwaitTrust();
     }
 
     public string WhyUnconfirmed(Peer silent) => (network.IsCutOff

@@ -24,6 +24,10 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     /// <summary>Whether no neighbour responds, although one did until the peer fell silent.</summary>
     public bool IsCutOff => IsInDoubt && trustedAt == MonotonicTime.Never && step.At > doubtedAt + ResponseTime;
 
+    /// <summary>The lost owner of a virtual IP, while it may be this node that is lost; otherwise null.</summary>
+    public Peer? PossiblyServing => IsInDoubt && step.At < trustedAt && Watched is { } peer
+        && (peer.State == NodeState.Dead || peer.IsDeaf) && prober.FindAddress(peer) is not null ? peer : null;
+
     public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
         : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, SilenceOf(peer))
         : IsInDoubt && trustedAt == MonotonicTime.Never ? nextProbeAt : MonotonicTime.Never;
@@ -67,24 +71,17 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         missedTests = 0;
     }
 
-    /// <summary>The lost owner of a virtual IP, while it may be this node that is lost; otherwise null.</summary>
-    public Peer? FindPossiblyServing()
+    /// <summary>Returns <see cref="PossiblyServing"/>, and requests a plan for the end of that doubt.</summary>
+    public Peer? AwaitTrust()
     {
-        if (!IsInDoubt || step.At >= trustedAt
-            || Watched is not (({ State: NodeState.Dead } or { IsDeaf: true }) and var peer)
-            || prober.FindAddress(peer) is null) return null;
-        step.RequestPlanBy(trustedAt);
-        return peer;
+        if (PossiblyServing is not null) step.RequestPlanBy(trustedAt);
+        return PossiblyServing;
     }
 
     /// <summary>An operator has confirmed that the peer does not serve.</summary>
-    /// <returns>False if nothing waits for that.</returns>
-    public bool Overrule()
+    public void Overrule()
     {
-        if (FindPossiblyServing() is null) return false;
-        trustedAt = step.At;
-        step.RequestPlan();
-        return true;
+        if (IsInDoubt) trustedAt = step.At;
     }
 
     private static MonotonicTime SilenceOf(Peer peer) => peer.Heartbeats.Last + (peer.Deadtime / 2);

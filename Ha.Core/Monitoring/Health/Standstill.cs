@@ -18,7 +18,7 @@ public static class Standstill
 
     public static bool EndsWithStartAlone(ClusterSnapshot cluster) => cluster.View?.Authority?.Obstacle
         is AuthorityObstacle.WaitsForAll or AuthorityObstacle.NoQuorum or AuthorityObstacle.NoGrant
-        or AuthorityObstacle.GrantCeded;
+        or AuthorityObstacle.GrantCeded or AuthorityObstacle.NoNetwork;
 
     /// <summary>Whether this node cannot know if clients are served. With freeze, it may serve them.</summary>
     internal static bool IsMinority(ClusterSnapshot cluster) => cluster.View?.Authority?.IsMinority == true
@@ -46,6 +46,7 @@ public static class Standstill
             && !problem.Is(nameof(ClusterHealthMessages.HealthGroupBlocked)));
         var message = HealthNodeInMinority(node, absent, authority.Obstacle switch
         {
+            AuthorityObstacle.NoNetwork => StandstillWithoutNetwork(),
             AuthorityObstacle.NoQuorum => StandstillWithoutQuorum(),
             AuthorityObstacle.PeerHoldsGrant => StandstillPeerHoldsGrant(peer, arbiter),
             AuthorityObstacle.GrantCeded => AuthorityMessages.AuthorityGrantCeded(),

@@ -250,6 +250,9 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Its agent has sampled the traffic of its virtual IPs.</summary>
     public void SeesTraffic(params string[] resources) => Step(new ClientTrafficSeen([.. resources]));
 
+    public void Reports(EventKind kind, string subject, Message message) =>
+        Step(new ShellReported { Kind = kind, Severity = EventSeverity.Info, Subject = subject, Message = message });
+
     /// <summary>Its agent hears that another host claims an address it holds.</summary>
     public void ReceivesRival(string resource) => Step(new ShellReported
     {

@@ -6,7 +6,7 @@ namespace Ha.Core.Tests.Incidents;
 /// <summary>The owner stalls while the standby's agent is new, as after a setup, an upgrade or a reboot.</summary>
 public sealed class StallIncidentTests
 {
-    private const double SwitchoverAt = 1.2;
+    private const double SwitchoverAt = 0.8;
 
     public static TheoryData<string, double, double> Stalls
     {
@@ -45,6 +45,22 @@ public sealed class StallIncidentTests
         Assert.All(tracked.Cluster.Names, name => Assert.True(
             OutagesOf(tracked, name) is [{ To: { } to } outage]
                 && (to - outage.From - seen).Duration() <= TimeSpan.FromSeconds(0.5), tracked.ToString()));
+    }
+
+    [Theory]
+    [InlineData("s1")]
+    [InlineData("s2")]
+    public void AllProcessesHangWhileTheKernelResponds_TheOutageCountsFromTheLastHeartbeat(string owner)
+    {
+        var tracked = Serving(owner, age: 6);
+        var began = tracked.Now;
+
+        tracked.Cluster[owner].Ends(ScenarioCluster.Proxy);
+        Stall(tracked, owner, seconds: 13, hostResponds: true);
+
+        var outage = Assert.Single(OutagesOf(tracked, "s1"));
+        Assert.InRange((outage.From - began).TotalSeconds, -0.2, 0);
+        Assert.InRange((outage.To!.Value - began).TotalSeconds, 1, EarlyPair.Deadtime.TotalSeconds);
     }
 
     private static TrackedCluster Serving(string owner, double age)

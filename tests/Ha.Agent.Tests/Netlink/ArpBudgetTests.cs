@@ -1,0 +1,34 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Tests.Netlink;
+
+public sealed class ArpBudgetTests
+{
+    [Theory]
+    [InlineData(5)]
+    [InlineData(ArpBudget.PerAddress)]
+    [InlineData(40)]
+    public void AnyDemand_ReachesTheLimitButExceedsItInNoSecond(int limit)
+    {
+        var (budget, random) = (new ArpBudget { Limit = limit }, new SplitMix64(70));
+        var priorities = Enum.GetValues<ArpPriority>();
+        List<long> sent = [];
+
+        for (var at = 0L; at < 20_000_000; at += random.Next(0, 5_000))
+        {
+            if (budget.TryTake(priorities[random.Next(0, priorities.Length)], new(at))) sent.Add(at);
+        }
+
+        Assert.Equal(limit, sent.Max(first => sent.Count(at => at >= first && at <= first + 1_000_000)));
+    }
+
+    [Fact]
+    public void ProbesWithoutEnd_LeaveRoomForBothFramesOfAnAnnouncement()
+    {
+        var budget = new ArpBudget();
+        for (var probes = 0; probes < 100; probes++) budget.TryTake(ArpPriority.Probe, default);
+
+        Assert.Equal(2, Enumerable.Range(0, 3).Count(_ => budget.TryTake(ArpPriority.Urgent, default)));
+    }
+}

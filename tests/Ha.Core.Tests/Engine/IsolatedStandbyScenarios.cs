@@ -1,0 +1,74 @@
+using Ha.Core.Contracts;
+using static Ha.Core.Tests.Engine.EarlyPair;
+using static Ha.Core.Tests.Engine.ScenarioCluster;
+
+namespace Ha.Core.Tests.Engine;
+
+/// <summary>The standby of setup's pair reaches neither its peer nor a neighbour.</summary>
+public sealed class IsolatedStandbyScenarios
+{
+    [Fact]
+    public void OwnerFailsMeanwhile_TheStandbyTakesOverOneDeadtimeAfterItsNetworkReturns()
+    {
+        var cluster = OwnerFailsDuringIsolation();
+
+        cluster["s2"].HasNeighbour = true;
+
+        Assert.InRange(cluster.RunUntil(() => cluster["s2"].Runs(Group), 2 * Deadtime), Deadtime, 1.2 * Deadtime);
+    }
+
+    [Fact]
+    public void StartAlone_EndsTheWait()
+    {
+        var cluster = OwnerFailsDuringIsolation();
+
+        cluster["s2"].Ask(ConfiguredCluster.Ask(CommandKind.StartAlone) with { Reason = "s1 is off" });
+        cluster.Run(Delay);
+
+        Assert.Equal(["s2"], cluster.HoldersOf(Group));
+    }
+
+    [Fact]
+    public void NoNeighbourHasRespondedForMinutes_TheirSilenceDelaysNoFailover()
+    {
+        var cluster = Serving();
+        cluster["s2"].HasNeighbour = false;
+        cluster.Run(TimeSpan.FromMinutes(2));
+
+        cluster["s1"].PowerOff();
+        cluster.Run(Deadtime + TimeSpan.FromMilliseconds(50));
+
+        Assert.Equal(["s2"], cluster.HoldersOf(Group));
+    }
+
+    [Theory]
+    [InlineData("s1", "s2")]
+    [InlineData("s2", "s1")]
+    public void StandbyBootsInIsolationAndStartsTheAddress_TheOwnerKeepsItAfterwards(string owner, string standby)
+    {
+        var cluster = Serving(owner);
+        cluster[standby].PowerOff();
+        cluster[standby].HasNeighbour = false;
+        cluster.CutBoth(owner, standby);
+        cluster[standby].Start();
+        cluster.RunUntil(() => cluster[standby].Runs(Group), 10 * Deadtime);
+        cluster[owner].Carried.Clear();
+
+        cluster.HealAll();
+        cluster.Run(2 * Deadtime);
+
+        Assert.Equal([owner], cluster.HoldersOf(Group));
+        Assert.DoesNotContain($"Stop {Group}", cluster[owner].Carried);
+    }
+
+    private static ScenarioCluster OwnerFailsDuringIsolation()
+    {
+        var cluster = Serving();
+        cluster["s2"].HasNeighbour = false;
+        cluster["s1"].PowerOff();
+        cluster.Run(10 * Deadtime);
+        Assert.Empty(cluster.HoldersOf(Group));
+        Assert.Equal(AuthorityObstacle.NoNetwork, cluster["s2"].Snapshot.View!.Authority!.Obstacle);
+        return cluster;
+    }
+}
