@@ -22,6 +22,8 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     // After the gratuitous ARP of all addresses of a group, which most neighbours accept.
     private static readonly TimeSpan FirstRouterUpdate = TimeSpan.FromMilliseconds(50);
 
+    private static readonly TimeSpan RestoreTime = TimeSpan.FromSeconds(5);
+
     private readonly VirtualMacs macs = new(routes);
 
     public OperationResult Run(ManagedAddress vip, OperationKind kind) => Run([vip], kind)[0];
@@ -95,8 +97,12 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
         var error = $"{vip.Settings.Address} is not on this node.";
         return (vip.AwayFor ?? Place(vip).WaitsFor) is { IsNone: false } condition
             ? OperationResult.Waiting(condition, error)
-            : new(OperationOutcome.NotRunning, error);
+            : HasJustExpired(vip) ? OperationResult.Succeeded() : new(OperationOutcome.NotRunning, error);
     }
+
+    // After a pause, the keeper restores the address or the engine releases it. A failure could move it instead.
+    private static bool HasJustExpired(ManagedAddress vip) => vip is { IsServing: true, Renewal: not null }
+        && LoopClocks.Monotonic - vip.RenewedAt - vip.Lease is { Ticks: >= 0 } overdue && overdue < RestoreTime;
 
     private void Adopt(ManagedAddress vip, InterfaceAddress found)
     {

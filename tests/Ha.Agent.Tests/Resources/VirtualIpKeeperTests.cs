@@ -33,6 +33,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
         Do(Vip(Address, ("lease", "1")), OperationKind.Start);
         mayClaim = false;
         Wait.Until(() => !Has(Address), "gone");
+        Assert.Equal(OperationOutcome.Succeeded, Do(Vip(Address, ("lease", "1")), OperationKind.Monitor).Outcome);
         using var sniffer = hosts.Two.Run(() => new FrameSniffer());
 
         mayClaim = true;
