@@ -18,6 +18,8 @@ public sealed class AuthorityReachScenarios
     private sealed record Way(string Row, Action<ScenarioCluster, PingRounds> Happens)
     {
         public Func<ActiveConfiguration, ActiveConfiguration> Configured { get; init; } = static one => one;
+
+        public bool HasClone { get; init; }
     }
 
     private static readonly ImmutableArray<Way> Ways =
@@ -56,7 +58,7 @@ public sealed class AuthorityReachScenarios
         {
             pings.Lose("s2");
             cluster["s1"].PowerOff();
-        }) { Configured = static _ => Fenced(HaproxyCluster.Warm().Options("s1", 1).Configuration) },
+        }) { Configured = Fenced, HasClone = true },
         new("7", (cluster, _) => Cut(cluster)) { Configured = Fenced },
         new("8", (cluster, pings) =>
         {
@@ -102,6 +104,7 @@ public sealed class AuthorityReachScenarios
     {
         var way = Ways.Single(one => one.Row == row);
         var cluster = new ScenarioCluster(AutoFailback.Off) { Reconfigure = way.Configured, PingNodes = ["gateway"] };
+        if (way.HasClone) cluster["s1"].History = cluster["s2"].History = HaproxyCluster.Warm()["s1"].History;
         var pings = new PingRounds(cluster);
         cluster.StartAll();
         cluster.RunUntil(() => cluster["s1"].Runs(Proxy), 5 * Second);
