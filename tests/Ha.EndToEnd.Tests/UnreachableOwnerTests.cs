@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
@@ -13,10 +14,10 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
     {
         Begin();
         using var clients = new ConnectedClients(Cluster.Lab, 5);
-        FilterOnS2("drop");
+        Filter(S2, "drop");
 
         AssertEndsOn(S1, exitCode: 1, S1.Cli("standby", "--wait"));
-        FilterOnS2($"ip saddr {S1.Node.Address} drop");
+        Filter(S2, $"ip saddr {S1.Node.Address} drop");
         AssertEndsOn(S2, exitCode: 0, S2.Cli("takeover", "--wait"));
 
         Assert.Equal(0, clients.Cut);
@@ -26,16 +27,32 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
     public void WithoutNewClients_TheFormerOwnersProbeDecides()
     {
         Begin();
-        FilterOnS2("reject");
+        Filter(S2, "reject");
         AssertEndsOn(S1, exitCode: 1, S2.Cli("takeover", "--wait"));
 
         using var clients = new ConnectedClients(Cluster.Lab, 5);
-        FilterOnS2($"ip saddr != {S1.Node.Address} drop");
+        Filter(S2, $"ip saddr != {S1.Node.Address} drop");
         var moved = S2.Cli("takeover", "--wait");
 
         Assert.Equal(0, moved.ExitCode);
         var command = S2.Snapshot!.Operations[0];
         Assert.InRange(command.FinishedAt!.Value - command.RequestedAt, TimeSpan.Zero, TimeSpan.FromSeconds(15));
+    }
+
+    [Fact]
+    public void FailbackToACoordinatorThatHasJustStarted_IsUndone()
+    {
+        Begin();
+        S1.StopAgent();
+        WaitUntil(() => S1.Node.Processes(HaNode.AgentProcess).Count == 0, "s1 does not stop");
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+        Filter(S1, "drop");
+
+        S1.StartAgent();
+
+        WaitUntil(() => S2.Cli("events").Output.Contains(
+            MoveMessages.MoveSuspectsLink("s1").Text, StringComparison.Ordinal), "the failback stays");
+        Probe.WaitUntilServedBy(S2.Node, Soon);
     }
 
     private void Begin()
@@ -45,7 +62,8 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
             node.Snapshot is { Transition: null, ClientLooks: [{ Problem: null }] }), "s2 does not reach the service");
     }
 
-    private void FilterOnS2(string rule) => S2.Node.Run("nft", "add table ip test; flush table ip test; table ip test "
+    private static void Filter(HaNode on, string rule) => on.Node.Run("nft",
+        "add table ip test; flush table ip test; table ip test "
         + $"{{ chain c {{ type filter hook input priority 0; ip daddr {Laboratory.VirtualAddress} {rule}; }}; }}");
 
     private void AssertEndsOn(HaNode owner, int exitCode, Lab.CommandResult result)

@@ -19,12 +19,12 @@ internal sealed class MoveFeature : Feature
     private readonly MoveResponder responder;
     private readonly OnDemandThread thread;
     private readonly ReachedPorts reached = new();
-    private readonly ConcurrentDictionary<string, (VerifyMove Move, MoveEvidence Evidence)> moves = new();
+    private readonly ConcurrentDictionary<string, Verification> moves = new();
     private readonly ConcurrentQueue<SideMessageReceived> inbox = new();
     private MonotonicTime pollAt;
 
     public MoveFeature(NodeView view, VirtualIpKeeper keeper) =>
-        (this.view, responder, thread) = (view, new(view, keeper), new("moves", Turn, view.Warn));
+        (this.view, responder, thread) = (view, new(view, keeper, reached), new("moves", Turn, view.Warn));
 
     public override void Register(FeatureRoutes routes)
     {
@@ -38,16 +38,7 @@ internal sealed class MoveFeature : Feature
 
     private void Begin(VerifyMove move)
     {
-        var configuration = view.Configuration();
-        if (reached.Before(move, configuration) is not [_, ..] ports)
-        {
-            view.Post(new MoveVerified(move.Number, unreachable: null));
-            return;
-        }
-
-        var slowest = ports.Select(port => configuration.Find(port.Resource)!.AddressKind)
-            .MaxBy(MoveEvidence.ConvergenceOf);
-        moves[$"{Guid.NewGuid():N}"] = (move, new(ports, slowest, LoopClocks.Monotonic));
+        moves[$"{Guid.NewGuid():N}"] = new(move, LoopClocks.Monotonic);
         thread.Wake();
     }
 
@@ -61,26 +52,37 @@ internal sealed class MoveFeature : Feature
     {
         var requests = ReadInbox();
         var now = LoopClocks.Monotonic;
-        foreach (var (id, (move, evidence)) in moves)
-        {
-            if (evidence.HasEnded(now))
-            {
-                if (view.Post(new MoveVerified(move.Number, evidence.Unreachable))) moves.TryRemove(id, out _);
-            }
-            else if (now >= pollAt)
-            {
-                foreach (var node in (string[])[move.To, move.From]) Send(node, new(id, move.To, evidence.Ports));
-            }
-        }
-
+        foreach (var (id, verification) in moves) Advance(id, verification, now);
         if (now >= pollAt) pollAt = now + Interval;
         // Requests accumulate while a connection times out.
         foreach (var (node, request) in requests.DistinctBy(static one => one.Request.Id))
         {
-            if (responder.Test(request) is { } results) Send(node, request with { Ports = [], Results = results });
+            if (responder.Respond(request) is { } response) Send(node, response);
         }
 
         return moves.IsEmpty ? Idle : Interval;
+    }
+
+    private void Advance(string id, Verification verification, MonotonicTime now)
+    {
+        var (move, evidence) = (verification.Move, verification.Evidence);
+        if (evidence?.HasEnded(now) ?? now - verification.Began >= MoveEvidence.MaxSilence)
+        {
+            if (view.Post(new MoveVerified(move.Number, evidence?.Unreachable))) moves.TryRemove(id, out _);
+            return;
+        }
+
+        if (now < pollAt) return;
+        // In a failback, the coordinator may have just booted. The former owner knows which ports used to work.
+        Send(move.From, new(id, move.To, evidence?.Ports ?? []) { Groups = evidence is null ? move.Groups : null });
+        if (evidence is not null) Send(move.To, new(id, move.To, evidence.Ports));
+    }
+
+    private MoveEvidence BeginTest(ImmutableArray<MovedPort> ports)
+    {
+        pollAt = LoopClocks.Monotonic;
+        var kinds = ports.Select(port => view.Configuration().Find(port.Resource)?.AddressKind ?? default);
+        return new(ports, kinds.DefaultIfEmpty().MaxBy(MoveEvidence.ConvergenceOf), pollAt);
     }
 
     // Records the responses, and returns the requests.
@@ -92,8 +94,9 @@ internal sealed class MoveFeature : Feature
             if (MoveProbe.Parse(message.Text) is not { } probe) continue;
             if (probe.Results is not { } results) requests.Add((message.Peer, probe));
             else if (!moves.TryGetValue(probe.Id, out var known)) continue;
-            else if (message.Peer == known.Move.To) known.Evidence.NoteOwner(results, LoopClocks.Monotonic);
-            else known.Evidence.NoteFormerOwner(results, LoopClocks.Monotonic);
+            else if (probe.Groups is not null) known.Evidence ??= BeginTest(probe.Ports);
+            else if (message.Peer == known.Move.To) known.Evidence?.NoteOwner(results, LoopClocks.Monotonic);
+            else known.Evidence?.NoteFormerOwner(results, LoopClocks.Monotonic);
         }
 
         return requests;
@@ -104,5 +107,11 @@ internal sealed class MoveFeature : Feature
         var text = JsonSerializer.Serialize(probe, MoveJson.Default.MoveProbe);
         if (node == view.Node) Receive(new(node, PeerTopics.MoveProbes.Name, text));
         else view.Post(new SendSideMessage(node, PeerTopics.MoveProbes, text));
+    }
+
+    private sealed record Verification(VerifyMove Move, MonotonicTime Began)
+    {
+        /// <summary>Null until the former owner has named the ports.</summary>
+        public MoveEvidence? Evidence { get; set; }
     }
 }

@@ -10,6 +10,9 @@ namespace Ha.Agent.Monitoring.Moves;
 internal sealed record MoveProbe(
     string Id, string Owner, ImmutableArray<MovedPort> Ports, ImmutableArray<PortEvidence>? Results = null)
 {
+    /// <summary>Asks the former owner for the ports of these groups, instead of a test.</summary>
+    public ImmutableArray<string>? Groups { get; init; }
+
     /// <summary>Null for the format of an unknown version.</summary>
     public static MoveProbe? Parse(string text)
     {

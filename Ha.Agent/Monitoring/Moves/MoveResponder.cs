@@ -6,14 +6,18 @@ using Ha.Core.Monitoring.Health;
 namespace Ha.Agent.Monitoring.Moves;
 
 /// <summary>Tests this node's side of a move for the coordinator. Belongs to one thread.</summary>
-internal sealed class MoveResponder(NodeView view, VirtualIpKeeper keeper)
+internal sealed class MoveResponder(NodeView view, VirtualIpKeeper keeper, ReachedPorts reached)
 {
     private const int MaxMoves = 4;
 
     private readonly OrderedDictionary<string, NewOwnerProbe> arrivals = new(StringComparer.Ordinal);
 
     /// <summary>Null if this node does not know one of the virtual IPs.</summary>
-    public ImmutableArray<PortEvidence>? Test(MoveProbe request)
+    public MoveProbe? Respond(MoveProbe request) => request.Groups is { } groups
+        ? request with { Ports = reached.On(view.Node, groups, view.Configuration()), Results = [] }
+        : Test(request) is { } results ? request with { Ports = [], Results = results } : null;
+
+    private ImmutableArray<PortEvidence>? Test(MoveProbe request)
     {
         var ports = new List<IPEndPoint>();
         foreach (var port in request.Ports)

@@ -14,8 +14,8 @@ public sealed class ReachedPorts
     /// <summary>A former owner may reach itself during a handover, and its probe needs this long to fail.</summary>
     private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(5);
 
-    private readonly HashSet<(string Address, int Port)> reached = [];
-    private readonly HashSet<(string Address, int Port, string? On)> failing = [];
+    private ImmutableHashSet<(string Address, int Port)> reached = [];
+    private ImmutableHashSet<(string Address, int Port, string? On)> failing = [];
     private readonly Dictionary<string, MonotonicTime> settledAt = new(StringComparer.Ordinal);
     private ClusterSnapshot? previous;
 
@@ -24,12 +24,7 @@ public sealed class ReachedPorts
     {
         (var cluster, previous) = (previous, current);
         if (cluster is not { Transition: null, ServiceProbes.IsEmpty: false }) return;
-        if (reached.Count + failing.Count > MaxRemembered)
-        {
-            reached.Clear();
-            failing.Clear();
-        }
-
+        if (reached.Count + failing.Count > MaxRemembered) (reached, failing) = ([], []);
         foreach (var on in cluster.Groups.SelectMany(static group => group.Resources)
             .SelectMany(static resource => resource.Nodes).Where(static on => on.Drain is not null))
             settledAt[on.Node] = now + SettleTime;
@@ -40,18 +35,18 @@ public sealed class ReachedPorts
         {
             if (port.Any(static probe => probe is { Problem: null } or { IsSilent: true } or { IsGatewayError: true }))
             {
-                reached.Add((port.Key.Address, port.Key.Port));
-                failing.Remove(port.Key);
+                reached = reached.Add((port.Key.Address, port.Key.Port));
+                failing = failing.Remove(port.Key);
             }
-            else failing.Add(port.Key);
+            else failing = failing.Add(port.Key);
         }
     }
 
-    /// <summary>The ports that accepted connections before a move.</summary>
-    public ImmutableArray<MovedPort> Before(VerifyMove move, ActiveConfiguration configuration) =>
+    /// <summary>The ports that accepted connections on a node. May be called on any thread.</summary>
+    public ImmutableArray<MovedPort> On(string node, IEnumerable<string> groups, ActiveConfiguration configuration) =>
     [
-        .. move.Groups.SelectMany(group => configuration.GroupNamed(group)?.Resources ?? [])
-            .Join(reached.Where(port => !failing.Contains((port.Address, port.Port, move.From))),
+        .. groups.SelectMany(group => configuration.GroupNamed(group)?.Resources ?? [])
+            .Join(reached.Where(port => !failing.Contains((port.Address, port.Port, node))),
                 static resource => resource.Vip?.Address, static port => port.Address,
                 static (resource, port) => new MovedPort(resource.Id, port.Port))
             .OrderBy(static port => port.Port).Take(MoveEvidence.MaxPorts),

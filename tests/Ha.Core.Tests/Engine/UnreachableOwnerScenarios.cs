@@ -41,7 +41,8 @@ public sealed class UnreachableOwnerScenarios
         cluster.Run(Long);
 
         Assert.True(cluster["s1"].Runs(Haproxy));
-        cluster.RunUntil(() => cluster["s1"].Snapshot.Operations[0].State == CommandState.Succeeded, 2 * Long);
+        cluster.Run(2 * Long);
+        Assert.Equal(CommandState.Succeeded, cluster["s1"].Snapshot.Operations[0].State);
         Assert.False(cluster["s1"].Runs(Haproxy));
     }
 
@@ -89,7 +90,7 @@ public sealed class UnreachableOwnerScenarios
     }
 
     private static void Block(ScenarioNode node) =>
-        (node.Blocked, node.VerificationTime) = (new(Address, 80), 3 * Second);
+        (node.Blocked, node.VerificationTime) = (new(Address, 80), Second / 5);
 
     private static OperatorCommand ToS2(CommandKind kind) =>
         Ask(kind) with { Node = kind == CommandKind.Standby ? "s1" : "s2", Group = Address, To = "s2" };

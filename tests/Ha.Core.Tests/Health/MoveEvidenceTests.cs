@@ -55,7 +55,7 @@ public sealed class MoveEvidenceTests
 
         ports.Observe(cluster["s1"].Snapshot, cluster.Now);
 
-        Assert.Equal(isTested, ports.Before(new(1, ["address"], "s1", "s2"), cluster.Options("s1", 1).Configuration)
+        Assert.Equal(isTested, ports.On("s1", ["address"], cluster.Options("s1", 1).Configuration)
             .Contains(new MovedPort("address", 80)));
     }
 
