@@ -54,6 +54,9 @@ public sealed record EngineOptions
     /// <summary>Whether the driver can drain connections, which early takeover requires.</summary>
     public bool CanDrain { get; init; } = true;
 
+    /// <summary>Whether the driver carries out <see cref="VerifyMove"/>.</summary>
+    public bool VerifiesMoves { get; init; }
+
     /// <summary>Time between two heartbeats (<c>keepalive</c>).</summary>
     public required TimeSpan Keepalive { get; init; }
 

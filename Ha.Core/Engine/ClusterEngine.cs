@@ -218,6 +218,9 @@ public sealed class ClusterEngine
                 membership.Note(elected);
                 controller.Note(elected);
                 break;
+            case MoveVerified verified:
+                controller.Commands.Note(verified);
+                break;
             case ShutdownRequested:
                 lifecycle.Stop();
                 break;

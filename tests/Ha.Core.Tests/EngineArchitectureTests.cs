@@ -13,8 +13,8 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
         "Arrival EventLog LinkMonitor MessageSender NodeIdentity ReceptionMonitor Retransmission")]
     [InlineData("Executor", "ResourceExecutor",
         "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
-    [InlineData("Membership", "ClusterMembership", "LocalStalls SilentOwner ViewChange")]
-    [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability")]
+    [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork SilentOwner ViewChange")]
+    [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability SplitEvidence")]
     [InlineData("Controller", "ClusterController",
         "AwaitedDocument CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]
     [InlineData("Configuration", "ConfigurationStore", "Submissions")]

@@ -1,5 +1,3 @@
-using Ha.Core.Primitives;
-
 namespace Ha.Agent.Linux.Netlink;
 
 /// <summary>The purpose of a frame. Its value is the part of the limit that it may fill, in elevenths.</summary>
@@ -30,11 +28,11 @@ internal sealed class ArpBudget
     private static readonly TimeSpan Window = TimeSpan.FromMilliseconds(1020);
 
     private readonly Lock gate = new();
-    private readonly Queue<MonotonicTime> sent = new(PerAddress);
+    private readonly Queue<TimeSpan> sent = new(PerAddress);
 
     public int Limit { get; set; } = PerAddress;
 
-    public bool TryTake(ArpPriority priority, MonotonicTime now)
+    public bool TryTake(ArpPriority priority, TimeSpan now)
     {
         lock (gate)
         {

@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Interop;
-using Ha.Agent.Node.Loop;
 
 namespace Ha.Agent.Linux.Netlink;
 
@@ -27,7 +26,7 @@ internal sealed unsafe class FrameSocket : IDisposable
     public int Send(int interfaceIndex, ReadOnlySpan<byte> frame, ArpPriority priority = ArpPriority.Probe)
     {
         if (BinaryPrimitives.ReadUInt16BigEndian(frame[12..]) == NeighbourFrames.ArpProtocol
-            && budget?.TryTake(priority, LoopClocks.Monotonic) == false) return OverBudget;
+            && budget?.TryTake(priority, Stopwatch.GetElapsedTime(0)) == false) return OverBudget;
         // struct sockaddr_ll
         Span<byte> to = stackalloc byte[20];
         to.Clear();

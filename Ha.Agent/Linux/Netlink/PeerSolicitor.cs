@@ -25,7 +25,6 @@ internal sealed class PeerSolicitor : IDisposable
     private readonly RouteSocket routes;
     private readonly FrameSocket socket;
     private readonly ImmutableArray<PeerOnMedium?> peers;
-    private readonly TimeSpan interval;
     private readonly TimeSpan timeout;
 
     /// <param name="media">In the order of ha.cf. Only unicast media have a peer to solicit.</param>
@@ -34,8 +33,6 @@ internal sealed class PeerSolicitor : IDisposable
     {
         socket = new("ARP requests", budget);
         this.routes = routes;
-        interval = keepalive < MinInterval ? MinInterval
-            : keepalive > MaxInterval ? MaxInterval : keepalive;
         timeout = keepalive * 2;
         peers =
         [
@@ -73,7 +70,7 @@ internal sealed class PeerSolicitor : IDisposable
             }
 
             if (now < peer.NextRequest) continue;
-            peer.NextRequest = now + (now - peer.SilentSince < Fresh ? MinInterval : interval);
+            peer.NextRequest = now + (now - peer.SilentSince < Fresh ? MinInterval : MaxInterval);
             if (now >= peer.NextRefresh)
             {
                 peer.NextRefresh = now + RefreshInterval;

@@ -7,7 +7,7 @@ namespace Ha.Core.Engine.Controller;
 /// being emptied stops its services only after its last client.
 /// </summary>
 internal sealed class AddressHandover(EngineOptions options, RunningConfiguration running, KnownCluster cluster,
-    ActiveTransition transition)
+    ActiveTransition transition, MoveTrials trials)
 {
     private (TransitionGraph? Graph, ILookup<(OperationKind, string), string>? Nodes) index;
 
@@ -40,7 +40,8 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
         {
             if (action is { Kind: OperationKind.Stop, UnderWay: false } && !needed.Contains(action.Number)
                 && !IsAddress(action.Resource) && !cluster.MayRunOn(options.Nodes.IndexOf(action.Node))
-                && (isMoving || cluster.HasClientsLeft(action.Node)) && !IsSecondCopy(action))
+                && (isMoving || cluster.HasClientsLeft(action.Node) || trials.MayReturnTo(action.Node))
+                && !IsSecondCopy(action))
                 later.Add(action.Number);
             else
                 needed.UnionWith(action.After.Concat(action.With));

@@ -74,7 +74,8 @@ internal sealed class ClusterController
         reporter = new GroupStateReporter(options, step, events, running, Cluster);
         scheduler = new Scheduler(step, running, reach, Cluster, pace, transition, Commands, reporter);
         guard = new ServiceGuard(nodes, running, transition, Cluster);
-        handover = new AddressHandover(options, running, Cluster, transition);
+        handover = new AddressHandover(options, running, Cluster, transition, Commands.Trials);
+        Commands.Trials.IsEnabled = options.VerifiesMoves;
         receiver = new ActionReceiver(step, nodes, running, local, membership, fencing);
         orders = new ActionDispatcher(options, step, nodes, local, transition, Commands, handover, receiver);
         driver = new TransitionDriver(step, events, running, transition, Cluster, Commands, orders, reporter);
@@ -133,6 +134,7 @@ internal sealed class ClusterController
         transition.Abort(TransitionMessages.TransitionMembershipChanged());
         if (!nodes.IsCoordinator) guard.End();
         scheduler.Clear();
+        Commands.Trials.Clear();
         transition.Forget();
         step.Plans.Reschedule(MonotonicTime.Never);
         pace.Forget();

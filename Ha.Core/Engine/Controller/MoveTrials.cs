@@ -111,7 +111,7 @@ internal sealed class MoveTrials(EngineStep step, NodeTable nodes, EventLog even
 
     private bool IsNewMove(GroupPlacement placement) => placement is { Blocked: false, Node: { } to }
         && running.Active.GroupNamed(placement.Group) is { IsClone: false } group && !returning.Contains(group.Id)
-        && !cluster.IsActive(group.Id, to) && cluster.ReportOf(to, group.Resources[0].Id) is { IsTakenEarly: false }
+        && !cluster.IsActive(group.Id, to) && cluster.ReportOf(to, group.Resources[0].Id)?.Phase().IsClaim() == false
         && !trials.Exists(trial => trial.Groups.Contains(group.Id));
 
     private string? OwnerOf(string group) => nodes.Names.FirstOrDefault(

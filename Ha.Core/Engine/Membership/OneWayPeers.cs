@@ -36,7 +36,11 @@ internal sealed class OneWayPeers(EngineOptions options, EngineStep step, NodeTa
     /// <summary>Whether a peer has echoed no heartbeat of this node for a deadtime.</summary>
     public bool IsDeaf(Peer peer) =>
         !peer.ReceivesOurs(work.MaxDeadtime) && peer.Heartbeats.Last - peer.Heartbeats.Since > work.MaxDeadtime
-        && (peer.State == NodeState.HalfConnected || !peer.ReceivesOurs(work.MaxDeadtime + margin.Of(peer)));
+        && (peer.State == NodeState.HalfConnected || !peer.ReceivesOurs(work.MaxDeadtime + LagOf(peer)));
+
+    // A pause looks longer than it is, and an echo can lag by the heartbeats that were lost on its way back.
+    private TimeSpan LagOf(Peer peer) =>
+        margin.Of(peer) + (peer.ReceivesNothing ? TimeSpan.Zero : options.Keepalive);
 
     // Clients could not reach that peer, so this node counts as the older owner of what both run.
     private void CountItsServiceAsOurs(NodeReport report, TimeSpan age)

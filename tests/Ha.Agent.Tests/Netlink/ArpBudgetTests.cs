@@ -17,7 +17,8 @@ public sealed class ArpBudgetTests
 
         for (var at = 0L; at < 20_000_000; at += random.Next(0, 5_000))
         {
-            if (budget.TryTake(priorities[random.Next(0, priorities.Length)], new(at))) sent.Add(at);
+            var priority = priorities[random.Next(0, priorities.Length)];
+            if (budget.TryTake(priority, TimeSpan.FromMicroseconds(at))) sent.Add(at);
         }
 
         Assert.Equal(limit, sent.Max(first => sent.Count(at => at >= first && at <= first + 1_000_000)));

@@ -78,11 +78,11 @@ public sealed class PeerSolicitorTests : IDisposable
     }
 
     [Fact]
-    public void SilentPeer_IsAskedForFourTimesPerHeartbeat_LaterOncePerHeartbeat()
+    public void SilentPeer_IsAskedForFourTimesASecond_LaterOnce()
     {
-        Assert.InRange(QuestionsIn(TimeSpan.FromSeconds(1)), 38, 42);
+        Assert.InRange(QuestionsIn(TimeSpan.FromSeconds(1)), 4, 5);
         now += PeerSolicitor.Fresh;
-        Assert.InRange(QuestionsIn(TimeSpan.FromSeconds(1)), 9, 11);
+        Assert.InRange(QuestionsIn(TimeSpan.FromSeconds(1)), 1, 2);
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class EarlyTakeoverScenarios
         Assert.Equal((GroupState.Active, standby), (group.State, Assert.Single(group.ActiveOn)));
         cluster.Run(Second);
         Assert.Empty(Moves(cluster));
-        cluster.Run(Second);
+        cluster.Run(Second + Moment);
         Assert.Equal(["failover"], Moves(cluster));
         Assert.Contains(cluster[standby].Events, static one => one is { Kind: EventKind.GroupActive, Subject: Group });
     }

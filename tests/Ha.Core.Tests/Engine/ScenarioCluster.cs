@@ -197,6 +197,7 @@ internal sealed class ScenarioCluster
         Nodes = this[name].Lists ?? Names,
         Directives = this[name].Directives,
         Media = Media,
+        VerifiesMoves = true,
         Keys = this[name].Keys,
         Configuration = this[name].History.Current is { } kept
             ? Reconfigure(DocumentCompiler.Compile(kept.Document, this[name].Lists ?? Names))

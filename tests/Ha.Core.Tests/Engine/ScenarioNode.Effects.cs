@@ -59,6 +59,9 @@ internal sealed partial class ScenarioNode
                 HasCededGrant = cession.HasCeded;
                 if (cession.HasCeded) cluster.At(cluster.Now, () => Step(new CessionStored()));
                 break;
+            case VerifyMove move:
+                Verify(move);
+                break;
             case RememberFullView:
                 seenFullView = true;
                 break;

@@ -52,7 +52,7 @@ public sealed class StallToleranceScenarios
     [Theory]
     [InlineData(Group, nameof(NodeMessages.NodeStallEndedByHost))]
     [InlineData(Proxy, nameof(NodeMessages.NodeStallEndedByService))]
-    public void AddressOrServiceEndsDuringTheStall_ThePeerTakesOverWithinAQuarterOfTheDeadtime(string lost, string why)
+    public void AddressOrServiceEndsDuringTheStall_ThePeerTakesOverWithinHalfTheDeadtime(string lost, string why)
     {
         var cluster = Tolerant();
         cluster["s1"].Pause();
@@ -60,7 +60,7 @@ public sealed class StallToleranceScenarios
 
         cluster["s1"].Ends(lost);
 
-        cluster.RunUntil(() => cluster["s2"].Runs(Group), (Deadtime / 4) + TimeSpan.FromMilliseconds(10));
+        cluster.RunUntil(() => cluster["s2"].Runs(Group), (Deadtime / 2) + TimeSpan.FromMilliseconds(10));
         AssertDeath(cluster["s2"], why);
     }
 
