@@ -1,4 +1,3 @@
-using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ha.Agent.Administration.Provisioning;
 using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;

@@ -17,6 +17,7 @@ public sealed class GuaranteeSeedTests
     [InlineData(152, FaultKind.Isolate, "an interruption just below the deadtime cuts nothing")]
     [InlineData(168, FaultKind.PowerLost, "a coordinator that returns does not restore its old pin")]
     [InlineData(843, FaultKind.OneWay, "an owner that cannot send does not recall the clients")]
+    [InlineData(821, FaultKind.OneWay, "a returning coordinator does not form a view without the owner")]
     public void KnownCase_SparesTheClients(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, Options);

@@ -1,4 +1,3 @@
-using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Safety.Arbiter;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 
 namespace Ha.Core.Configuration.Setup;
 
@@ -162,7 +161,7 @@ public sealed record ClusterLayout
     {
         var vip = AddressOf(Addresses[0]);
         var moves = !OnAllNodes && !Services.IsEmpty;
-        var loopback = vip.AddressFamily == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Loopback : IPAddress.Loopback;
+        var loopback = vip.GetAddressBytes().Length == 16 ? IPAddress.IPv6Loopback : IPAddress.Loopback;
         return new ConfiguredCheck
         {
             Id = $"port-{Text(port)}", Type = CheckKind.Tcp,

@@ -20,6 +20,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
     private ViewId promised;
     private ImmutableArray<Member> promisedMembers = [];
     private int proposalsSent;
+    private MonotonicTime metOtherSideAt = MonotonicTime.Never;
 
     public ulong HighestEpoch { get; private set; }
 
@@ -47,6 +48,7 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
             if (joining.MustBeWaitedFor(peer)) return null;
         }
 
+        if (AwaitsRestOfOtherSide()) return null;
         return nodes.View is null || !IsAsWanted(nodes.View) ? Propose() : null;
     }
 
@@ -133,6 +135,22 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
 
     /// <summary>Since when it is known here that every member is in the view; null while it is not.</summary>
     public MonotonicTime? ConfirmedSince() => confirmations.CompleteSince(nodes.AgreedView);
+
+    // After a partition, the other side's nodes respond one by one. A view with only the first would evict the rest,
+    // which may serve. Heartbeats wake this node when the wait is over.
+    private bool AwaitsRestOfOtherSide()
+    {
+        var (hasMet, isAnyMissing) = (false, false);
+        foreach (var peer in nodes.Peers)
+        {
+            if (nodes.View?.Contains(peer.Index) == true) continue;
+            if (joining.MayJoin(peer)) hasMet |= peer.AnnouncedView.Exists;
+            else isAnyMissing |= peer.State is not (NodeState.Left or NodeState.Unknown);
+        }
+
+        metOtherSideAt = hasMet ? MonotonicTime.Min(metOtherSideAt, step.At) : MonotonicTime.Never;
+        return hasMet && isAnyMissing && step.At - metOtherSideAt < options.Keepalive / 2;
+    }
 
     private bool IsAsWanted(MembershipView view)
     {

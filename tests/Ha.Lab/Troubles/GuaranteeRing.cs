@@ -32,7 +32,7 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
             seen = new GuaranteeTrial(plan, at = new(plan, takesOverEarly)).Run();
             print($"outage {Seconds(seen):0.00} s, reported {Reported(seen):0.00} s; {seen.ArpRate} ARP frames/s; "
                 + $"{seen.Connections.Count(static one => one.CutAt is not null)} of {seen.Connections.Count} cut");
-            broken.AddRange([.. CheckClients(plan, seen, takesOverEarly), .. CheckReports(seen)]);
+            broken.AddRange([.. CheckClients(plan, seen, takesOverEarly), .. CheckReports(plan, seen)]);
             if (seen.ArpRate >= ArpLimit) broken.Add($"7: a node sent {seen.ArpRate} ARP frames in a second");
         }
         catch (Exception e) when (e is InvalidOperationException or TimeoutException or AggregateException)
@@ -98,10 +98,12 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
         if (Seconds(seen) > Tolerance(seen)) yield return $"1: new clients waited {Seconds(seen):0.0} s";
     }
 
-    private IEnumerable<string> CheckReports(Experience seen)
+    private IEnumerable<string> CheckReports(GuaranteePlan plan, Experience seen)
     {
         var isDetected = Reported(seen) > 0 || Seconds(seen) >= SetupTimers.Deadtime.TotalSeconds + PrecisionSeconds;
-        if (isDetected && Math.Abs(Reported(seen) - Seconds(seen)) > Tolerance(seen))
+        // HAProxy serves until the lease of a stalled agent ends, which its peer does not see.
+        var (excess, lease) = (Reported(seen) - Seconds(seen), plan.Fault == Disturbance.AgentStalled ? 1 : 0);
+        if (isDetected && (excess > Tolerance(seen) + (lease * SetupTimers.Lease) || -excess > Tolerance(seen)))
             yield return $"6: the outage lasted {Seconds(seen):0.0} s, but {Reported(seen):0.0} s are reported";
         if (seen.Connections.Any(static one => one.CutAt is not null) && Reported(seen) == 0 && !seen.Incidents
             .SelectMany(static incident => incident.Problems)

@@ -69,7 +69,9 @@ public sealed class GuaranteeRule(SimulationProfile profile)
         var off = world.Clients!.Rule;
         if (off.active != active) return null;
         // The phase of the heartbeats decides when a deadtime ends. A deaf owner also waits for guarantee 2.
-        return outage > off.outage + Micros.From(profile.Keepalive * (fault?.Kind == FaultKind.Deaf ? 2 : 1))
+        var limit = Math.Max(off.outage + Micros.From(profile.Keepalive),
+            fault?.Kind == FaultKind.Deaf ? Micros.From(profile.Deadtime + (profile.Keepalive * 7 / 5)) : 0);
+        return outage > limit
             ? new("G3 outage", world.Now, $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off: {fault}")
             : hasCutActive && !off.hasCutActive ? new("G3 cut", world.Now, $"off cuts no connection: {fault}") : null;
     }
