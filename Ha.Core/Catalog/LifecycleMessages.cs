@@ -35,9 +35,6 @@ public static class LifecycleMessages
         + $"passed without a heartbeat from it");
 
     /// <summary>Why nothing starts: this node had no working medium, so missing heartbeats prove nothing.</summary>
-    public static Message AgentAwaitsNetwork(string node, string peer) => Message.Of(
-        $"{node} reaches neither {peer} nor any other host, and takes nothing over until its network works");
-
     public static Message AgentAwaitsPeerAfterOutage(string node, string peer, TimeSpan deadtime) => Message.Of(
         $"{node} has just regained its network and starts no resources until a heartbeat arrives from {peer} or "
         + $"{deadtime} have passed without one");

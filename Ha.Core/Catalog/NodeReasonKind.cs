@@ -134,6 +134,9 @@ public enum NodeReasonKind
 
     HeldByHeartbeat,
 
+    /// <summary>The node has lost its neighbours together with the owner.</summary>
+    CutOff,
+
     VrrpBackup,
 
     RunsKeepalived,

@@ -60,6 +60,7 @@ public static class NodeReasonMessages
             NodeReasonKind.ConditionMissing => Message.Of($"is waiting for {detail:text}"),
             NodeReasonKind.ServiceRestarting => Message.Of($"is waiting for {subject} to restart"),
             NodeReasonKind.FewerPingNodes => Message.Of($"reaches fewer ping nodes than {subject} ({evidence})"),
+            NodeReasonKind.CutOff => Message.Of($"has lost its own network and leaves it to its peer"),
             NodeReasonKind.HeldByHeartbeat => Message.Of($"has ceded it to the Heartbeat peer"),
             NodeReasonKind.VrrpBackup => Message.Of($"is a VRRP backup"),
             NodeReasonKind.RunsKeepalived => Message.Of($"runs keepalived"),

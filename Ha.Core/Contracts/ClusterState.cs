@@ -90,6 +90,9 @@ public sealed record ClusterState
     /// <summary>Groups whose VRRP election this node has not won; usually empty.</summary>
     public ImmutableArray<string> CededByVrrp { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>Groups that a peer may still serve, because this node seems to be cut off; usually empty.</summary>
+    public ImmutableArray<string> LeftToLostPeer { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>Services whose loaded configuration differs between members; usually empty.</summary>
     public ImmutableArray<string> Drifting { get; init => field = value.IsDefault ? [] : value; } = [];
 

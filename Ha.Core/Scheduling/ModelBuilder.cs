@@ -114,14 +114,14 @@ internal static class ModelBuilder
     };
 
     private static IEnumerable<LocationConstraint> HeldElsewhere(ClusterState state) =>
-        from @group in state.HeldByHeartbeat.Concat(state.CededByVrrp)
+        from @group in state.HeldByHeartbeat.Concat(state.CededByVrrp).Concat(state.LeftToLostPeer)
         from node in state.Nodes
         where node.Presence == NodePresence.Member
         select new LocationConstraint
         {
             Id = $"heartbeat-{@group}", Resource = @group, Node = node.Name, Score = -Score.Infinity,
-            Why = new NodeReason(
-                state.CededByVrrp.Contains(@group) ? NodeReasonKind.VrrpBackup : NodeReasonKind.HeldByHeartbeat),
+            Why = new NodeReason(state.LeftToLostPeer.Contains(@group) ? NodeReasonKind.CutOff
+                : state.CededByVrrp.Contains(@group) ? NodeReasonKind.VrrpBackup : NodeReasonKind.HeldByHeartbeat),
         };
 
     private static IEnumerable<LocationConstraint> Pins(ActiveConfiguration configuration, ClusterState state) =>

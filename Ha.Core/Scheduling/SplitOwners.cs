@@ -22,8 +22,11 @@ internal static class SplitOwners
             // A group without clients of its own follows the other groups of its node: they may depend on it.
             owners = [.. owners.OrderByDescending(static owner =>
                 (owner.GroupTraffic, owner.NodeTraffic, !owner.WasCutOff, owner.ActiveForMs))];
-            // An operator's choice decides before this one.
-            var weight = state.Intents.Pins.ContainsKey(group.Id) ? 1 : Math.Max(1, group.Stickiness);
+            // An operator's choice decides before this one, and an owner that is stopping must not stop the other too.
+            var isStopping = group.Resources.Any(resource =>
+                state.Find(owners[0].Node, resource.Id)?.Busy == OperationKind.Stop);
+            var weight = state.Intents.Pins.ContainsKey(group.Id) ? 1
+                : Math.Clamp(group.Stickiness, 1, Score.Infinity - (isStopping ? 1 : 0));
             yield return new LocationConstraint
             {
                 Id = $"longest-{group.Id}", Resource = group.Id, Node = owners[0].Node, Score = weight,

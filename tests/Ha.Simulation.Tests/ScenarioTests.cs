@@ -192,7 +192,7 @@ public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
     [Fact]
     public void LinkIsCutAndHealed_OneOwnerWithinThreeSeconds()
     {
-        var results = Run(TwoNodes, new Fault(FaultKind.MediumDown, At(60), For(30)));
+        var results = Run(TwoNodes, new Fault(FaultKind.CutPair, At(60), For(30), Node: 0, Peer: 1));
 
         Assert.All(results, result =>
         {

@@ -84,7 +84,7 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
         EndForwarding(vip);
     }
 
-    /// <summary>Tells a returning node that its clients were reset, or it would wait for them without end.</summary>
+    /// <summary>Ends the drain of a returning node, which would otherwise wait for clients that were reset.</summary>
     public void EndLostDrain(ManagedAddress vip)
     {
         if (vip.LostDrainer is not { } node || callbacks.Peers.StatesOf(vip.Resource)

@@ -33,7 +33,7 @@ internal sealed class NeighbourProbes(
         }
 
         var hosts = responder is null ? FindOthers(on).Take(MaxAsked)
-            : unanswered % 2 == 0 ? [responder] : FindOthers(on).Append(responder).Take(1);
+            : unanswered % 2 == 0 ? [responder] : FindOthers(on).DefaultIfEmpty(responder).Take(MaxAsked - 1);
         foreach (var host in hosts)
         {
             if (asked.Count == MaxAsked) asked.Dequeue();
@@ -64,16 +64,14 @@ internal sealed class NeighbourProbes(
         callbacks.Post(new ProbeAnswered(ProbeAim.Neighbour));
     }
 
-    // The default gateways at first, and each time other hosts that the kernel knows.
+    // The default gateway, and each time other hosts that the kernel knows.
     private IEnumerable<IPAddress> FindOthers(NetworkInterface on)
     {
-        List<IPAddress> gateways = [.. new[] { AddressFamily.InterNetwork, AddressFamily.InterNetworkV6 }
-            .Select(family => routes.FindDefaultGateway(family, on.Index)).OfType<IPAddress>()];
-        List<IPAddress> known = [.. gateways
-            .Union(routes.ListNeighbours(on.Index, hardware => callbacks.Peers.NodeOf(hardware) is null))
-            .Where(host => !host.Equals(responder))];
+        var known = routes.ListNeighbours(on.Index, hardware => callbacks.Peers.NodeOf(hardware) is null);
         var first = known.Count == 0 ? 0 : searches = (searches + 1) % known.Count;
-        return (responder is null ? gateways : []).Prepend(overheard).OfType<IPAddress>()
-            .Concat(known[first..]).Concat(known[..first]).Where(addresses.IsHostAddress).Distinct();
+        var gateway = routes.FindDefaultGateway(AddressFamily.InterNetwork, on.Index)
+            ?? routes.FindDefaultGateway(AddressFamily.InterNetworkV6, on.Index);
+        return new[] { gateway, overheard }.OfType<IPAddress>().Concat(known[first..]).Concat(known[..first])
+            .Where(host => !host.Equals(responder) && addresses.IsHostAddress(host)).Distinct();
     }
 }

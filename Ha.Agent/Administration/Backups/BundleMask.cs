@@ -15,9 +15,8 @@ internal sealed partial class BundleMask
     private static readonly string[] SafeDirectives =
         ("node keepalive deadtime warntime initdead deadping udpport ucast ucast6 bcast mcast mcast6 serial baud ping "
         + "ping_group auto_failback nice_failback logfile debugfile logfacility use_logd debug watchdog realtime "
-        + "arp_rate "
         + "rtprio cluster compression compression_threshold hopfudge uuidfrom hbgenmethod msgfmt crm pacemaker "
-        + "autojoin").Split(' ');
+        + "autojoin arp_rate").Split(' ');
 
     private const int MinSecretLength = 3;
 

@@ -52,6 +52,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         Intents = WithoutRefusing(executor.Intents),
         HeldByHeartbeat = sharing.HeldByPeer(),
         CededByVrrp = Vrrp.Ceded(),
+        LeftToLostPeer = membership.Network.PossiblyServing is { } lost ? OnlyOn(lost) : [],
         Drifting = [.. executor.Files.KnownDrift.Keys],
         At = at.Wall,
     };
@@ -138,6 +139,14 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     }
 
     public ResourceReport? ReportOf(string node, string resource) => ReportOf(nodes.IndexOf(node), resource);
+
+    private ImmutableArray<string> OnlyOn(Peer peer) =>
+    [
+        .. running.Active.Groups.Where(group => !group.IsClone
+                && (peer.Report ?? peer.Past.Report)?.Runs(group.Resources[0].Id) == true
+                && executor.Resources.Find(group.Resources[0].Id) is { MayRun: false })
+            .Select(static group => group.Id),
+    ];
 
     private NodeReason? FindObstacle(int node)
     {

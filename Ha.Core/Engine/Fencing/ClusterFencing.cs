@@ -188,7 +188,7 @@ internal sealed class ClusterFencing
     public void StartAlone(Command.StartAlone command)
     {
         Quorum.StartAlone(command);
-        membership.Network.Overrule();
+        membership.Network.Trust();
         arbiter.Cession.StartAlone(arbiter.IsDecisive && arbiter.IsSilent);
     }
 

@@ -50,7 +50,7 @@ internal sealed class ClusterMembership
         SilentOwner = new SilentOwner(step, nodes, prober);
         detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, stalled);
         statuses = new StatusReader(options, step, nodes, transport, views);
-        Stalls = new LocalStalls(options, step, nodes, events, local, reception, work, Network);
+        Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
         nodeSnapshots = new NodeSnapshots(options, nodes, transport, executor, joining, heartbeats, stalled, isFenced);
     }
 

@@ -8,7 +8,7 @@ namespace Ha.Core.Engine.Membership;
 /// starts until each has echoed a later heartbeat.
 /// </summary>
 internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
-    LocalResourceSet local, ReceptionMonitor reception, Workload work, OwnNetwork network)
+    LocalResourceSet local, ReceptionMonitor reception, Workload work)
 {
     /// <summary>With a deadtime of some milliseconds a busy machine gives shorter ones all the time.</summary>
     private static readonly TimeSpan MinReportedStall = TimeSpan.FromMilliseconds(50);
@@ -84,12 +84,10 @@ internal sealed class LocalStalls(EngineOptions options, EngineStep step, NodeTa
 
         if (FindLeftUnseen() is { } left) return left;
         unawareUntil = null;
-        return FindSilentSinceReturn() ?? network.AwaitTrust();
+        return FindSilentSinceReturn();
     }
 
-    public string WhyUnconfirmed(Peer silent) => (network.IsCutOff
-        ? LifecycleMessages.AgentAwaitsNetwork(nodes.LocalName, silent.Name)
-        : silent.State == NodeState.Dead || silent.IsDeaf
+    public string WhyUnconfirmed(Peer silent) => (silent.State == NodeState.Dead
         ? LifecycleMessages.AgentAwaitsPeerAfterOutage(nodes.LocalName, silent.Name, silent.Deadtime)
         : silent.IsAlive ? LifecycleMessages.AgentAwaitsPeerAfterStall(nodes.LocalName, silent.Name)
         : LifecycleMessages.AgentAwaitsPeerThatLeft(nodes.LocalName, silent.Name, options.Deadtime)).Text;

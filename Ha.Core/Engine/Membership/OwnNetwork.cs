@@ -20,20 +20,21 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     private MonotonicTime trustedAt = MonotonicTime.Never;
     private TimeSpan testPause = FirstTestPause;
     private int missedTests = MaxMissedTests;
+    private bool isTrusted;
 
     /// <summary>Whether no neighbour responds, although one did until the peer fell silent.</summary>
     public bool IsCutOff => IsInDoubt && trustedAt == MonotonicTime.Never && step.At > doubtedAt + ResponseTime;
 
     /// <summary>The lost owner of a virtual IP, while it may be this node that is lost; otherwise null.</summary>
-    public Peer? PossiblyServing => IsInDoubt && step.At < trustedAt && Watched is { } peer
+    public Peer? PossiblyServing => IsInDoubt && Watched is { } peer
         && (peer.State == NodeState.Dead || peer.IsDeaf) && prober.FindAddress(peer) is not null ? peer : null;
 
     public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
         : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, SilenceOf(peer))
-        : IsInDoubt && trustedAt == MonotonicTime.Never ? nextProbeAt : MonotonicTime.Never;
+        : !IsInDoubt ? MonotonicTime.Never : trustedAt == MonotonicTime.Never ? nextProbeAt : trustedAt;
 
     // Neighbours that did not respond before prove nothing by their silence.
-    private bool IsInDoubt => doubtedAt != MonotonicTime.Never && missedTests < MaxMissedTests;
+    private bool IsInDoubt => doubtedAt != MonotonicTime.Never && !isTrusted && missedTests < MaxMissedTests;
 
     private TimeSpan ResponseTime => work.MaxDeadtime / 4;
 
@@ -45,6 +46,7 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     {
         if (Watched is not { } peer || HasContact(peer)) EndDoubt();
         else if (doubtedAt == MonotonicTime.Never) doubtedAt = nextProbeAt = step.At;
+        if (step.At >= trustedAt) Trust();
         if (step.At < NextDeadline) return;
         prober.Send(nodes.Peers[0], ProbeAim.Neighbour);
         if (IsInDoubt)
@@ -60,28 +62,24 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
 
     public void NoteResponse()
     {
-        if (doubtedAt != MonotonicTime.Never && trustedAt == MonotonicTime.Never)
+        // A first response in the middle of a silence must not begin a doubt.
+        if (!IsInDoubt) Trust();
+        else if (trustedAt == MonotonicTime.Never)
         {
             ReportReturn();
             // After an isolation, the peer's own switch port may return later.
             trustedAt = step.At + (IsCutOff ? work.MaxDeadtime : ResponseTime);
-            if (nodes.Peers[0].State != NodeState.Online) step.RequestPlan();
+            if (PossiblyServing is not null) step.RequestSnapshot();
         }
 
         missedTests = 0;
     }
 
-    /// <summary>Returns <see cref="PossiblyServing"/>, and requests a plan for the end of that doubt.</summary>
-    public Peer? AwaitTrust()
+    /// <summary>Ends the doubt for this silence of the peer, also at an operator's request.</summary>
+    public void Trust()
     {
-        if (PossiblyServing is not null) step.RequestPlanBy(trustedAt);
-        return PossiblyServing;
-    }
-
-    /// <summary>An operator has confirmed that the peer does not serve.</summary>
-    public void Overrule()
-    {
-        if (IsInDoubt) trustedAt = step.At;
+        if (PossiblyServing is not null) step.RequestPlan();
+        isTrusted = doubtedAt != MonotonicTime.Never;
     }
 
     private static MonotonicTime SilenceOf(Peer peer) => peer.Heartbeats.Last + (peer.Deadtime / 2);
@@ -92,13 +90,14 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     private void EndDoubt()
     {
         ReportReturn();
-        doubtedAt = trustedAt = MonotonicTime.Never;
+        (doubtedAt, trustedAt, isTrusted) = (MonotonicTime.Never, MonotonicTime.Never, false);
     }
 
     // The isolation began between the last heartbeat and the first missing one.
     private void ReportReturn()
     {
-        if (!IsCutOff) return;
+        // With fast timers, a slow neighbour looks like a short isolation.
+        if (!IsCutOff || step.At < doubtedAt + (2 * MaxInterval)) return;
         events.Warn(EventKind.NetworkChanged, nodes.LocalName,
             NodeMessages.NodeIsolationEnded(nodes.LocalName, step.At - doubtedAt + (work.MaxDeadtime * 3 / 8)));
     }

@@ -29,6 +29,18 @@ public sealed class IsolatedStandbyScenarios
     }
 
     [Fact]
+    public void OtherCommands_CompleteDuringTheWait()
+    {
+        var cluster = OwnerFailsDuringIsolation();
+
+        cluster["s2"].Ask(ConfiguredCluster.Ask(CommandKind.Cleanup));
+        cluster.Run(Deadtime);
+
+        Assert.DoesNotContain(cluster["s2"].Snapshot.Operations, static one => one.State == CommandState.Running);
+        Assert.Empty(cluster.HoldersOf(Group));
+    }
+
+    [Fact]
     public void NoNeighbourHasRespondedForMinutes_TheirSilenceDelaysNoFailover()
     {
         var cluster = Serving();
