@@ -19,6 +19,24 @@ public sealed class UpgradeTests : PackageScenario
     [Fact]
     public void EarlierRelease_IsUpgradedInTheSameWay() => AssertUpgradesFrom(Release.FirstWithServices);
 
+    [Fact]
+    public void BothNodesAreUpgradedDuringADrain_NoConnectionIsCut()
+    {
+        SetUpRelease(Release.Previous);
+        WaitUntilSettled();
+        using var clients = new ConnectedClients(Lab, count: 5);
+        Eventually(() => clients.Answers > 0, () => clients.Problem);
+        S1.Run("ha-agent", "switchover", "--to", "s2", "--wait");
+
+        Assert.All(Both, server =>
+        {
+            Upgrade(server);
+            var responses = clients.Answers;
+            Eventually(() => clients.Cut > 0 || clients.Answers > responses + 10, () => clients.Problem);
+            Assert.Equal(0, clients.Cut);
+        });
+    }
+
     private void AssertUpgradesFrom(string release)
     {
         SetUpRelease(release);

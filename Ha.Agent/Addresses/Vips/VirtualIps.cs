@@ -90,6 +90,9 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
             keeper.ProbeThenStart(vip, done);
         else if (vip.Settings.Mac is not null && operation.Kind is OperationKind.Start or OperationKind.Stop)
             keeper.Run(vip, operation.Kind, done);
+        // The result must follow the report of an inherited drain, or the owner stops forwarding in between.
+        else if (operation is { Kind: OperationKind.Probe, FormerId: "" } && vip.Left is not null)
+            keeper.Run(vip, operation.Kind, done);
         else return false;
         return true;
     }
