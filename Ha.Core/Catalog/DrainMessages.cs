@@ -37,11 +37,14 @@ public static class DrainMessages
         Message.Of($"Local connections to {address} cannot be redirected to {peer}, "
             + $"and reach the service on this node until draining ends. Cause: {error:text}.");
 
-    public static Message DrainRulesRestored(string address, bool wereReset, Message repeats) =>
+    public static Message DrainRulesRestored(string address, Message repeats) =>
         Message.Of($"The nftables rules for draining {address} were removed, probably by a firewall reload, and have "
-            + $"been restored{(wereReset ? "; connections that sent data in the meantime were reset" : "")}. "
-            + $"To prevent this, replace 'flush ruleset' in the firewall script with commands that delete only the "
-            + $"firewall's own tables.{repeats}");
+            + $"been restored. To prevent this, replace 'flush ruleset' in the firewall script with commands that "
+            + $"delete only the firewall's own tables.{repeats}");
+
+    public static Message DrainInterrupted(string address) =>
+        Message.Of($"Draining connections to {address} were reset if they sent data while the nftables rules were "
+            + $"missing.");
 
     public static Message DrainFilterFailed(string error) => Message.Of($"{error:text}");
 

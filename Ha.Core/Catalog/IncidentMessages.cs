@@ -47,6 +47,12 @@ public static class IncidentMessages
     public static Message IncidentRecovered(string incident, string effect) =>
         Message.Of($"Cluster health is no longer critical (incident {incident}): {effect:text}.");
 
+    public static Message OutageOwnerUnreachable(string node) =>
+        Message.Of($"Clients could not reach {node} after a switchover, which was undone");
+
+    public static Message IncidentDrainInterrupted(string node) =>
+        Message.Of($"A firewall reload on {node} reset the draining connections that sent data during it");
+
     public static Message IncidentClientsReset(int connections, string node) =>
         Message.Of($"{connections} client {(connections == 1 ? "connection" : "connections")} on {node} "
             + $"{(connections == 1 ? "was" : "were")} reset");

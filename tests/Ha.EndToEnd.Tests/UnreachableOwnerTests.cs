@@ -17,6 +17,9 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
         Filter(S2, "drop");
 
         AssertEndsOn(S1, exitCode: 1, S1.Cli("standby", "--wait"));
+        WaitUntil(() => S1.Cli("incidents", "--json").Output.Contains(
+            IncidentMessages.OutageOwnerUnreachable("s2").Text, StringComparison.Ordinal), "no outage is recorded");
+        Print(S1.Cli("incidents").Output);
         Filter(S2, $"ip saddr {S1.Node.Address} drop");
         AssertEndsOn(S2, exitCode: 0, S2.Cli("takeover", "--wait"));
 

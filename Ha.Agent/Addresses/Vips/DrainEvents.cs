@@ -24,6 +24,7 @@ internal sealed class DrainEvents(KeeperCallbacks callbacks, EventRateLimit rate
     public void ReportRestoredRules(ManagedAddress vip, bool wereReset)
     {
         if (!rateLimit.Allows(EventKind.ClientsDrained, vip.Resource, out var repeats)) return;
-        ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainRulesRestored(vip.AddressText, wereReset, repeats));
+        ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainRulesRestored(vip.AddressText, repeats));
+        if (wereReset) ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainInterrupted(vip.AddressText));
     }
 }

@@ -135,7 +135,7 @@ internal sealed class DuplicateDetector(
         var (suspect, node) = (suspects[vip], callbacks.Peers.Cluster()?.Node ?? "");
         // After an agent has crashed, its kernel responds until the lease expires. Only a running agent announces.
         var leaseRounds = suspect.IsAnnounced ? 0
-            : (int)(TimeSpan.FromSeconds(Math.Min(vip.Settings.LeaseSeconds, MaxLeaseWaitSeconds)) / Interval);
+            : (int)(TimeSpan.FromSeconds(Math.Min(vip.Lease.TotalSeconds, MaxLeaseWaitSeconds)) / Interval);
         return suspect.Hosts.Keys.Order(StringComparer.Ordinal)
             .Select(hardware =>
                 new DuplicateAddress(node, vip.Resource, vip.AddressText, hardware, callbacks.Peers.NodeOf(hardware)))

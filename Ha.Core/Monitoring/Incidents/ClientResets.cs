@@ -25,7 +25,8 @@ internal sealed class ClientResets
     private readonly List<IncidentProblem> recent = [];
 
     public static bool IsReset(IncidentProblem entry) =>
-        entry.Problem.Is(nameof(IncidentMessages.IncidentClientsReset));
+        entry.Problem.Is(nameof(IncidentMessages.IncidentClientsReset))
+        || entry.Problem.Is(nameof(IncidentMessages.IncidentDrainInterrupted));
 
     public static bool AreSame(IncidentProblem one, IncidentProblem other) =>
         one.Problem.Id == other.Problem.Id && (one.StartedAt - other.StartedAt).Duration() <= SameReset;
@@ -33,14 +34,14 @@ internal sealed class ClientResets
     /// <param name="followsPlannedMove">Whether the last transition was planned.</param>
     public void Observe(ClusterEvent happened, bool followsPlannedMove, DateTimeOffset now)
     {
-        if (happened.Fact("message") is not { } code || !Codes.Contains(code)
+        if (happened.Fact(Message.CodeKey) == Message.CodeOf(nameof(DrainMessages.DrainInterrupted)))
+            Keep(happened.Node, IncidentMessages.IncidentDrainInterrupted(happened.Node), isPlanned: false, now);
+        if (happened.Fact(Message.CodeKey) is not { } code || !Codes.Contains(code)
             || !int.TryParse(happened.Fact("connections"), CultureInfo.InvariantCulture, out var count)) return;
         var node = happened.Kind == EventKind.ClientsTold ? happened.Subject : happened.Node;
-        var problem = Problems.Warning(node, IncidentMessages.IncidentClientsReset(count, node)).On(node);
         var isPlanned = code == Message.CodeOf(nameof(DrainMessages.DrainExpired))
             || (followsPlannedMove && code != Message.CodeOf(nameof(DrainMessages.DrainAborted)));
-        if (recent.Count == MaxKept) recent.RemoveAt(0);
-        recent.Add(new(problem with { IsPlanned = isPlanned }, now, now));
+        Keep(node, IncidentMessages.IncidentClientsReset(count, node), isPlanned, now);
     }
 
     /// <summary>Every node keeps them for a while, because the leader may change.</summary>
@@ -48,5 +49,11 @@ internal sealed class ClientResets
     {
         recent.RemoveAll(reset => (now - reset.StartedAt).Duration() > Retention);
         return recent;
+    }
+
+    private void Keep(string node, Message message, bool isPlanned, DateTimeOffset now)
+    {
+        if (recent.Count == MaxKept) recent.RemoveAt(0);
+        recent.Add(new(Problems.Warning(node, message).On(node) with { IsPlanned = isPlanned }, now, now));
     }
 }

@@ -14,9 +14,13 @@ internal sealed class GroupGaps(OutageCauses causes)
     /// <summary>How late the result of a probe can become known. An incident stays open for longer.</summary>
     private static readonly TimeSpan ProbeDelay = TimeSpan.FromSeconds(8);
 
+    /// <summary>A planned move is undone within this time or not at all.</summary>
+    private static readonly TimeSpan UndoWindow = TimeSpan.FromSeconds(15);
+
     private readonly List<ServiceOutage> gaps = [];
     private string? holder;
     private DateTimeOffset runningChangedAt;
+    private DateTimeOffset? movedAt;
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
     private FailingCheck? failingCheck;
@@ -57,6 +61,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
             gaps[^1] = open with { Addresses = [.. open.Addresses, .. more] };
+        if (runs && holder is not null && condition.Node != holder) movedAt = now;
         holder = condition.Node ?? holder;
 
         OutageCause Dated(OutageCause cause) => failingCheck?.Explain(cause, now) ?? cause;
@@ -79,6 +84,23 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (holder != localNode) return;
         var text = IncidentMessages.OutageNodeStalled(localNode).Text;
         Open(group, new(text, stall.From, OutageEvidence.Absence) { IsPlanned = isPlanned }, stall.To);
+    }
+
+    /// <summary>The group has run on the target of a planned move, but out of its clients' reach.</summary>
+    public void UndoMove(GroupSnapshot group, string target, DateTimeOffset now)
+    {
+        if (holder != target || movedAt is not { } moved || now - moved > UndoWindow) return;
+        var at = gaps.FindLastIndex(static gap => gap.To is not null);
+        // A gap that touches the planned one would be merged with it.
+        var from = Period.Later(moved, at < 0 ? moved : gaps[at].To!.Value).AddMilliseconds(1);
+        var to = Current?.From ?? now;
+        if (from >= to) return;
+        gaps.Insert(at + 1, new(group.Id, from, to)
+        {
+            Addresses = [.. ServiceName.AddressesOf(group)], Before = target,
+            Cause = IncidentMessages.OutageOwnerUnreachable(target).Text,
+        });
+        if (Current is null) evidence = OutageEvidence.Failure;
     }
 
     /// <summary>A planned transition has become known after it has stopped the group.</summary>

@@ -105,7 +105,8 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
 
     public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
         or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded
-        or EventKind.ClientsTold or EventKind.ClientsDrained or EventKind.NetworkChanged;
+        or EventKind.ClientsTold or EventKind.ClientsDrained or EventKind.NetworkChanged
+        or EventKind.TransitionAborted;
 
     /// <summary>Takes an event of any node.</summary>
     /// <param name="now">When it arrived.</param>
@@ -118,7 +119,13 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         }
         else if (happened.Kind is EventKind.ClientsTold or EventKind.ClientsDrained)
         {
-            resets.Observe(happened, recorder.IsTransitionPlanned, now);
+            // The failure of a node that drains causes no transition.
+            var hasFailed = latest?.Nodes.Any(node => node.Name == happened.Subject && node.State == NodeState.Dead);
+            resets.Observe(happened, recorder.IsTransitionPlanned && hasFailed != true, now);
+        }
+        else if (happened.Fact(Message.CodeKey) == Message.CodeOf(nameof(MoveMessages.MoveUndone)))
+        {
+            if (latest is not null && happened.Fact("target") is { } target) recorder.UndoMove(latest, target, now);
         }
         else if (DrillReport.Of(happened) is { } drill)
         {

@@ -120,6 +120,12 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
         foreach (var group in groups.Values) group.MarkPlanned(now);
     }
 
+    /// <summary>A planned move is being undone because clients could not reach its target.</summary>
+    public void UndoMove(ClusterSnapshot cluster, string target, DateTimeOffset now)
+    {
+        foreach (var group in Tracked(cluster)) Of(group.Id).UndoMove(group, target, now);
+    }
+
     /// <summary>Records a drill, or its actual end.</summary>
     public void Drill(Period period)
     {

@@ -37,6 +37,17 @@ public sealed class ClientResetTests
         AssertOneReset("s2", IncidentKind.Failure);
     }
 
+    [Fact]
+    public void FirewallReloadDuringADrain_OpensAFailure()
+    {
+        tracked.Cluster["s1"].Reports(
+            EventKind.ClientsDrained, "vip", DrainMessages.DrainInterrupted(TrackedCluster.Vip));
+        tracked.Run(25);
+
+        var incident = Assert.Single(tracked.IncidentsOf("s2"));
+        Assert.Equal((IncidentKind.Failure, false), (incident.Kind, incident.IsHarmless));
+    }
+
     private void Tickle(string by, string of)
     {
         tracked.Cluster[by].Reports(
