@@ -21,6 +21,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private string? holder;
     private DateTimeOffset runningChangedAt;
     private DateTimeOffset? movedAt;
+    private DateTimeOffset? undoneAt;
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
     private FailingCheck? failingCheck;
@@ -90,17 +91,14 @@ internal sealed class GroupGaps(OutageCauses causes)
     public void UndoMove(GroupSnapshot group, string target, DateTimeOffset now)
     {
         if (holder != target || movedAt is not { } moved || now - moved > UndoWindow) return;
-        var at = gaps.FindLastIndex(static gap => gap.To is not null);
-        // A gap that touches the planned one would be merged with it.
-        var from = Period.Later(moved, at < 0 ? moved : gaps[at].To!.Value).AddMilliseconds(1);
-        var to = Current?.From ?? now;
-        if (from >= to) return;
-        gaps.Insert(at + 1, new(group.Id, from, to)
+        gaps.RemoveAll(gap => gap.From >= moved);
+        if (gaps is [.., var last] && !(last.To <= moved)) gaps[^1] = last with { To = moved, After = target };
+        gaps.Add(new(group.Id, moved, Period.Later(moved, now))
         {
             Addresses = [.. ServiceName.AddressesOf(group)], Before = target,
             Cause = IncidentMessages.OutageOwnerUnreachable(target).Text,
         });
-        if (Current is null) evidence = OutageEvidence.Failure;
+        (evidence, undoneAt) = (OutageEvidence.Failure, gaps[^1].To);
     }
 
     /// <summary>A planned transition has become known after it has stopped the group.</summary>
@@ -153,9 +151,14 @@ internal sealed class GroupGaps(OutageCauses causes)
     private void Open(GroupSnapshot group, OutageCause cause, DateTimeOffset now)
     {
         if (Current is not null) return;
-        // A probe can show late that the service did not return when its resources did.
-        if (gaps is [.., { To: { } end } last] && cause.From <= end && end <= now)
+        if (undoneAt is { } undone && gaps is [.., var final] && final.To == undone)
         {
+            // The target's probes of itself succeeded, and would refute the gap of an undone move if it were reopened.
+            cause = cause with { From = Period.Later(cause.From, undone) };
+        }
+        else if (gaps is [.., { To: { } end } last] && cause.From <= end && end <= now)
+        {
+            // A probe can show late that the service did not return when its resources did.
             if (now - end <= ProbeDelay && !(cause.IsUpperBound && last.IsPlanned != cause.IsPlanned))
             {
                 gaps[^1] = last with { To = null, After = null };
