@@ -157,8 +157,11 @@ public sealed class SeedTests
     public void DriverThatHidesItsOwnStalls_IsFound()
     {
         // The oracle must notice an engine that blames its peers for its own pauses; here the driver makes it do so.
-        // A pair would first ask a neighbour, and meet its peer meanwhile.
-        var profile = new SimulationProfile { Nodes = 3 };
+        // Before it took an address, the node would ask a neighbour, and meet its peer meanwhile.
+        var profile = new SimulationProfile
+        {
+            Nodes = 2, Groups = [SimulationProfile.Group(0, preferred: 0, scripts: 1, addresses: 0)],
+        };
         var plan = FaultPlan.Of(profile, new Fault(FaultKind.Pause, Micros.Minute, 20 * Micros.Second, Node: 1));
         var honest = new SimulatedWorld(profile, plan, seed: 5, new Trace(live: null));
         var hiding = new SimulatedWorld(profile with { HidesStalls = true }, plan, seed: 5, new Trace(live: null));

@@ -103,6 +103,9 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
         var isDetected = Reported(seen) > 0 || Seconds(seen) >= SetupTimers.Deadtime.TotalSeconds + PrecisionSeconds;
         // HAProxy serves until the lease of a stalled agent ends, which its peer does not see.
         var (excess, lease) = (Reported(seen) - Seconds(seen), plan.Fault == Disturbance.AgentStalled ? 1 : 0);
+        // Behind a dead network, the record of a protected owner begins only when its authority expires.
+        if (plan is { Fault: Disturbance.AllBlocked, Cluster: ClusterShape.Witness } && excess < 0)
+            excess = Math.Min(0, excess + (SetupTimers.Deadtime - SetupTimers.Keepalive).TotalSeconds);
         if (isDetected && (excess > Tolerance(seen) + (lease * SetupTimers.Lease) || -excess > Tolerance(seen)))
             yield return $"6: the outage lasted {Seconds(seen):0.0} s, but {Reported(seen):0.0} s are reported";
         if (seen.Connections.Any(static one => one.CutAt is not null) && Reported(seen) == 0 && !seen.Incidents
