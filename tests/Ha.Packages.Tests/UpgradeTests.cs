@@ -26,7 +26,7 @@ public sealed class UpgradeTests : PackageScenario
         WaitUntilSettled();
         using var clients = new ConnectedClients(Lab, count: 5);
         Eventually(() => clients.Answers > 0, () => clients.Problem);
-        S1.Run("ha-agent", "switchover", "--to", "s2", "--wait");
+        S1.Run("ha-agent", "switchover", "--to", "s2");
 
         Assert.All(Both, server =>
         {
