@@ -18,6 +18,8 @@ public sealed class GuaranteeSeedTests
     [InlineData(168, FaultKind.PowerLost, "a coordinator that returns does not restore its old pin")]
     [InlineData(843, FaultKind.OneWay, "an owner that cannot send does not recall the clients")]
     [InlineData(821, FaultKind.OneWay, "a returning coordinator does not form a view without the owner")]
+    [InlineData(701_368, FaultKind.Isolate, "a neighbour's response just before an isolation proves nothing")]
+    [InlineData(701_651, FaultKind.Deaf, "nor does one just before the standby stops receiving")]
     public void KnownCase_SparesTheClients(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, Options);

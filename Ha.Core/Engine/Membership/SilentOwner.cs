@@ -63,7 +63,8 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
 
         if (step.At < nextProbeAt) return null;
         var delay = peer.Heartbeats.EarlyDelay;
-        var hasNetwork = neighbourAt > LastSignOf(peer) && step.At - neighbourAt <= delay;
+        // The response to a routine test may precede this node's own isolation.
+        var hasNetwork = neighbourAt >= SuspicionOf(peer) && step.At - neighbourAt <= delay;
         var isSilent = hasNetwork && unanswered >= MinUnanswered && step.At - LastSignOf(peer) >= delay
             && IsRecent(hostAt);
         unanswered = hasNetwork ? unanswered + 1 : 0;
