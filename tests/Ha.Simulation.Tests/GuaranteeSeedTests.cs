@@ -20,6 +20,7 @@ public sealed class GuaranteeSeedTests
     [InlineData(821, FaultKind.OneWay, "a returning coordinator does not form a view without the owner")]
     [InlineData(701_368, FaultKind.Isolate, "a neighbour's response just before an isolation proves nothing")]
     [InlineData(701_651, FaultKind.Deaf, "nor does one just before the standby stops receiving")]
+    [InlineData(804_721, FaultKind.OneWay, "an evicted owner stays the one that was cut off")]
     public void KnownCase_SparesTheClients(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, Options);

@@ -21,6 +21,7 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
     private ulong apart;
     private bool isSplit;
     private bool wasCutOff;
+    private bool isEvicted;
     private MonotonicTime expiresAt = MonotonicTime.Never;
 
     /// <param name="isCutOff">Whether this node has no carrier, or reaches no ping node or neighbour.</param>
@@ -28,10 +29,13 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
     {
         var before = apart;
         isSplit = false;
+        isEvicted &= nodes.ViewId == ViewId.None;
         foreach (var peer in nodes.Peers)
         {
             var isLost = peer.State is NodeState.Dead or NodeState.HalfConnected;
             isSplit |= isLost;
+            // A node that cannot send can learn of its eviction before it notices the missing echo.
+            isCutOff |= isEvicted && peer is { State: NodeState.HalfConnected, IsDeaf: false };
             if (isLost) apart |= NodeTable.Bit(peer.Index);
             else if (peer.State != NodeState.Joining) apart &= ~NodeTable.Bit(peer.Index);
         }
@@ -61,6 +65,7 @@ internal sealed class SplitEvidence(EngineStep step, NodeTable nodes, LocalResou
             expiresAt = step.At + Retention;
         }
 
+        isEvicted = true;
         local.NoteCutOff();
     }
 
