@@ -50,7 +50,7 @@ internal sealed class AgentDaemon : IDisposable
         var balancer = features.Add(new LoadBalancerFeature(agent, haproxy.Host));
         var cloud = CloudFeature.Of(agent);
         var addresses = features.Add(new AddressFeature(agent, haproxy.Instances, cloud, balancer.SwitchOffBridge));
-        stops = new(agent.Paths, agent.Node, agent.Inputs, agent.Reports, addresses.PrepareRestart);
+        stops = new(agent, addresses.PrepareRestart);
         features.Add(new ResourceFeature(agent, addresses.Operations, haproxy.Instances, cloud, heartbeat.Completed));
         features.Add(cloud);
         var checks = features.Add(new CheckFeature(agent, haproxy.Instances));

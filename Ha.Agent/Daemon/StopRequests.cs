@@ -1,6 +1,7 @@
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Validation;
-using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
+using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Driver;
@@ -9,8 +10,7 @@ namespace Ha.Agent.Daemon;
 
 /// <summary>Handles the signals to leave the cluster or to restart with new files. The first one wins.</summary>
 /// <param name="prepareRestart">Blocks until the agent may be killed.</param>
-internal sealed class StopRequests(
-    AgentPaths paths, string node, InputQueue inputs, AgentReports reports, Action prepareRestart)
+internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
 {
     private bool stopping;
     private volatile bool returns;
@@ -18,45 +18,69 @@ internal sealed class StopRequests(
     /// <summary>Whether systemd is to start the agent again after it exits.</summary>
     public bool Returns => returns;
 
+    private bool IsDraining => agent.Cluster?.Groups.SelectMany(static group => group.Resources)
+        .Any(resource => resource.Nodes.Any(on => on.Node == agent.Node && on.Drain is not null)) == true;
+
     /// <summary>Takes a signal, on any thread.</summary>
     public void Take(PosixSignal signal)
     {
+        // Reading files and asking systemd must not block the signal thread.
         if (signal == PosixSignal.SIGHUP)
-        {
-            // Reading files must not block the signal thread.
             ThreadPool.UnsafeQueueUserWorkItem(static requests => requests.Restart(), this, preferLocal: false);
-            return;
-        }
+        else if (signal == PosixSignal.SIGTERM && SystemdNotice.IsSupervised && IsDraining)
+            ThreadPool.UnsafeQueueUserWorkItem(static requests => requests.StopInDrain(), this, preferLocal: false);
+        else
+            Leave(signal);
+    }
 
+    private void Leave(PosixSignal signal)
+    {
         if (Interlocked.Exchange(ref stopping, true))
         {
-            reports.Log(LogLevel.Warning, $"{signal}: node {node} is already leaving the cluster; " +
+            agent.Reports.Log(LogLevel.Warning, $"{signal}: node {agent.Node} is already leaving the cluster; " +
                 "kill -9 stops the agent immediately and leaves its resources running");
             return;
         }
 
-        reports.Log(LogLevel.Info, $"{signal}: node {node} is releasing its resources and leaving the cluster");
-        inputs.TryPost(ShutdownRequested.Instance);
+        agent.Reports.Log(
+            LogLevel.Info, $"{signal}: node {agent.Node} is releasing its resources and leaving the cluster");
+        agent.Inputs.TryPost(ShutdownRequested.Instance);
+    }
+
+    // `systemctl restart` sends the same signal as a shutdown, which would cut the draining connections.
+    private void StopInDrain()
+    {
+        if (HostServices.IsRestarting("ha-agent.service")
+            && Reload.FindObstacle(agent.Paths, agent.Node, out var isUnnoticed) is null && isUnnoticed
+            && !Interlocked.Exchange(ref stopping, true))
+        {
+            agent.Reports.Log(LogLevel.Info,
+                $"SIGTERM: node {agent.Node} keeps its resources during the restart, because connections are draining");
+            ExitWithoutHandover();
+        }
+
+        Leave(PosixSignal.SIGTERM);
     }
 
     private void Restart()
     {
-        if (Reload.FindObstacle(paths, node, out var isUnnoticed) is { } refusal)
+        if (Reload.FindObstacle(agent.Paths, agent.Node, out var isUnnoticed) is { } refusal)
         {
-            reports.Log(LogLevel.Warning, $"SIGHUP: {refusal}");
+            agent.Reports.Log(LogLevel.Warning, $"SIGHUP: {refusal}");
             return;
         }
 
         if (Interlocked.Exchange(ref stopping, true)) return;
-        if (isUnnoticed)
-        {
-            prepareRestart();
-            _ = Libc.Kill(Environment.ProcessId, Libc.SignalKill);
-        }
-
+        if (isUnnoticed) ExitWithoutHandover();
         returns = true;
-        reports.Log(LogLevel.Info,
-            $"SIGHUP: node {node} is switching over before it restarts, because deadtime is too short to keep groups");
-        inputs.TryPost(ShutdownRequested.Instance);
+        agent.Reports.Log(LogLevel.Info, $"SIGHUP: node {agent.Node} is switching over before it restarts, "
+            + "because deadtime is too short to keep groups");
+        agent.Inputs.TryPost(ShutdownRequested.Instance);
+    }
+
+    private void ExitWithoutHandover()
+    {
+        prepareRestart();
+        _ = Libc.Kill(Environment.ProcessId, Libc.SignalKill);
     }
 }

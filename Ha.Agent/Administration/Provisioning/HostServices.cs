@@ -19,6 +19,20 @@ internal static class HostServices
     /// <summary>Whether it starts at boot.</summary>
     public static bool IsEnabled(string unit) => Show(unit, "UnitFileState") is "enabled" or "enabled-runtime";
 
+    /// <summary>Whether systemd stops the unit in order to start it again. False if systemd does not respond.</summary>
+    public static bool IsRestarting(string unit)
+    {
+        try
+        {
+            return Run("/usr/bin/systemctl", ["--no-pager", "--no-legend", "list-jobs", "--", unit]).Output
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, _, "restart", ..];
+        }
+        catch (SetupException)
+        {
+            return false;
+        }
+    }
+
     public static int? MainProcess(string unit) =>
         int.TryParse(Show(unit, "MainPID"), CultureInfo.InvariantCulture, out var id) && id > 0 ? id : null;
 
