@@ -1,8 +1,12 @@
+using System.Net;
 using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
+using Ha.Lab.Topologies;
+using Ha.Lab.Watching;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
@@ -78,6 +82,36 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenar
         Assert.True(drill.ExitCode == 0, drill.Output + drill.Error);
         Assert.True(S2.Saw(EventKind.EarlyTakeover));
         Probe.WaitUntilServedBy(S1.Node, Soon);
+    }
+
+    // OVN binds a virtual port to the node that solicits its address.
+    [Fact]
+    public void Ipv6_TheStandbyNeverSolicitsTheVirtualIp_AndStillTakesOverEarly()
+    {
+        Build(Lenient, haproxy: ReferenceHaproxy.Failback, topology: Topology.Named("ipv6"));
+        using var ofClient = PacketCapture.AtPortOf(Cluster.Lab.Client, frame => Solicits(frame, Cluster.Lab.Client));
+        Cluster.StartAndServe();
+        WaitUntilReady(S2);
+        Last(3);
+        using var ofStandby = PacketCapture.AtPortOf(S2.Node, frame => Solicits(frame, S2.Node));
+
+        // Longer than the intervals of all probes, and than the life of the kernel's neighbour entry.
+        Last(55);
+
+        Assert.NotEmpty(ofClient.Frames);
+        Assert.Empty(ofStandby.Frames);
+        S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+        Assert.False(S2.Saw(EventKind.NodeDead));
+    }
+
+    private bool Solicits(Frame frame, LabHost sender)
+    {
+        const int IcmpAt = 54, TargetAt = 62, Solicitation = 135;
+        byte[] sourceAndType = [.. Convert.FromHexString(sender.HardwareAddress.Replace(":", "")), 0x86, 0xDD];
+        return frame.Bytes is { Length: > TargetAt } bytes && bytes.AsSpan(6).StartsWith(sourceAndType)
+            && bytes[IcmpAt] == Solicitation && bytes.AsSpan(TargetAt)
+                .StartsWith(IPAddress.Parse(Cluster.Lab.Topology.VirtualAddress).GetAddressBytes());
     }
 
     private void Serve(TimerProfile timers, int delayMs)

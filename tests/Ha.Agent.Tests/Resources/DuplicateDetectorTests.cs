@@ -119,6 +119,19 @@ public sealed class DuplicateDetectorTests
     }
 
     [Fact]
+    public void HungPeerKeepsTheAddressForTheStallTolerance_IsNoConflictWithinThatLease()
+    {
+        Vip.Claim = new(Link.Index, Vip.Settings.Address, 24, Label: null, Broadcast: null, LeaseSeconds: 10);
+        LosePeer();
+
+        Run(seconds: 11, Peer);
+        Assert.Empty(detector.Found);
+
+        Run(seconds: 1, Peer);
+        Assert.Single(detector.Found);
+    }
+
+    [Fact]
     public void ManyAddresses_AreProbedInTurnAtALimitedRate()
     {
         managed.AddRange(Enumerable.Range(101, 39).Select(static host => Held(host)));

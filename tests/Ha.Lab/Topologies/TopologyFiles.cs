@@ -33,7 +33,8 @@ internal static class TopologyFiles
         var topology = node.Lab.Topology;
         if (!topology.IsIpv6 || node.Read(ConfigurationFile) is not { Length: > 0 } text) return;
         var configuration = JsonNode.Parse(text)!;
-        var vip = configuration["resources"]!.AsArray().Single(resource => (string?)resource!["id"] == "address")!;
+        var vip = configuration["resources"]!.AsArray()
+            .First(resource => (string?)resource!["type"] == "builtin:vip")!;
         vip["parameters"] = new JsonObject
         {
             ["address"] = topology.VirtualAddress, ["prefix"] = $"{topology.Prefix}", ["interface"] = "eth0",
