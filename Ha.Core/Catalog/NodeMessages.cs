@@ -46,7 +46,7 @@ public static class NodeMessages
         Message.Of($"{evidence}, which exceeds stallTolerance ({tolerance:exact})");
 
     public static Message NodeIsolationEnded(string node, TimeSpan isolation) =>
-        Message.Of($"Node {node} reached neither its peer nor any other host for {isolation}. Its network works again. "
+        Message.Of($"Node {node} reached neither a peer nor any other host for {isolation}. Its network works again. "
             + $"Check its switch port.");
 
     public static Message NodeInitdeadExpired(TimeSpan initdead) =>

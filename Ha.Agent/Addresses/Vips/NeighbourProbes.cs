@@ -20,12 +20,17 @@ internal sealed class NeighbourProbes(
     private IPAddress? overheard;
     private MonotonicTime askedAt;
     private int link;
+    private int responderLink;
     private int unanswered;
     private int searches;
 
     /// <summary>Asks the host that responded last, and in turn with it the others while it does not.</summary>
-    public void Send(NetworkInterface on, MonotonicTime now)
+    /// <param name="links">Where clients arrive. The search for other hosts takes them in turn.</param>
+    public void Send(List<NetworkInterface> links, MonotonicTime now)
     {
+        if (links.Count == 0) return;
+        var known = Math.Max(0, links.FindIndex(one => one.Index == responderLink));
+        var on = links[unanswered % 2 == 0 ? known : (known + 1 + (unanswered / 2)) % links.Count];
         if (responder is not null && unanswered > 0 && now - askedAt < IsolationTime)
         {
             foreach (var vip in addresses.All.Where(vip => vip.IsServing && vip.PlaceIndex == on.Index))
@@ -60,7 +65,7 @@ internal sealed class NeighbourProbes(
             return;
         }
 
-        (responder, unanswered) = (claim.Address, 0);
+        (responder, responderLink, unanswered) = (claim.Address, link, 0);
         callbacks.Post(new ProbeAnswered(ProbeAim.Neighbour));
     }
 

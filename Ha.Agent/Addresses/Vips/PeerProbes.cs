@@ -1,6 +1,8 @@
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Node.Loop;
+using Ha.Core.Configuration.Routing;
 using Ha.Core.Driver;
+using Ha.Core.Model;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -70,14 +72,32 @@ internal sealed class PeerProbes : IDisposable
 
     private void Send(ProbeHost probe, MonotonicTime now)
     {
-        if (Array.Find(addresses.All, vip => vip.Resource == probe.Resource) is not { } vip
-            || resource.FindPlacement(vip) is not { Link: { IsShared: true } link }) return;
-        if (probe.Aim == ProbeAim.Neighbour)
-        {
-            neighbours.Send(link, now);
-            return;
-        }
+        if (Array.Find(addresses.All, vip => vip.Resource == probe.Resource) is not { } vip) return;
+        var link = resource.FindPlacement(vip).Link;
+        if (probe.Aim == ProbeAim.Neighbour) neighbours.Send(link is { IsShared: true } ? [link] : Uplinks(vip), now);
+        else if (link is { IsShared: true }) AskPeer(probe, vip, link, now);
+    }
 
+    // The clients of a routed address arrive through the BGP neighbours or the default gateway.
+    private List<NetworkInterface> Uplinks(ManagedAddress vip)
+    {
+        var active = callbacks.Configuration();
+        IEnumerable<IPAddress> routers = active.Find(vip.Resource)?.AddressKind switch
+        {
+            AddressKind.Bgp => NodeRouting.Of(active, callbacks.Peers.Cluster()?.Node ?? "")?.Neighbors
+                .Select(static neighbor => IPAddress.Parse(neighbor.Address)) ?? [],
+            AddressKind.Cloud or AddressKind.External => [RouteSocket.FarFour, RouteSocket.FarSix],
+            AddressKind.Link or null => [],
+        };
+        return
+        [
+            .. routers.Select(router => routes.FindRoute(router)?.InterfaceIndex).OfType<int>().Distinct()
+                .Select(routes.FindInterface).OfType<NetworkInterface>().Where(static link => link.IsShared),
+        ];
+    }
+
+    private void AskPeer(ProbeHost probe, ManagedAddress vip, NetworkInterface link, MonotonicTime now)
+    {
         (awaited, isAgentSilent) = (null, probe.Aim == ProbeAim.Service);
         // A firewall may close the port to this node, so its silence counts only once it has responded.
         if (callbacks.Peers.ServedPorts().FirstOrDefault(LeadsToPeer) is { } port

@@ -16,7 +16,7 @@ internal sealed partial class RouteSocket
 
     // Documentation addresses (RFC 5737, RFC 3849): the route to them is the default route. Nothing is sent to them.
     public static readonly IPAddress FarFour = IPAddress.Parse("203.0.113.113");
-    private static readonly IPAddress FarSix = IPAddress.Parse("2001:db8:ffff:ffff::113");
+    public static readonly IPAddress FarSix = IPAddress.Parse("2001:db8:ffff:ffff::113");
 
     /// <summary>Triggers neighbour resolution without waiting for it. A resolved entry is unchanged.</summary>
     public void ResolveNeighbour(IPAddress neighbour, int interfaceIndex)

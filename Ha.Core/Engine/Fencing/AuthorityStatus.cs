@@ -42,7 +42,7 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
     private AuthorityObstacle FindObstacle()
     {
         if (!quorum.Current.SeenFullView) return AuthorityObstacle.WaitsForAll;
-        if (network is { IsCutOff: true, PossiblyServing: not null }) return AuthorityObstacle.NoNetwork;
+        if (network.PossiblyServing is not null) return AuthorityObstacle.NoNetwork;
         if (quorum.IsMissing) return AuthorityObstacle.NoQuorum;
         if (nodes.Peers.Where(peer => !nodes.IsMember(peer) && !fencer.IsConfirmed(peer.Name, peer.Generation))
             .ToList() is not [var first, ..] absent) return AuthorityObstacle.None;

@@ -1,6 +1,6 @@
 namespace Ha.Core.Engine.Membership;
 
-/// <summary>Chooses the virtual IP for the probes of a pair.</summary>
+/// <summary>Chooses the virtual IP for the probes of a peer's host and of the neighbours.</summary>
 internal sealed class HostProber(EngineStep step, RunningConfiguration running)
 {
     // Kept, because an idle node must not allocate.
@@ -34,16 +34,31 @@ internal sealed class HostProber(EngineStep step, RunningConfiguration running)
         return null;
     }
 
+    /// <summary>Whether the peer had a virtual IP of any kind at its last report.</summary>
+    public bool HoldsAddress(Peer peer)
+    {
+        foreach (var resource in (peer.Report ?? peer.Past.Report)?.Resources ?? [])
+        {
+            if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Id)
+                && running.Active.Find(resource.Id) is { IsVip: true }) return true;
+        }
+
+        return FindAddress(peer) is not null;
+    }
+
+    // One on a shared link, if there is one.
     private string? FindAnyAddress()
     {
+        string? routed = null;
         foreach (var group in running.Active.Groups)
         {
             foreach (var resource in group.Resources)
             {
                 if (resource is { IsVip: true, AddressKind: AddressKind.Link }) return resource.Id;
+                if (resource.IsVip) routed ??= resource.Id;
             }
         }
 
-        return null;
+        return routed;
     }
 }

@@ -3,9 +3,9 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine.Membership;
 
 /// <summary>
-/// Distinguishes this node's isolation from its peer's failure, in an unprotected pair
-/// (docs/internals/engine.md#isolation). An isolated node that took the address would draw the peer's clients away
-/// when its network returns.
+/// Distinguishes this node's isolation from its peers' failure (docs/internals/engine.md#isolation). Incidents need
+/// that in every cluster. In an unprotected pair it also decides: an isolated node that took the address would draw the
+/// peer's clients away when its network returns.
 /// </summary>
 internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfiguration running, EventLog events,
     Workload work, HostProber prober)
@@ -22,12 +22,12 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     private int missedTests = MaxMissedTests;
     private bool isTrusted;
 
-    /// <summary>Whether no neighbour responds, although one did until the peer fell silent.</summary>
-    public bool IsCutOff => IsInDoubt && trustedAt == MonotonicTime.Never && step.At > doubtedAt + ResponseTime;
+    /// <summary>Whether this node is isolated, and nothing else protects the pair.</summary>
+    public bool IsCutOff => IsDecisive && IsIsolated;
 
     /// <summary>The lost owner of a virtual IP, while it may be this node that is lost; otherwise null.</summary>
-    public Peer? PossiblyServing => IsInDoubt && Watched is { } peer
-        && (peer.State == NodeState.Dead || peer.IsDeaf) && prober.FindAddress(peer) is not null ? peer : null;
+    public Peer? PossiblyServing => IsDecisive && IsInDoubt && Watched is { } peer
+        && (peer.State == NodeState.Dead || peer.IsDeaf) && prober.HoldsAddress(peer) ? peer : null;
 
     public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
         : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, SilenceOf(peer))
@@ -38,8 +38,26 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
 
     private TimeSpan ResponseTime => work.MaxDeadtime / 4;
 
-    private Peer? Watched => running.Active is { Protection: ProtectionMode.Unprotected, Vrrp.IsEmpty: true }
-        && nodes.Peers is [{ Product: NodeProduct.HaAppliance, State: not NodeState.Left } peer] ? peer : null;
+    // No neighbour responds, although one did until the peers fell silent.
+    private bool IsIsolated => IsInDoubt && trustedAt == MonotonicTime.Never && step.At > doubtedAt + ResponseTime;
+
+    private bool IsDecisive => nodes.IsPair && running.Active.Protection == ProtectionMode.Unprotected;
+
+    // The peer with the latest heartbeat: if that one is silent, all are.
+    private Peer? Watched
+    {
+        get
+        {
+            Peer? latest = null;
+            foreach (var peer in nodes.Peers)
+            {
+                if (peer is { Product: NodeProduct.HaAppliance, State: not NodeState.Left }
+                    && (latest is null || peer.Heartbeats.Last > latest.Heartbeats.Last)) latest = peer;
+            }
+
+            return running.Active.Vrrp.IsEmpty ? latest : null;
+        }
+    }
 
     /// <summary>Call when time has passed, and after each heartbeat.</summary>
     public void Advance()
@@ -68,8 +86,7 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         {
             ReportReturn();
             // After an isolation, the peer's own switch port may return later.
-            trustedAt = step.At + (IsCutOff ? work.MaxDeadtime : ResponseTime);
-            if (PossiblyServing is not null) step.RequestSnapshot();
+            trustedAt = step.At + (IsIsolated ? work.MaxDeadtime : ResponseTime);
         }
 
         missedTests = 0;
@@ -97,7 +114,7 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     private void ReportReturn()
     {
         // With fast timers, a slow neighbour looks like a short isolation.
-        if (!IsCutOff || step.At < doubtedAt + (2 * MaxInterval)) return;
+        if (!IsIsolated || step.At < doubtedAt + (2 * MaxInterval)) return;
         events.Warn(EventKind.NetworkChanged, nodes.LocalName,
             NodeMessages.NodeIsolationEnded(nodes.LocalName, step.At - doubtedAt + (work.MaxDeadtime * 3 / 8)));
     }

@@ -14,7 +14,6 @@ public sealed partial class SimulatedWorld
 
     private void ProbeHost(long at, SimulatedNode node, ProbeHost probe)
     {
-        var (peer, address) = (nodes[1 - node.Index], Checker.Cluster.IndexOf(probe.Resource));
         void Answer(ProbeAim by, long after) => Queue.Schedule(
             at + after, WorldEventKind.HostResponds, node.Index, (int)node.Generation, new ProbeAnswered(by));
         if (probe.Aim == ProbeAim.Neighbour)
@@ -23,6 +22,7 @@ public sealed partial class SimulatedWorld
             return;
         }
 
+        var (peer, address) = (nodes[1 - node.Index], Checker.Cluster.IndexOf(probe.Resource));
         if (node.Host[address] != ResourceTruth.Stopped || peer.Host[address] != ResourceTruth.Running
             || Suffers(at, peer, FaultKind.MachineFrozen)
             || Network.RoundTrip(node.Index, peer.Index) is not { } delay) return;
