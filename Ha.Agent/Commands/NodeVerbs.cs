@@ -2,6 +2,7 @@ using System.CommandLine;
 using Ha.Agent.Commands.Keys;
 using Ha.Agent.Commands.Nodes;
 using Ha.Agent.Commands.Setup;
+using Ha.Agent.Linux.Hosting;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 
@@ -14,16 +15,18 @@ internal static class NodeVerbs
     {
         var name = Required("NAME", "Host name of the node");
         var address = Required("ADDRESS", "IP address of the node; comma-separated, one for each cluster network");
+        var force = Flag("--force", "Proceed even if the service stops for lack of quorum or the witness");
+        NodeCommand Node(AgentPaths paths, ParseResult line) => new(paths, Console.Out, line.GetValue(force));
         yield return Family("node", "Add, remove or replace a node in a running cluster",
             Verb("add", "Add a node; run this on every existing node",
-                (paths, line) => NodeCommand.Run(() => new NodeCommand(paths, Console.Out).Add(
-                    line.GetRequiredValue(name), line.GetRequiredValue(address))), name, address),
+                (paths, line) => NodeCommand.Run(() => Node(paths, line).Add(
+                    line.GetRequiredValue(name), line.GetRequiredValue(address))), name, address, force),
             Verb("remove", "Remove a node that has left; run this on every remaining node",
                 (paths, line) => NodeCommand.Run(
-                    () => new NodeCommand(paths, Console.Out).Remove(line.GetRequiredValue(name))), name),
+                    () => Node(paths, line).Remove(line.GetRequiredValue(name))), name, force),
             Verb("replace", "Replace a node with another machine; run this on every other node",
-                (paths, line) => NodeCommand.Run(() => new NodeCommand(paths, Console.Out).Replace(
-                    line.GetRequiredValue(name), line.GetRequiredValue(address))), name, address));
+                (paths, line) => NodeCommand.Run(() => Node(paths, line).Replace(
+                    line.GetRequiredValue(name), line.GetRequiredValue(address))), name, address, force));
 
         var from = Valued("--from", "HOST", "Fetch the key from this node; prompts for the code printed there");
         var port = Integer("--port", "N", "Use this TCP port for the key exchange", Invitation.Port);

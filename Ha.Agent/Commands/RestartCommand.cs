@@ -24,6 +24,11 @@ internal static class RestartCommand
     /// <summary>Whether systemd runs the agent of this host, so that it comes back.</summary>
     public static bool IsPossible => HostServices.IsActive(Unit);
 
+    /// <summary>Why a restart would stop the service; null if it would not.</summary>
+    public static Message? FindStandstill(AgentPaths paths) => Standstill.AfterRestart(
+        ControlClient.TryReadSnapshot(paths),
+        BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).Configuration?.HaCf.Deadtime >= Reload.MinDeadtime);
+
     /// <summary>Waits until the agent has rejoined, because only then may the next node restart.</summary>
     /// <param name="isGuarded">Whether to refuse a restart that would stop the service.</param>
     public static int Run(AgentPaths paths, bool isGuarded = false)

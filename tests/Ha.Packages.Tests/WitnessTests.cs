@@ -45,6 +45,27 @@ public sealed class WitnessTests : PackageScenario
     }
 
     [Fact]
+    public void WitnessIsDown_CommandsThatRestartTheAgentAreRefused_AndChangeNoFile()
+    {
+        BootCluster();
+        s3.Boot();
+        s3.Install();
+        WaitUntilReadyForFailover(S2);
+        Follow("Add a witness");
+        AwaitHolder("s1");
+        s3.Run("systemctl", "stop", "ha-witness");
+        Eventually(() => ControlClient.Snapshot(S1.Host)?.View?.Authority?.Indispensable.Length == 2, S1.Diagnostics);
+        const string state = "sha256sum /etc/ha.d/{ha.cf,authkeys}; systemctl show -p MainPID ha-agent";
+        var before = S1.Shell(state);
+
+        Assert.Equal(4, S1.Try("ha-agent", "restart").ExitCode);
+        Assert.Equal(1, S1.Try("ha-agent", "key", "renew").ExitCode);
+        Assert.Equal(1, S1.Try("ha-agent", "node", "add", "s3", s3.Host.Address).ExitCode);
+
+        Assert.Equal((before, "s1"), (S1.Shell(state), ServedBy()));
+    }
+
+    [Fact]
     public async Task Manual_GivesOneOwnerInAPartition_AndNoClientNoticesTheWitness()
     {
         BootCluster();

@@ -30,6 +30,8 @@ internal sealed class KeyCommand(AgentPaths paths)
                     + "Change the key manually (docs/reference/node-configuration.md, authkeys)");
             }
 
+            if (RestartCommand.FindStandstill(paths) is { } problem)
+                throw new SetupException($"a new key needs a restart, but {problem.Text}");
             var command = new KeyCommand(paths);
             if (from is null) command.Renew(port);
             else command.Follow(from, port);

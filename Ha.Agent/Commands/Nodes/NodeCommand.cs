@@ -5,6 +5,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
+using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
 
@@ -14,7 +15,8 @@ namespace Ha.Agent.Commands.Nodes;
 /// <c>node add</c>, <c>remove</c> and <c>replace</c>: edits, validates and applies this node's ha.cf without
 /// interrupting services, then prints the commands to run on the other nodes.
 /// </summary>
-internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
+/// <param name="isForced">Whether the restart of the agent may stop the service.</param>
+internal sealed class NodeCommand(AgentPaths paths, TextWriter output, bool isForced)
 {
     private readonly NodeFiles files = new(paths);
 
@@ -132,6 +134,12 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output)
         var change = new FileChange(paths, files.Node, "ha.cf", text);
         var reading = change.Check();
         if (reading.Configuration is null) throw NodeFiles.Refusal(reading.Findings);
+        if (!isForced && RestartCommand.IsPossible && RestartCommand.FindStandstill(paths) is { } problem)
+        {
+            throw new SetupException(
+                $"the change needs a restart, but {StandstillMessages.StandstillCanBeForced(problem).Text}");
+        }
+
         prepare(reading.Configuration.HaCf.Nodes.Length);
         change.Write();
         var (old, now) = (before.Split('\n'), text.Split('\n'));
