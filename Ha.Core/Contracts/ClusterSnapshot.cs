@@ -311,6 +311,10 @@ public sealed record VipSnapshot(string Address, int PrefixLength, string? Inter
 {
     /// <summary>How long connections may drain after a planned move, in seconds; null from an older agent.</summary>
     public int? DrainSeconds { get; init; }
+
+    /// <summary>True if a router or a cloud provider directs the clients to the owner. Omitted otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsRouted { get; init; }
 }
 
 /// <summary>State of one resource on one node.</summary>

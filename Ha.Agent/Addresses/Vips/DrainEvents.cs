@@ -23,8 +23,9 @@ internal sealed class DrainEvents(KeeperCallbacks callbacks, EventRateLimit rate
 
     public void ReportRestoredRules(ManagedAddress vip, bool wereReset)
     {
-        if (!rateLimit.Allows(EventKind.ClientsDrained, vip.Resource, out var repeats)) return;
-        ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainRulesRestored(vip.AddressText, repeats));
+        if (rateLimit.Allows(EventKind.ClientsDrained, vip.Resource, out var repeats))
+            ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainRulesRestored(vip.AddressText, repeats));
+        // Incidents record every reset. The interval of the rules' check bounds the rate.
         if (wereReset) ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainInterrupted(vip.AddressText));
     }
 }

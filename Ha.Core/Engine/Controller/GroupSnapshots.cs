@@ -75,7 +75,10 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         Type = resource.FullType,
         Vip = resource.On(nodes.LocalName).Vip is { } vip
             ? new VipSnapshot(vip.Address, vip.PrefixLength ?? 0, vip.Interface, vip.Label)
-                { DrainSeconds = resource.DrainSeconds }
+            {
+                DrainSeconds = resource.DrainSeconds,
+                IsRouted = resource.AddressKind is AddressKind.Bgp or AddressKind.Cloud ? true : null,
+            }
             : null,
         Nodes = ImmutableArray.CreateRange(nodes.Names, ReadOnNode, resource),
         ServerIntents = resource.IsHaproxy ? intents.Current.ServersOf(resource.Id) : null,

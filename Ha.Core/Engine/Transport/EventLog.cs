@@ -17,7 +17,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
     private readonly Dictionary<(EventKind Kind, string Subject), (MonotonicTime Next, long Count)> complaints = [];
     private long last;
 
-    public bool AnyToShare => unshared.Count > 0;
+    public bool AnyToShare => unshared.Count > 0 && !step.IsStalled;
 
     /// <param name="subject">Node, group, resource or link that it is about.</param>
     /// <param name="message">The entry of the catalog; its facts become the data of the event.</param>
@@ -43,7 +43,8 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
         };
         step.Effects.Add(new AppendEvent(happened));
         step.RequestSnapshot();
-        if (!step.IsStalled) unshared.Add(happened);
+        // The peers' incidents need the stall itself, which is sent when it has ended.
+        if (!step.IsStalled || kind == EventKind.LoopStalled) unshared.Add(happened);
     }
 
     public void Warn(EventKind kind, string subject, Message message) =>
@@ -73,7 +74,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
     /// <summary>Sends the new events to the peers.</summary>
     public void Share()
     {
-        if (unshared.Count == 0) return;
+        if (!AnyToShare) return;
         if (nodes.AnyListens())
         {
             foreach (var one in unshared)

@@ -26,10 +26,11 @@ internal sealed record ServiceCondition(
     /// <summary>Whether the fault is one of the node, which also makes its backends seem to fail.</summary>
     public bool IsOfHost => Fault?.Is(nameof(ClusterHealthMessages.HealthServiceFinding)) == true;
 
-    public static ServiceCondition Of(ClusterSnapshot cluster, GroupSnapshot group)
+    /// <param name="holder">The node that counts if several run the group, as at the end of a partition.</param>
+    public static ServiceCondition Of(ClusterSnapshot cluster, GroupSnapshot group, string? holder = null)
     {
         var parts = Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources).ToList();
-        var node = group.ActiveOn.FirstOrDefault(node => parts.TrueForAll(resource =>
+        var node = group.ActiveOn.OrderBy(node => node != holder).FirstOrDefault(node => parts.TrueForAll(resource =>
             resource.Nodes.Any(there => there.Node == node && there.State == ResourceState.Started)));
         var probes = ProbeResults.OfService(cluster, group);
         var failures = PortFailures.Of(cluster, probes);

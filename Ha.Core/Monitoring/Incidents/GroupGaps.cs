@@ -15,7 +15,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private static readonly TimeSpan ProbeDelay = TimeSpan.FromSeconds(8);
 
     /// <summary>A planned move is undone within this time or not at all.</summary>
-    private static readonly TimeSpan UndoWindow = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan UndoWindow = TimeSpan.FromSeconds(65);
 
     private readonly List<ServiceOutage> gaps = [];
     private string? holder;
@@ -25,6 +25,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
     private FailingCheck? failingCheck;
+    private Lapse? lapse;
     private bool isRunning;
     private OutageEvidence evidence = OutageEvidence.Absence;
 
@@ -39,10 +40,13 @@ internal sealed class GroupGaps(OutageCauses causes)
 
     private ServiceOutage? Current => gaps is [.., { To: null } open] ? open : null;
 
+    private DateTimeOffset PreviousEnd => gaps.Count > 1 ? gaps[^2].To!.Value : DateTimeOffset.MinValue;
+
     /// <param name="hasTimeline">Whether a node records a timeline. Older releases and Heartbeat do not.</param>
     public void Observe(ClusterSnapshot cluster, GroupSnapshot group, Predicate<string> hasTimeline, DateTimeOffset now)
     {
-        var condition = ServiceCondition.Of(cluster, group);
+        var condition = RoutedGroups.Revise(
+            ServiceCondition.Of(cluster, group, holder), group, hasFailed: Current is { IsPlanned: false });
         var runs = condition.Node is not null;
         var hasJumped = runs && isRunning && condition.Node != holder && Current is null;
         FollowResources(cluster, group, runs, now);
@@ -58,6 +62,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         failingCheck = FailingCheck.Follow(failingCheck, cluster, group, condition, holder, now);
         if (hasJumped && causes.OfFailover(cluster, group, holder, now) is { } failover)
             Open(group, Dated(failover), now);
+        if (lapse is not null) Backdate(lapse);
         if (isServed) Close(condition, isConfirmed, hasTimeline, now);
         else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
@@ -78,13 +83,27 @@ internal sealed class GroupGaps(OutageCauses causes)
         (gaps[^1], Interruption) = (open with { To = Period.Later(open.From, away.From) }, away);
     }
 
-    /// <summary>The local node has stalled. If it held the group, its lease has expired or its machine has paused.
-    /// </summary>
-    public void Stall(GroupSnapshot group, string localNode, Period stall, bool isPlanned)
+    /// <summary>A node has stalled or was isolated. If it held the group, clients were not served.</summary>
+    public void Stall(GroupSnapshot group, string node, Period stall, bool isPlanned)
     {
-        if (holder != localNode) return;
-        var text = IncidentMessages.OutageNodeStalled(localNode).Text;
+        if (holder != node) return;
+        var text = IncidentMessages.OutageNodeStalled(node).Text;
         Open(group, new(text, stall.From, OutageEvidence.Absence) { IsPlanned = isPlanned }, stall.To);
+    }
+
+    /// <summary>The report can arrive before or after the snapshot that shows its consequence.</summary>
+    public void Note(GroupSnapshot group, Lapse reported, bool isPlanned)
+    {
+        var from = reported.Period.From;
+        var isNoticed = movedAt >= from || (gaps is [.., var last] && !(last.To < from));
+        if (reported.IsIsolation && !isNoticed && reported.Node == holder)
+        {
+            Stall(group, holder, reported.Period, isPlanned);
+            gaps[^1] = gaps[^1] with { To = reported.Period.To, After = holder };
+        }
+
+        Backdate(reported);
+        if (reported.Node == holder && lapse?.HasCaused(reported) != true) lapse = reported;
     }
 
     /// <summary>The group has run on the target of a planned move, but out of its clients' reach.</summary>
@@ -128,13 +147,19 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (runs || Deliberate.IsStopped(cluster, group)) abandonedAt = null;
         else if (cluster.Transition is null) abandonedAt ??= now;
 
-        // Probes of the former owner prove nothing once a switchover has moved the address.
+        // Probes of the former owner prove nothing once the address has moved.
         if (runs) switchedAt = null;
-        else if (causes.IsTransitionPlanned == true && HasAddressMoved(group)) switchedAt ??= now;
+        else if (HasAddressMoved(group)) switchedAt ??= now;
     }
 
     private bool HasAddressMoved(GroupSnapshot group) => holder is not null && group.Resources.Any(resource =>
         resource.Vip is not null && resource.Nodes.Any(on => on.Node != holder && on.State == ResourceState.Started));
+
+    private void Backdate(Lapse by)
+    {
+        if (gaps is not [.., var last] || !by.Explains(last)) return;
+        gaps[^1] = last with { From = Period.Later(PreviousEnd, by.Period.From) };
+    }
 
     private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>
         Open(group, new(IncidentMessages.OutageClusterDown().Text, away.From, OutageEvidence.Absence)
@@ -192,13 +217,12 @@ internal sealed class GroupGaps(OutageCauses causes)
         }
         else if (!open.IsPlanned)
         {
-            var earliest = gaps.Count > 1 ? gaps[^2].To!.Value : DateTimeOffset.MinValue;
             var isExplained = evidence < OutageEvidence.Failure ? cause.Evidence >= OutageEvidence.Failure
                 : (evidence, cause.Evidence) == (OutageEvidence.Failure, OutageEvidence.Host);
             if (isExplained) evidence = cause.Evidence;
             gaps[^1] = open with
             {
-                From = Period.Earlier(open.From, Period.Later(earliest, cause.From)),
+                From = Period.Earlier(open.From, Period.Later(PreviousEnd, cause.From)),
                 Cause = isExplained ? cause.Text : open.Cause,
                 Detail = isExplained ? cause.Detail : open.Detail,
             };

@@ -106,7 +106,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
         or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded
         or EventKind.ClientsTold or EventKind.ClientsDrained or EventKind.NetworkChanged
-        or EventKind.TransitionAborted;
+        or EventKind.TransitionAborted or EventKind.ConditionAwaited;
 
     /// <summary>Takes an event of any node.</summary>
     /// <param name="now">When it arrived.</param>
@@ -125,7 +125,8 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         }
         else if (happened.Fact(Message.CodeKey) == Message.CodeOf(nameof(MoveMessages.MoveUndone)))
         {
-            if (latest is not null && happened.Fact("target") is { } target) recorder.UndoMove(latest, target, now);
+            if (latest is not null && happened.Fact("target") is { } target)
+                recorder.UndoMove(latest, happened.Fact("groups")?.Split(','), target, now);
         }
         else if (DrillReport.Of(happened) is { } drill)
         {
@@ -136,6 +137,11 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
             recorder.Stall(latest, new(now - absence, now));
             leadership.Stall();
         }
+
+        if (latest is null || Lapse.Of(happened, latest, now) is not { } lapse) return;
+        recorder.Note(latest, lapse);
+        // No snapshot need follow the end of an isolation.
+        if (lapse.IsIsolation) Observe(latest, now);
     }
 
     /// <summary>Takes a snapshot. Call it for each new one, so that short outages are measured.</summary>
@@ -175,17 +181,13 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     // The time until now for which this node cannot vouch that its clients were served.
     private TimeSpan? FindAbsence(ClusterEvent happened, ClusterSnapshot cluster) => happened.Kind switch
     {
-        EventKind.EarlyTakeoverEnded when happened.Subject == localNode => DurationOf(happened, "silenceMs"),
-        EventKind.NetworkChanged when happened.Node == localNode => DurationOf(happened, "isolationMs"),
-        EventKind.LoopStalled when happened.Node == localNode && DurationOf(happened, "stallMs") is { } stall
+        EventKind.EarlyTakeoverEnded when happened.Subject == localNode => Lapse.DurationOf(happened, "silenceMs"),
+        EventKind.NetworkChanged when happened.Node == localNode => Lapse.DurationOf(happened, "isolationMs"),
+        EventKind.LoopStalled when happened.Node == localNode && Lapse.DurationOf(happened, "stallMs") is { } stall
             && stall >= MinStall
             && cluster.Nodes.Any(node => node.IsLocal && node.DeadtimeMs <= stall.TotalMilliseconds) => stall,
         _ => null,
     };
-
-    private static TimeSpan? DurationOf(ClusterEvent happened, string fact) =>
-        long.TryParse(happened.Fact(fact), CultureInfo.InvariantCulture, out var milliseconds)
-            ? TimeSpan.FromMilliseconds(milliseconds) : null;
 
     private void Record(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {

@@ -17,6 +17,7 @@ internal sealed class Leadership(string localNode)
 
     private readonly Dictionary<string, long> trackers = [];
     private List<(string Name, long Generation)> members = [];
+    private List<string> joining = [];
     private Period settling;
     private Period? learning;
     private Period? term;
@@ -45,13 +46,19 @@ internal sealed class Leadership(string localNode)
         List<(string Name, long Generation)> current = [.. cluster.Nodes
             .Where(node => view.Members.Contains(node.Name) && !IsStalled(node))
             .OrderBy(node => node.Name != view.Coordinator).Select(static node => (node.Name, node.Generation))];
-        if (current.Except(members).Any(member => member.Name != localNode))
+        // The heartbeats of a returning peer arrive before it is a member.
+        List<string> arriving = [.. cluster.Nodes
+            .Where(static node => node is { IsLocal: false, State: NodeState.Joining })
+            .Select(static node => node.Name)];
+        var hasNewMember = current.Except(members).Any(member => member.Name != localNode);
+        if (hasNewMember || arriving.Except(joining).Any())
         {
             var from = settling.Contains(now) ? settling.From : now;
-            (settling, Joins) = (new(from, Period.Earlier(now + Exchange, from + MaxSettling)), Joins + 1);
+            settling = new(from, Period.Earlier(now + Exchange, from + MaxSettling));
         }
 
-        members = current;
+        if (hasNewMember) Joins++;
+        (members, joining) = (current, arriving);
         IsSettling = settling.Contains(now);
         var reliableFrom = ReliableFrom(cluster, now);
         var previous = cluster.Nodes.FirstOrDefault(node => node.Name == Leader);
@@ -74,11 +81,12 @@ internal sealed class Leadership(string localNode)
     private static bool IsStalled(NodeSnapshot node) => node is not { HostRespondedAt: null, SilentSince: null };
 
     // A node that has just joined others lacks their reports and probe results. But from the last heartbeat of a peer
-    // that stalls, it has the only evidence.
+    // that stalls or is lost, it has the only evidence.
     private DateTimeOffset ReliableFrom(ClusterSnapshot cluster, DateTimeOffset now)
     {
         var (from, to) = learning ?? new(now, members.Count > 1 ? now + Exchange : now);
-        if (cluster.Nodes.FirstOrDefault(IsStalled)?.LastHeardAt is { } heard)
+        if (cluster.Nodes.FirstOrDefault(node => IsStalled(node)
+            || (node.Name == Leader && node.State == NodeState.Dead)) is { LastHeardAt: { } heard })
             to = Period.Earlier(to, Period.Later(from, heard));
         learning = new(from, to);
         return to;

@@ -113,6 +113,12 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
         foreach (var group in Tracked(cluster)) Of(group.Id).Stall(group, localNode, stall, cluster.Maintenance);
     }
 
+    public void Note(ClusterSnapshot cluster, Lapse lapse)
+    {
+        foreach (var group in Tracked(cluster).Where(group => group.Id == (lapse.Group ?? group.Id)))
+            Of(group.Id).Note(group, lapse, cluster.Maintenance);
+    }
+
     public void Transition(ClusterEvent started, DateTimeOffset now)
     {
         causes.RecordTransition(started, now);
@@ -121,9 +127,11 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
     }
 
     /// <summary>A planned move is being undone because clients could not reach its target.</summary>
-    public void UndoMove(ClusterSnapshot cluster, string target, DateTimeOffset now)
+    /// <param name="returning">The groups; null if they are too many for an event.</param>
+    public void UndoMove(ClusterSnapshot cluster, string[]? returning, string target, DateTimeOffset now)
     {
-        foreach (var group in Tracked(cluster)) Of(group.Id).UndoMove(group, target, now);
+        foreach (var group in Tracked(cluster).Where(group => returning?.Contains(group.Id) != false))
+            Of(group.Id).UndoMove(group, target, now);
     }
 
     /// <summary>Records a drill, or its actual end.</summary>

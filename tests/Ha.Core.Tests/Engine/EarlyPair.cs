@@ -32,9 +32,9 @@ internal static class EarlyPair
         """));
 
     /// <summary>The cluster before its start.</summary>
-    public static ScenarioCluster New(ConfigurationDocument? document = null)
+    public static ScenarioCluster New(ConfigurationDocument? document = null, params string[] names)
     {
-        var cluster = new ScenarioCluster { Keepalive = Deadtime / 4 };
+        var cluster = new ScenarioCluster(names: names) { Keepalive = Deadtime / 4 };
         foreach (var name in cluster.Names)
             cluster[name].History = ConfigurationHistory.Empty.Adopt(document ?? Document, "setup", default, "");
         return cluster;

@@ -27,10 +27,10 @@ internal sealed class TrackedCluster
     {
     }
 
-    public TrackedCluster(ScenarioCluster cluster, double age = 10)
+    public TrackedCluster(ScenarioCluster cluster, double age = 10, bool hasPingNode = true)
     {
         Cluster = cluster;
-        cluster.PingNodes = ["gateway"];
+        if (hasPingNode) cluster.PingNodes = ["gateway"];
         foreach (var name in Cluster.Names) Start(name);
         Run(age);
         ClientOutages.Clear();
@@ -106,6 +106,14 @@ internal sealed class TrackedCluster
         foreach (var other in Cluster.Names.Remove(name)) Cluster.CutBoth(name, other);
     }
 
+    /// <summary>The node also loses the hosts outside the cluster.</summary>
+    public void Isolate(string name)
+    {
+        Unplug(name);
+        Cluster[name].HasNeighbour = Cluster[name].AnswersProbes = false;
+        Cluster.ArbiterProblem = node => unplugged.Contains(node) ? "timeout" : null;
+    }
+
     public void Freeze(string name)
     {
         frozen.Add(name);
@@ -115,6 +123,7 @@ internal sealed class TrackedCluster
     /// <summary>Ends all cuts and freezes, and starts the nodes that are off.</summary>
     public void Heal()
     {
+        foreach (var name in unplugged) Cluster[name].HasNeighbour = Cluster[name].AnswersProbes = true;
         unplugged.Clear();
         Cluster.HealAll();
         foreach (var name in frozen.ToList().Where(frozen.Remove)) Cluster[name].Resume();
@@ -130,7 +139,7 @@ internal sealed class TrackedCluster
             ticks++;
             foreach (var name in Cluster.Names.Except(frozen))
             {
-                if (ticks % TicksPerPing == 0)
+                if (ticks % TicksPerPing == 0 && Cluster.PingNodes is not [])
                     Cluster[name].ReceivesPing(0, unplugged.Contains(name) ? PingOutcome.Missed : PingOutcome.Answered);
                 if (ticks % TicksPerUpdate == 0 && agents.TryGetValue(name, out var agent)) Update(name, agent);
             }

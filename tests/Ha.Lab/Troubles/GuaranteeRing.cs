@@ -7,6 +7,7 @@ namespace Ha.Lab.Troubles;
 internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
 {
     private const double PrecisionSeconds = 0.5;
+    private const double ProviderPollSeconds = 1;
     private const int ArpLimit = 15;
 
     /// <summary>The violated guarantees. A pair runs the plan with and without early takeover.</summary>
@@ -52,9 +53,19 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
 
     private static double Seconds(Experience seen) => seen.Outage.Milliseconds / 1000;
 
-    private static double Reported(Experience seen) => seen.Incidents.SelectMany(static incident => incident.Outages)
-        .Where(outage => outage.Service is null && !(outage.To < LabClock.ToUtc(seen.Fault.From)))
-        .Sum(static outage => ((outage.To ?? DateTimeOffset.UtcNow) - outage.From).TotalSeconds);
+    // The outages of the address and of its service overlap: servers pass their checks only after the network is back.
+    private static double Reported(Experience seen)
+    {
+        var (total, counted) = (TimeSpan.Zero, DateTimeOffset.MinValue);
+        foreach (var outage in seen.Incidents.SelectMany(static incident => incident.Outages)
+            .Where(outage => !(outage.To < LabClock.ToUtc(seen.Fault.From))).OrderBy(static outage => outage.From))
+        {
+            var (from, to) = (outage.From > counted ? outage.From : counted, outage.To ?? DateTimeOffset.UtcNow);
+            if (to > from) (total, counted) = (total + (to - from), to);
+        }
+
+        return total.TotalSeconds;
+    }
 
     private static string Describe(Experience? seen) => seen is null ? "" : string.Join('\n',
     [
@@ -101,16 +112,19 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
     private IEnumerable<string> CheckReports(GuaranteePlan plan, Experience seen)
     {
         var isDetected = Reported(seen) > 0 || Seconds(seen) >= SetupTimers.Deadtime.TotalSeconds + PrecisionSeconds;
-        // HAProxy serves until the lease of a stalled agent ends, which its peer does not see.
-        var (excess, lease) = (Reported(seen) - Seconds(seen), plan.Fault == Disturbance.AgentStalled ? 1 : 0);
-        // Behind a dead network, the record of a protected owner begins only when its authority expires.
-        if (plan is { Fault: Disturbance.AllBlocked, Cluster: ClusterShape.Witness } && excess < 0)
-            excess = Math.Min(0, excess + (SetupTimers.Deadtime - SetupTimers.Keepalive).TotalSeconds);
-        if (isDetected && (excess > Tolerance(seen) + (lease * SetupTimers.Lease) || -excess > Tolerance(seen)))
+        // No node sees that HAProxy serves until a stalled agent's lease ends, or when exactly a provider switches.
+        var unseen = (plan.Fault == Disturbance.AgentStalled ? SetupTimers.Lease : 0)
+            + (plan.Cluster == ClusterShape.Cloud ? ProviderPollSeconds : 0);
+        var excess = Reported(seen) - Seconds(seen);
+        if (isDetected && (excess > Tolerance(seen) + unseen || -excess > Tolerance(seen)))
             yield return $"6: the outage lasted {Seconds(seen):0.0} s, but {Reported(seen):0.0} s are reported";
-        if (seen.Connections.Any(static one => one.CutAt is not null) && Reported(seen) == 0 && !seen.Incidents
-            .SelectMany(static incident => incident.Problems)
-            .Any(static entry => entry.Problem.Code == Message.CodeOf(nameof(IncidentMessages.IncidentClientsReset))))
-            yield return "6: no incident records the reset of clients";
+        if (plan.SparesActive && Reported(seen) > 0) yield return "6: an outage is reported that did not occur";
+        var isCut = seen.Connections.Any(static one => one.CutAt is not null);
+        var resets = seen.Incidents.SelectMany(static incident => incident.Problems).Where(static entry =>
+            entry.Problem.Code == Message.CodeOf(nameof(IncidentMessages.IncidentClientsReset))).ToList();
+        if (isCut && Reported(seen) == 0 && resets is []) yield return "6: no incident records the reset of clients";
+        if (plan is { SparesActive: true, History: < ClusterHistory.RequestedDrain } && !isCut
+            && resets.Exists(reset => reset.StartedAt > LabClock.ToUtc(seen.Fault.From)))
+            yield return "6: a reset is reported that no client saw";
     }
 }

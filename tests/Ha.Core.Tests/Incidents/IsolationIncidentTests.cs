@@ -1,0 +1,153 @@
+using Ha.Core.Catalog;
+using Ha.Core.Contracts;
+using Ha.Core.Policy.Model;
+using Ha.Core.Tests.Engine;
+using Ha.Core.Tests.Fencing;
+
+namespace Ha.Core.Tests.Incidents;
+
+/// <summary>A switch drops the frames of one node or of all, in each cluster that setup builds.</summary>
+[Trait(Category.Name, Category.Ci)]
+public sealed class IsolationIncidentTests
+{
+    public static TheoryData<string, string, double> Interruptions
+    {
+        get
+        {
+            TheoryData<string, string, double> all = [];
+            foreach (var shape in (string[])["pair", "witness", "three"])
+            foreach (var owner in (string[])["s1", "s2"])
+            foreach (var seconds in (double[])[1.7, 2.8, 4.1])
+                all.Add(shape, owner, seconds);
+            return all;
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Interruptions))]
+    public void StandbyIsIsolated_NoOutageIsReported_AndNothingIsCritical(string shape, string owner, double seconds)
+    {
+        var tracked = Serving(shape, owner);
+
+        Isolate(tracked, seconds, owner == "s1" ? "s2" : "s1");
+
+        Assert.Empty(tracked.ClientOutages);
+        Assert.True(ReportedSeconds(tracked) == 0, tracked.ToString());
+        Assert.DoesNotContain(tracked.Events, static raised => raised.Severity == EventSeverity.Critical);
+    }
+
+    [Theory]
+    [MemberData(nameof(Interruptions))]
+    public void OwnerIsIsolated_TheOutageIsAsLongAsClientsSawIt(string shape, string owner, double seconds)
+    {
+        var tracked = Serving(shape, owner);
+
+        Isolate(tracked, seconds, owner);
+
+        Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, tracked.ToString());
+    }
+
+    [Theory]
+    [MemberData(nameof(Interruptions))]
+    public void AllAreIsolated_TheOutageIsAsLongAsClientsSawIt(string shape, string owner, double seconds)
+    {
+        var tracked = Serving(shape, owner);
+
+        Isolate(tracked, seconds, [.. tracked.Cluster.Names]);
+
+        Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, tracked.ToString());
+    }
+
+    [Theory]
+    [InlineData("s1")]
+    [InlineData("s2")]
+    public void OwnerPausesUntilItsGrantExpires_TheOutageIncludesThePause(string owner)
+    {
+        var tracked = Serving("witness", owner);
+
+        tracked.Freeze(owner);
+        tracked.Run(1.8);
+        tracked.Heal();
+        tracked.Run(12);
+
+        Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, tracked.ToString());
+    }
+
+    [Fact]
+    public void NodeStalls_ItsPeerGetsTheEventAtOnce()
+    {
+        var tracked = Serving("witness", "s2");
+
+        tracked.Freeze("s2");
+        tracked.Run(1);
+        tracked.Heal();
+        tracked.Run(0.1);
+
+        Assert.Contains(tracked.Cluster["s1"].EventsOfOthers, static one => one.Kind == EventKind.LoopStalled);
+    }
+
+    [Fact]
+    public void CoordinatorIsIsolatedJustAfterTheOwnersAgentHasRestarted_NoOutageIsReported()
+    {
+        var tracked = Serving("pair", "s2");
+        tracked.KillAgent("s2");
+        tracked.Start("s2");
+        tracked.Run(2);
+
+        Isolate(tracked, seconds: 4, "s1");
+
+        Assert.True(ReportedSeconds(tracked) == 0, tracked.ToString());
+    }
+
+    [Theory]
+    [InlineData(ScenarioCluster.Group, 30)]
+    [InlineData("another", 0)]
+    public void MoveIsUndoneLate_OnlyItsGroupsWereUnavailableFromTheMove(string group, double seconds)
+    {
+        var tracked = Serving("pair", "s1");
+        tracked.Cluster["s2"].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = "s2" });
+        tracked.Run(30);
+
+        tracked.Cluster["s1"].Reports(EventKind.TransitionAborted, "cluster",
+            MoveMessages.MoveUndone([group], "s1", "s2", MoveMessages.MoveSuspectsLink("s2")));
+        tracked.Run(5);
+
+        Assert.Equal(seconds, ReportedSeconds(tracked), tolerance: 0.5);
+    }
+
+    private static TrackedCluster Serving(string shape, string owner)
+    {
+        var document = EarlyPair.Document with
+        {
+            Options = EarlyPair.Document.Options! with
+            {
+                NoQuorumPolicy = shape == "three" ? NoQuorumPolicy.Stop : NoQuorumPolicy.Ignore,
+            },
+            Fencing = shape != "witness" ? null
+                : new() { Witness = new() { Address = "w1", SharedKey = new('a', 64) } },
+        };
+        var cluster = EarlyPair.New(document, shape == "three" ? ["s1", "s2", "s3"] : ["s1", "s2"]);
+        cluster.Arbitrate(EarlyPair.Deadtime);
+        var tracked = new TrackedCluster(cluster, age: 5, hasPingNode: false);
+        cluster[owner].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = owner });
+        tracked.Run(3);
+        Assert.Equal([owner], cluster.HoldersOf(ScenarioCluster.Group));
+        tracked.ClientOutages.Clear();
+        return tracked;
+    }
+
+    private static void Isolate(TrackedCluster tracked, double seconds, params string[] nodes)
+    {
+        foreach (var node in nodes) tracked.Isolate(node);
+        tracked.Run(seconds);
+        tracked.Heal();
+        tracked.Run(12);
+    }
+
+    private static double SeenSeconds(TrackedCluster tracked) =>
+        tracked.ClientOutages.Sum(static outage => (outage.To - outage.From).TotalSeconds);
+
+    private static double ReportedSeconds(TrackedCluster tracked) => tracked.IncidentsOf("s1")
+        .SelectMany(static incident => incident.Outages).Where(static outage => !outage.IsPlanned)
+        .Sum(outage => ((outage.To ?? tracked.Now) - outage.From).TotalSeconds);
+}
