@@ -84,6 +84,22 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenar
         Probe.WaitUntilServedBy(S1.Node, Soon);
     }
 
+    [Fact]
+    public void OwnerRebootsWithinTheDeadtime_ItsWaitingClientsAreReset_AndThatIsReported()
+    {
+        Serve(Lenient, delayMs: 300);
+        using var waiting = new WaitingClients(S1.Node, 20);
+        Last(1);
+
+        S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+        S1.Node.Boot();
+        S1.StartAgent();
+
+        WaitUntil(() => waiting.Told == 20 && S2.Saw(EventKind.ClientsTold), "the waiting clients are not reset");
+        Assert.False(S2.Saw(EventKind.NodeDead));
+    }
+
     // OVN binds a virtual port to the node that solicits its address.
     [Fact]
     public void Ipv6_TheStandbyNeverSolicitsTheVirtualIp_AndStillTakesOverEarly()

@@ -39,7 +39,9 @@ public sealed class GuaranteeTests(ITestOutputHelper output)
     [InlineData("Pair", "Database", "EarlierPause", "AgentStalled", true, 6)]
     [InlineData("Pair", "Tcp", "EarlierPause", "AgentRestarted", true, 1)]
     [InlineData("Pair", "Http", "Boot", "PausedBehindCache", true, 5)]
+    [InlineData("Pair", "Database", "EarlierPause", "PowerLost", false, 0.5)]
     [InlineData("Witness", "Database", "Switchover", "AllBlocked", true, 2.5)]
+    [InlineData("Witness", "Http", "Boot", "AgentStalled", true, 1.8)]
     [InlineData("Three", "Http", "Failover", "Isolated", false, 7)]
     public void Fault_KeepsEveryGuarantee(
         string cluster, string service, string history, string fault, bool strikesActive, double seconds)

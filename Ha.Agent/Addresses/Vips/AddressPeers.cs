@@ -47,6 +47,8 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
 
     public bool IsGone(string node) => Find(node) is { State: NodeState.Dead or NodeState.Left };
 
+    public long? GenerationOf(string node) => Find(node)?.Generation;
+
     /// <summary>Whether a node receives no packets at all.</summary>
     public bool IsDeaf(string node) => Find(node) is { IsDeaf: true };
 

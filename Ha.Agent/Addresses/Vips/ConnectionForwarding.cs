@@ -76,12 +76,16 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
         var drainer = states.Find(static on => on.Drain is not null)?.Node;
         if (drainer is not null && drainer != passed.Node)
             vip.PassedOn = passed = passed with { Node = drainer, Hardware = HardwareBehind(vip, drainer) ?? "" };
+        var generation = callbacks.Peers.GenerationOf(passed.Node);
+        if (drainer is not null || passed.Generation is null) passed.Generation = generation;
         // An agent that restarts reports its drain again.
         if (states.Exists(static on => on.State == ResourceState.Unknown)) passed.Since = now;
         if (callbacks.Peers.IsGone(passed.Node)) vip.LostDrainer = passed.Node;
         else if (vip.Phase is AddressPhase.Held or AddressPhase.Draining && (now - passed.Since < ReportTimeout
             || drainer is not null || states.Exists(static on => on.State != ResourceState.Stopped))) return;
         EndForwarding(vip);
+        // A host that has rebooted within the deadtime has lost its connections without being declared dead.
+        if (generation != passed.Generation) callbacks.AbandonClients(passed.Node, vip.Settings.Address);
     }
 
     /// <summary>Ends the drain of a returning node, which would otherwise wait for clients that were reset.</summary>

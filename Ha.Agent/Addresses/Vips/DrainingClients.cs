@@ -61,6 +61,9 @@ internal sealed record PassedOn(string Node, NetworkInterface Link, string Hardw
     /// <summary>Whether that node is silent, and has not handed the address over.</summary>
     public bool IsEarly { get; init; }
 
+    /// <summary>The generation of that node's agent when it was last known to have the clients.</summary>
+    public long? Generation { get; set; }
+
     /// <summary>When to check whether that node still has clients.</summary>
     public MonotonicTime NextPoll { get; set; }
 }
