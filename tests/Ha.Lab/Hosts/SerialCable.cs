@@ -27,6 +27,8 @@ public sealed class SerialCable : IDisposable
     public void Plug()
     {
         var ends = nodes.Select(node => Path.Combine(node.Lab.Folder, $"serial-{node.Name}")).ToArray();
+        // A killed socat leaves its links, which would end the wait too early.
+        foreach (var end in ends) File.Delete(end);
         socat = Command.Start(["socat", .. ends.Select(end => $"pty,raw,echo=0,link={end}")]);
         LabClock.WaitUntil(() => ends.All(File.Exists), WaitTimeout, () => "socat did not create the pseudoterminals");
         foreach (var (node, end) in nodes.Zip(ends))
