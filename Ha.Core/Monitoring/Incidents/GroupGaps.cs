@@ -62,7 +62,6 @@ internal sealed class GroupGaps(OutageCauses causes)
         failingCheck = FailingCheck.Follow(failingCheck, cluster, group, condition, holder, now);
         if (hasJumped && causes.OfFailover(cluster, group, holder, now) is { } failover)
             Open(group, Dated(failover), now);
-        if (lapse is not null) Backdate(lapse);
         if (isServed) Close(condition, isConfirmed, hasTimeline, now);
         else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
@@ -199,6 +198,7 @@ internal sealed class GroupGaps(OutageCauses causes)
             Addresses = [.. cause.Addresses ?? ServiceName.AddressesOf(group)], IsPlanned = cause.IsPlanned,
             Cause = cause.Text, Detail = cause.Detail, Before = holder, IsUpperBound = cause.IsUpperBound,
         });
+        if (lapse is not null) Backdate(lapse);
     }
 
     // Whether a planned outage is a failure from now on.

@@ -59,11 +59,14 @@ public sealed class IsolationIncidentTests
     }
 
     [Theory]
-    [InlineData("s1")]
-    [InlineData("s2")]
-    public void OwnerPausesUntilItsGrantExpires_TheOutageIncludesThePause(string owner)
+    [InlineData("s1", 0)]
+    [InlineData("s1", 0.25)]
+    [InlineData("s2", 0)]
+    [InlineData("s2", 0.25)]
+    public void OwnerPausesUntilItsGrantExpires_TheOutageIncludesThePause(string owner, double phase)
     {
         var tracked = Serving("witness", owner);
+        tracked.Run(phase);
 
         tracked.Freeze(owner);
         tracked.Run(1.8);

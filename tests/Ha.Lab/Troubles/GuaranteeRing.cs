@@ -7,7 +7,7 @@ namespace Ha.Lab.Troubles;
 internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
 {
     private const double PrecisionSeconds = 0.5;
-    private const double ProviderPollSeconds = 1;
+    private const double PollSeconds = 1;
     private const int ArpLimit = 15;
 
     /// <summary>The violated guarantees. A pair runs the plan with and without early takeover.</summary>
@@ -112,9 +112,10 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
     private IEnumerable<string> CheckReports(GuaranteePlan plan, Experience seen)
     {
         var isDetected = Reported(seen) > 0 || Seconds(seen) >= SetupTimers.Deadtime.TotalSeconds + PrecisionSeconds;
-        // No node sees that HAProxy serves until a stalled agent's lease ends, or when exactly a provider switches.
-        var unseen = (plan.Fault == Disturbance.AgentStalled ? SetupTimers.Lease : 0)
-            + (plan.Cluster == ClusterShape.Cloud ? ProviderPollSeconds : 0);
+        // No node sees that HAProxy serves until a stalled agent's lease ends. A provider and the servers are polled.
+        var isPolled = plan.Cluster == ClusterShape.Cloud
+            || seen.Incidents.Any(static incident => incident.Outages.Any(static outage => outage.Service is not null));
+        var unseen = (plan.Fault == Disturbance.AgentStalled ? SetupTimers.Lease : 0) + (isPolled ? PollSeconds : 0);
         var excess = Reported(seen) - Seconds(seen);
         if (isDetected && (excess > Tolerance(seen) + unseen || -excess > Tolerance(seen)))
             yield return $"6: the outage lasted {Seconds(seen):0.0} s, but {Reported(seen):0.0} s are reported";
