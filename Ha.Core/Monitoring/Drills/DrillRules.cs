@@ -73,7 +73,10 @@ public static class DrillRules
         && cluster.Groups.FirstOrDefault(other => other.Id == parts.Group) is
             { State: GroupState.Active, ActiveOn.Length: 1 } group
         && FailoverCandidates.Of(cluster, group).All(
-            candidate => candidate.Against is null || (candidate.Node != parts.On && candidate.Node != parts.From));
+            candidate => candidate.Against is null || (candidate.Node != parts.On && candidate.Node != parts.From))
+        // A check that has only begun to fail is no obstacle to a failover, but refuses the switchover back.
+        && !cluster.Checks.Any(check => check.Group == group.Id
+            && check.Nodes.Any(on => on.Node == parts.On && on.State == CheckState.Failing));
 
     private static CommandRejection? Unready(ClusterSnapshot cluster, DrillRequest request)
     {

@@ -78,6 +78,23 @@ public sealed class DrillRulesTests
         Assert.True(DrillRules.IsOver(cluster with { Groups = [group] }, parts));
     }
 
+    [Theory]
+    [InlineData(CheckState.Failing, false)]
+    [InlineData(CheckState.Healthy, true)]
+    public void ServiceHasMoved_ItIsOverOnlyWhenTheFormerNodePassesItsCheck(CheckState state, bool isOver)
+    {
+        var cluster = ExampleSnapshot.Cluster();
+        var parts = DrillRules.Find(cluster, Move, out _)!;
+        var check = new CheckSnapshot
+        {
+            Id = "service", Type = "service", Target = "", Group = parts.Group, Nodes = [new("s1", state, "", null)],
+        };
+
+        var moved = cluster with { Groups = [cluster.Groups[0] with { ActiveOn = ["s2"] }], Checks = [check] };
+
+        Assert.Equal(isOver, DrillRules.IsOver(moved, parts));
+    }
+
     [Fact]
     public void Report_ComesBackFromItsEvent()
     {
