@@ -16,8 +16,12 @@ internal static class RoutedGroups
     {
         List<ResourceOnNode> holders = [.. Addresses(group).SelectMany(static address => address.Nodes)
             .Where(static on => on.State != ResourceState.Stopped || on.Drain is not null)];
-        if (holders.Exists(on => on.Node == condition.Node && on.WaitsFor is not null))
-            condition = condition with { Node = null, Unavailable = [.. ServiceName.AddressesOf(group)] };
+        // Each address family has its own sessions.
+        List<string> unrouted = [.. Addresses(group)
+            .Where(address => address.Nodes.Any(on => on.Node == condition.Node && on.WaitsFor is not null))
+            .Select(static address => address.Vip!.Address)];
+        if (unrouted.Count > 0)
+            condition = condition with { Node = null, Unavailable = [.. condition.Unavailable.Union(unrouted)] };
         return !hasFailed ? condition
             : condition with { Probes = condition.Probes.FindAll(one => !holders.Exists(on => on.Node == one.From)) };
     }
