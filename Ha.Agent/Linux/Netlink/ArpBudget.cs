@@ -27,8 +27,12 @@ internal sealed class ArpBudget
     // A little more than a second, because frames do not travel at a constant speed.
     private static readonly TimeSpan Window = TimeSpan.FromMilliseconds(1020);
 
+    // After a boot, the kernel resolves all its neighbours at once, and needs more room.
+    private static readonly TimeSpan StartPhase = TimeSpan.FromSeconds(2);
+
     private readonly Lock gate = new();
     private readonly Queue<TimeSpan> sent = new(PerAddress);
+    private TimeSpan? firstAt;
 
     public int Limit { get; set; } = PerAddress;
 
@@ -37,7 +41,9 @@ internal sealed class ArpBudget
         lock (gate)
         {
             while (sent.TryPeek(out var oldest) && now - oldest >= Window) sent.Dequeue();
-            if (sent.Count >= Limit * (int)priority / PerAddress) return false;
+            var share = now - (firstAt ??= now) >= StartPhase || priority >= ArpPriority.Probe ? (int)priority
+                : priority == ArpPriority.Repeat ? (int)ArpPriority.Background : 0;
+            if (sent.Count >= Limit * share / PerAddress) return false;
             sent.Enqueue(now);
             return true;
         }

@@ -32,4 +32,15 @@ public sealed class ArpBudgetTests
 
         Assert.Equal(2, Enumerable.Range(0, 3).Count(_ => budget.TryTake(ArpPriority.Urgent, default)));
     }
+
+    [Fact]
+    public void AfterAStart_OnlyNecessaryFramesHaveTheirWholeShare()
+    {
+        var budget = new ArpBudget();
+        int Taken(ArpPriority priority, int second) =>
+            Enumerable.Range(0, 20).Count(_ => budget.TryTake(priority, TimeSpan.FromSeconds(second)));
+
+        Assert.Equal((0, 5), (Taken(ArpPriority.Background, 0), Taken(ArpPriority.Repeat, 0)));
+        Assert.Equal((5, 2), (Taken(ArpPriority.Background, 2), Taken(ArpPriority.Repeat, 2)));
+    }
 }
