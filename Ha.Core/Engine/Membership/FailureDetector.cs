@@ -16,6 +16,8 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
     {
         var restarted = peer.Generation != 0;
         var wasAlive = peer.IsAlive;
+        var facts = !wasAlive ? null : ImmutableSortedDictionary<string, string>.Empty
+            .Add("silenceMs", $"{(long)(step.At - peer.Heartbeats.Last).TotalMilliseconds}");
         peer.EndGeneration();
         peer.Generation = generation;
         peer.Heartbeats.LastSequence = 0;
@@ -26,7 +28,7 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
         {
             events.Emit(EventKind.NodeRestarted, EventSeverity.Warning, peer.Name, wasAlive
                 ? NodeMessages.NodeRestartedWithinDeadtime(peer.Name, generation)
-                : NodeMessages.NodeBackAfterRestart(peer.Name, generation));
+                : NodeMessages.NodeBackAfterRestart(peer.Name, generation), data: facts);
         }
 
         BecomeJoining(peer, announce: !restarted);

@@ -3,7 +3,7 @@ using Ha.Core.Contracts;
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>
-/// A node's own report of a fault that has ended before the others missed the node. They see at most the recovery, so
+/// The report of a fault that has ended before the others missed the node. They see at most the recovery, so
 /// only this shows when the outage began.
 /// </summary>
 /// <param name="Group">Null for all groups of the node.</param>
@@ -29,6 +29,8 @@ internal sealed record Lapse(string Node, string? Group, Period Period)
             EventKind.LoopStalled when DurationOf(happened, "stallMs") is { } stall
                 && cluster.Nodes.Any(node => node.IsLocal && stall.TotalMilliseconds < node.DeadtimeMs) =>
                 new(happened.Node, null, new(end - stall, end)),
+            EventKind.NodeRestarted when DurationOf(happened, "silenceMs") is { } silence =>
+                new(happened.Subject, null, new(end - silence, end)),
             EventKind.ConditionAwaited when cluster.Groups.FirstOrDefault(group =>
                 RoutedGroups.Addresses(group).Any(address => address.Id == happened.Subject)) is { } routed =>
                 new(happened.Node, routed.Id, new(end - RouteDetection, now)),

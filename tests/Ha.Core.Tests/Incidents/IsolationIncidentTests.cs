@@ -77,6 +77,19 @@ public sealed class IsolationIncidentTests
     }
 
     [Fact]
+    public void OwnerRebootsWithinTheDeadtime_TheOutageBeginsWithItsSilence()
+    {
+        var tracked = Serving("three", "s2");
+
+        tracked.PowerOff("s2");
+        tracked.Run(1.4);
+        tracked.Start("s2");
+        tracked.Run(20);
+
+        Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, tracked.ToString());
+    }
+
+    [Fact]
     public void NodeStalls_ItsPeerGetsTheEventAtOnce()
     {
         var tracked = Serving("witness", "s2");
