@@ -49,6 +49,8 @@ internal static class RunCommand
             if (stateLock is null) return Refuse(holder!);
             if (runtimeLock.Warning is { } unsigned) problems.Add(unsigned);
             if (stateLock.Warning is { } unlocked) problems.Add(unlocked);
+            start = ConfigurationFiles.Repair(paths.StateDirectory, start);
+            problems.AddRange(start.Damage.Except(start.Findings).Select(static finding => $"{finding}"));
             ActiveMediaFile.Record(paths.RuntimeDirectory, configuration);
             return AgentDaemon.Run(paths, reading.LocalNode, configuration, start, access, problems, foreground);
         }

@@ -152,7 +152,7 @@ public sealed class AgentRunTests
     }
 
     [Fact]
-    public void ConfigurationIsChangedByVerbs_SurvivesARestart_AndDamageRefusesTheStart()
+    public void ConfigurationIsChangedByVerbs_SurvivesARestart_AndADamagedFile()
     {
         using var node = new LonelyNode();
         var agent = node.Start();
@@ -199,10 +199,8 @@ public sealed class AgentRunTests
         Assert.Equal(0, LonelyNode.Terminate(agent));
         File.WriteAllText(Path.Combine(node.StateDirectory, "cluster.json"), "{\"version\":");
         agent = node.Start();
-        var refusal = agent.StandardError.ReadToEnd();
-        Assert.True(agent.WaitForExit(60_000), "the agent runs");
-        Assert.Equal(6, agent.ExitCode);
-        Assert.Matches("cluster.json: .*JSON.* line 1", refusal);
+        Assert.Equal("4.0", node.WaitUntilItAnswers(agent).ConfigurationVersion);
+        Assert.Equal(0, LonelyNode.Terminate(agent));
     }
 
     [Fact]

@@ -14,7 +14,11 @@ namespace Ha.Agent.Node.State;
 /// <param name="History">The adopted configurations, the active one last.</param>
 /// <param name="Findings">Errors and warnings, each with file and JSON pointer.</param>
 internal sealed record ConfigurationStart(ActiveConfiguration? Active, ConfigurationHistory History,
-    ClusterIntents Intents, ImmutableArray<ConfigurationFinding> Findings);
+    ClusterIntents Intents, ImmutableArray<ConfigurationFinding> Findings)
+{
+    /// <summary>The findings about files that are missing or damaged, and that the agent can do without.</summary>
+    public ImmutableArray<ConfigurationFinding> Damage { get; init; } = [];
+}
 
 /// <summary>
 /// The cluster configuration in the state directory: <c>cluster.json</c> is the active version, <c>cluster-history</c>
@@ -39,8 +43,19 @@ internal static class ConfigurationFiles
     {
         var findings = ImmutableArray.CreateBuilder<ConfigurationFinding>();
         var intents = ReadIntents(directory, findings);
-        var path = DocumentPath(directory);
-        if (StateFile.Read(path, MaxBytes) is not { } content)
+        var (path, versions) = (DocumentPath(directory), ReadVersions(directory, findings));
+        var content = StateFile.Read(path, MaxBytes);
+        // Deleting the file is the way back to an haresources that has resources.
+        if ((content is null ? bootstrap.Import().Resources.IsEmpty : !IsJson(content)) && versions.Count > 0)
+        {
+            var newest = versions.MaxBy(static one => one.Document.Version).Document;
+            content = ConfigurationText.Write(newest);
+            findings.Add(new(FindingSeverity.Warning, path, 0, "", "the file is missing or damaged, so the agent "
+                + $"restores version {newest.Version} from its history", "check the disk (dmesg)"));
+        }
+
+        var damage = findings.ToImmutable();
+        if (content is null)
         {
             var imported = bootstrap.Import();
             return new(DocumentCompiler.Compile(imported, bootstrap.HaCf.Nodes),
@@ -61,7 +76,33 @@ internal static class ConfigurationFiles
         if (reading.Document is not { } document)
             return new(null, ConfigurationHistory.Empty, intents, findings.ToImmutable());
         var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(path));
-        return new(reading.Active, ReadHistory(directory, document, edited, findings), intents, findings.ToImmutable());
+        return new(reading.Active, HistoryOf(versions, document, edited), intents, findings.ToImmutable())
+        {
+            Damage = damage,
+        };
+    }
+
+    /// <summary>Keeps each damaged file as <c>NAME.damaged</c>, and writes what was read in its place.</summary>
+    /// <returns>The start without the findings about the damage, or unchanged if the disk is not writable.</returns>
+    public static ConfigurationStart Repair(string directory, ConfigurationStart start)
+    {
+        if (start.Damage.IsEmpty) return start;
+        try
+        {
+            foreach (var path in start.Damage.Select(static finding => finding.File).Where(File.Exists))
+            {
+                File.Copy(path, path + ".damaged", overwrite: true);
+                // Without cluster.json, an interrupted repair could return to haresources.
+                if (path != DocumentPath(directory)) File.Delete(path);
+            }
+
+            Write(directory, start.History);
+            return start with { Findings = start.Findings.RemoveRange(start.Damage) };
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or StateException)
+        {
+            return start;
+        }
     }
 
     /// <summary>Parses the active configuration against this node's bootstrap files.</summary>
@@ -129,8 +170,21 @@ internal static class ConfigurationFiles
     // Two configurations can share a version number, so the name includes the hash.
     private static string FileName(ConfigurationRecord record) => $"{record.Version}-{record.Hash[..12]}.json";
 
-    private static ConfigurationHistory ReadHistory(string directory, ConfigurationDocument document,
-        DateTimeOffset edited, ImmutableArray<ConfigurationFinding>.Builder findings)
+    private static bool IsJson(byte[] content)
+    {
+        try
+        {
+            JsonDocument.Parse(content.AsMemory(content.AsSpan().StartsWith("\uFEFF"u8) ? 3 : 0)).Dispose();
+            return true;
+        }
+        catch (JsonException)
+        {
+            return false;
+        }
+    }
+
+    private static List<(StoredConfiguration Stored, ConfigurationDocument Document)> ReadVersions(
+        string directory, ImmutableArray<ConfigurationFinding>.Builder findings)
     {
         var known = new List<(StoredConfiguration Stored, ConfigurationDocument Document)>();
         var folder = HistoryPath(directory);
@@ -145,9 +199,16 @@ internal static class ConfigurationFiles
 
             findings.Add(new(FindingSeverity.Warning, path, 0, "",
                 "the file is not a valid configuration version, so a rollback to it is not possible",
-                "restore it from a backup, or remove it"));
+                "check the disk (dmesg)"));
         }
 
+        return known;
+    }
+
+    private static ConfigurationHistory HistoryOf(
+        List<(StoredConfiguration Stored, ConfigurationDocument Document)> known, ConfigurationDocument document,
+        DateTimeOffset edited)
+    {
         var history = ConfigurationHistory.Empty;
         foreach (var (stored, old) in known.Where(one => one.Document.Version < document.Version)
             .OrderBy(one => one.Document.Version).DistinctBy(one => one.Document.Version))

@@ -108,6 +108,33 @@ public sealed class ConfigurationFilesTests : IDisposable
         Assert.Single(Directory.GetFileSystemEntries(state.Path));
     }
 
+    [Theory]
+    [InlineData("deleted")]
+    [InlineData("empty")]
+    [InlineData("truncated")]
+    [InlineData("zeroed")]
+    public void AnyOneDamagedFile_IsKeptAside_AndTheActiveVersionSurvives(string damage)
+    {
+        var history = Changed(Read().History, "web");
+        etc.Write("haresources", "");
+        var files = BootstrapFiles.Read(etc.Root, "s1").Configuration!;
+        ConfigurationFiles.Write(state.Path, history);
+        ConfigurationFiles.Write(state.Path, ClusterIntents.None);
+        foreach (var path in Directory.GetFiles(state.Path, "*.json", SearchOption.AllDirectories))
+        {
+            ConfigurationFiles.Write(state.Path, history);
+            Damage.Apply(damage, path);
+
+            var start = ConfigurationFiles.Repair(state.Path, ReadAgain());
+
+            Assert.Equal(history.Current!.Hash, start.History.Current?.Hash);
+            Assert.Equal(damage != "deleted", File.Exists(path + ".damaged"));
+            Assert.Empty(ReadAgain().Damage);
+        }
+
+        ConfigurationStart ReadAgain() => ConfigurationFiles.Read(state.Path, files, new FixedClock(Noon));
+    }
+
     [Fact]
     public void DocumentIsChangedByHand_HistorySaysSo()
     {
