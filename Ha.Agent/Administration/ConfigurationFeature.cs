@@ -25,11 +25,12 @@ internal sealed class ConfigurationFeature : Feature
     private readonly CommandRequests commands;
     private readonly AgentRequests agents;
     private readonly StoredOperations stored;
+    private readonly LoadBalancerFeature balancer;
 
     public ConfigurationFeature(AgentContext agent, FeatureSet features, DocumentWarnings warnings,
         SafetyFeature safety, LoadBalancerFeature balancer)
     {
-        (this.agent, this.features, this.warnings) = (agent, features, warnings);
+        (this.agent, this.features, this.warnings, this.balancer) = (agent, features, warnings, balancer);
         var inventory = new AgentInventory(agent.Environment, agent.Groups);
         reader = new(agent.Facts, Current);
         documents = new(agent.Facts, new ResourceCheck(agent.Environment, inventory), safety.Fences.Check, Current)
@@ -46,6 +47,8 @@ internal sealed class ConfigurationFeature : Feature
     public override void Register(FeatureRoutes routes)
     {
         routes.OnRequestAsync(ControlMethod.Command, commands.RespondAsync);
+        routes.OnRequestAsync(ControlMethod.CheckConfiguration,
+            call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));
         routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
         foreach (var method in ConfigurationReplies.Methods)
             routes.OnRequest(method, call => ConfigurationReplies.Of(call.Request, agent.Store.State));

@@ -106,7 +106,8 @@ internal static class ConfigurationCommands
     }
 
     /// <summary>Validates a file against this node's ha.cf, and reports what each node lacks to run it.</summary>
-    public static int Check(AgentPaths paths, string file, bool json, TextWriter output, TextWriter errors)
+    public static int Check(
+        AgentPaths paths, string file, bool json, TextWriter output, TextWriter errors, bool force = false)
     {
         var bootstrap = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
         if (bootstrap.Configuration is not { } known)
@@ -118,9 +119,17 @@ internal static class ConfigurationCommands
 
         if (ReadFile(file, errors) is not { } text) return ExitCode.Failed;
         var reading = ConfigurationReader.Read(text, FactsOf(known));
-        ImmutableArray<ConfigurationFinding> findings = [.. reading.Findings
-            .Concat(reading.Document is { } document ? Lacks(paths, bootstrap, document, errors) : [])
-            .Select(finding => ConfigurationFiles.Located(file, finding))];
+        List<DocumentFinding> found =
+            [.. reading.Findings, .. reading.Document is { } document ? Lacks(paths, bootstrap, document, errors) : []];
+        if (found.TrueForAll(static finding => finding.Severity != FindingSeverity.Error))
+        {
+            var rejections = Rejections(paths, text, force, errors);
+            found.RemoveAll(warning => rejections.Exists(error => error.Pointer == warning.Pointer));
+            found.AddRange(rejections);
+        }
+
+        ImmutableArray<ConfigurationFinding> findings =
+            [.. found.Select(finding => ConfigurationFiles.Located(file, finding))];
         if (json)
         {
             output.WriteLine(JsonSerializer.Serialize(
@@ -137,6 +146,27 @@ internal static class ConfigurationCommands
         if (wrong > 0) errors.WriteLine($"{file} has {wrong} {(wrong == 1 ? "error" : "errors")}");
         else if (!json) output.WriteLine($"{file} is valid");
         return wrong > 0 ? ExitCode.Configuration : ExitCode.Done;
+    }
+
+    private static List<DocumentFinding> Rejections(AgentPaths paths, byte[] text, bool force, TextWriter errors)
+    {
+        var command = OperatorCommands.New(CommandKind.Configure) with { Document = text, Force = force };
+        try
+        {
+            var reply = ControlClient.Request(paths, new(ControlMethod.CheckConfiguration) { Command = command });
+            return [.. (reply.Answer?.Rejection?.ToRemarks() ?? []).Select(static remark =>
+                new DocumentFinding(FindingSeverity.Error, remark.Pointer, remark.Problem, remark.Advice))];
+        }
+        catch (NotRunningException)
+        {
+            // The check of the prerequisites has reported that.
+            return [];
+        }
+        catch (RequestFailedException e)
+        {
+            errors.WriteLine($"ha-agent: the cluster did not validate the change: {e.Message}");
+            return [];
+        }
     }
 
     private static string Line(ConfigurationDifference one) =>

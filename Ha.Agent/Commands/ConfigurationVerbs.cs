@@ -60,14 +60,14 @@ internal static class ConfigurationVerbs
     private static IEnumerable<Command> ChangingConfiguration()
     {
         var file = Required("FILE", "Cluster configuration in JSON");
-        yield return Verb("check", "Validate a file and check its prerequisites on all nodes",
-            (paths, line) => ConfigurationCommands.Check(
-                paths, line.GetRequiredValue(file), line.GetValue(AsJson), Console.Out, Console.Error),
-            AsJson, file);
+        var force = Flag("--force", "Proceed even if an agent rejects a parameter or running groups would stop");
+        yield return Verb("check", "Validate a file on all nodes; fails if 'config set' would be rejected",
+            (paths, line) => ConfigurationCommands.Check(paths, line.GetRequiredValue(file), line.GetValue(AsJson),
+                Console.Out, Console.Error, line.GetValue(force)),
+            AsJson, force, file);
 
         var expected = Valued("--expect", "VERSION",
             "Require this to be the active version. Default: the file's version");
-        var force = Flag("--force", "Proceed even if an agent rejects a parameter or running groups would stop");
         yield return Verb("set", "Replace the cluster configuration with a file",
             (paths, line) => ConfigurationCommands.Set(paths, line.GetRequiredValue(file), line.GetValue(expected),
                 line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),

@@ -17,6 +17,9 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
 
     private readonly StepPrinter steps = new(Console.Out);
 
+    /// <summary>The last state of the operation that was seen.</summary>
+    public CommandSnapshot? Last { get; private set; }
+
     public int Run(ControlClient agent, TimeSpan limit)
     {
         agent.Request(new(ControlMethod.Subscribe) { After = newest });
@@ -27,7 +30,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
             PrintWarning(push);
             var snapshot = push?.Snapshot;
             if (snapshot?.Operations.FirstOrDefault(operation => operation.Id == id) is not { } seen) continue;
-            steps.Show(seen);
+            steps.Show(Last = seen);
             switch (seen.State)
             {
                 case CommandState.Queued:

@@ -30,7 +30,14 @@ internal static class OperatorCommands
                         $"error: {(error.Pointer.Length > 0 ? error.Pointer : "configuration")}: {error.Detail}");
                 return rejection.Code == RejectionCode.InvalidConfiguration ? ExitCode.Configuration : ExitCode.Refused;
             case { OperationId: { } id } when wait is { } limit:
-                var code = new FollowedOperation(id, newest, requestedAt).Run(agent, limit);
+                var followed = new FollowedOperation(id, newest, requestedAt);
+                var code = followed.Run(agent, limit);
+                var rollouts = new RolloutClient(paths.RuntimeDirectory, Console.Out, Console.Error)
+                {
+                    Wait = true, Timeout = limit,
+                };
+                var trial = followed.Last?.RolloutId is { } tried ? rollouts.Find(tried) : null;
+                if (code != ExitCode.Done && trial is { Errors.IsEmpty: false }) return rollouts.Follow(trial);
                 if (code != ExitCode.Done || before?.ConfigurationVersion is not { } version) return code;
                 if (!AwaitDisk(paths, version))
                 {
@@ -38,9 +45,8 @@ internal static class OperatorCommands
                     return ExitCode.Failed;
                 }
 
-                return ServicesRollout.Follow(
-                    new(paths.RuntimeDirectory, Console.Out, Console.Error) { Wait = true, Timeout = limit },
-                    version, before.Maintenance);
+                return trial is { Errors.IsEmpty: true } ? rollouts.Follow(trial)
+                    : ServicesRollout.Follow(rollouts, version, before.Maintenance);
             case { OperationId: { } id }:
                 Console.Out.WriteLine($"accepted as operation {id}; 'ha-agent status' shows its progress");
                 return ExitCode.Done;

@@ -31,6 +31,10 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     public ControlReply Send(CertificateRequestMessage request) =>
         Send(new ControlRequest(ControlMethod.Certificates) { Certificates = request with { Reason = Reason } });
 
+    /// <summary>Null if the agent does not know the rollout.</summary>
+    public Rollout? Find(string id) =>
+        Exchange(new(ControlMethod.Files) { Files = new() { Action = FileAction.Rollout, RolloutId = id } }).Rollout;
+
     public int Print<T>(T value, JsonTypeInfo<T> type, Func<T, string> text)
     {
         Output.Write(Json ? JsonSerializer.Serialize(value, type) + "\n" : text(value));
@@ -113,6 +117,8 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
         const string Progress = "'ha-agent files list' shows its progress";
         var (code, outcome) = rollout.State switch
         {
+            RolloutState.Succeeded when rollout.Changed == false => (ExitCode.Done,
+                $"version {rollout.Version} is live on all online nodes; its files needed no change"),
             RolloutState.Succeeded => (ExitCode.Done,
                 $"version {rollout.Version} is live on all online nodes ({ValueText.Duration(elapsed)})"),
             RolloutState.Rejected => (FailedValidation(rollout) ? ExitCode.Configuration : ExitCode.Failed,

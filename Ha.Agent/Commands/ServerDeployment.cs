@@ -29,7 +29,7 @@ internal sealed class ServerDeployment(
 
     public int Drain(bool force)
     {
-        if (ServiceRenderer.UsesOneServer(Service))
+        if (ServiceRenderer.UsesOneServer(Service) && status.HasEarlierDefaults != true)
         {
             throw new CommandException(
                 $"{Service.Id} uses one server at a time, so a drain would not move its clients; "

@@ -63,6 +63,9 @@ internal static class ServiceVerbs
             [DryRun, .. RolloutOptions, name, removed]);
         yield return ServiceVerb("remove", "Remove a service",
             (services, line) => services.Remove(line.GetRequiredValue(name)), [DryRun, .. RolloutOptions, name]);
+        var only = Valued("--service", "NAME", "Upgrade only this service. Default: all");
+        yield return ServiceVerb("upgrade", "Apply the current defaults to the services of release 0.2.0",
+            (services, line) => services.Upgrade(line.GetValue(only)), [only, DryRun, .. RolloutOptions]);
     }
 
     private static IEnumerable<Command> Deploying(Argument<string> name)

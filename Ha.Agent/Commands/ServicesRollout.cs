@@ -7,7 +7,7 @@ using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>Follows the rollout that a new cluster configuration starts if it changes the services.</summary>
+/// <summary>Follows the services of a configuration that was adopted without a trial, as earlier releases do.</summary>
 internal static class ServicesRollout
 {
     /// <summary>Waits for the rollouts of the version after <paramref name="before"/>; returns the exit code.</summary>

@@ -34,7 +34,7 @@ internal sealed class HeartbeatFeature : Feature
             Configuration = agent.Configuration, History = agent.Store.Current, Intents = intents, Warnings = warnings,
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
             HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory),
-            CanDrain = PacketFilter.Lack is null, VerifiesMoves = true,
+            CanDrain = PacketFilter.Lack is null, VerifiesMoves = true, TriesConfigurations = true,
             Hardware = HostHardware.Read(agent.Routes),
         };
         names = new(settings.Media);

@@ -1,3 +1,4 @@
+using Ha.Agent.Checks;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Linux.Systemd;
@@ -37,7 +38,7 @@ internal sealed class HaproxyFeature : Feature
             Evacuate = resource => NewEvacuation().Run(resource),
         });
         Host = new(agent.Node, Instances, agent.Programs, agent.Environment.Variables, agent.View.Configuration,
-            agent.View.Cluster);
+            agent.View.Cluster) { Http = new HttpCheck(agent.Environment, agent.Programs, Environment.ProcessPath!) };
         Instances.Configure(Resources);
     }
 

@@ -8,9 +8,11 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
+using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Monitoring.Health;
 using Ha.Core.Protocol.Packets;
 
@@ -49,7 +51,8 @@ internal sealed class LoadBalancerFeature : Feature
             Committed = () => Files.Local.ImplicitSets() is [var first, ..] ? Files.Committed(first.Name) : null,
             LayoutOf = Files.Local.LayoutOf, Submit = Files.Submit, Find = Files.Find, IsLeader = () => Files.IsLeader,
             IsCoordinator = () => Files.Overview.Cluster.Coordinator == agent.Node,
-            Services = () => editor.InUse.Services.UnionBy(editor.Current.Services, static service => service.Id),
+            Services = () => AsRendered(editor.InUse).Services
+                .UnionBy(editor.Current.Services, static service => service.Id),
             UnusedServices = () => OpenConflicts.Services(editor.Current),
             Warn = agent.Reports.Warn, Scripts = agent.Scripts,
         });
@@ -59,6 +62,7 @@ internal sealed class LoadBalancerFeature : Feature
             Node = agent.Node, Blobs = blobs, Haproxy = FindHaproxy, Committed = Files.Committed,
             Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
+            FindRollout = Files.Find, Submit = Files.Submit, Check = Files.Check, CheckFiles = Files.Check,
             CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
             States = () => local.Cluster() is { } cluster ? ServiceStates.Of(cluster) : [],
             NodeAddresses = () =>
@@ -70,19 +74,12 @@ internal sealed class LoadBalancerFeature : Feature
         planner = new ServicePlanner(host, Generator, facts);
         Merger = new ConfigurationMerger(editor, facts, () => Files.Overview.CanMerge);
         merges = new("merges", Merge, agent.Reports.Warn);
-        var rollback = new ServiceRollback(editor, planner, agent.Reports.OfDocument)
-        {
-            HasFailed = set => Files.Overview[set].HasFailedConfiguration,
-        };
         Requests = new ServiceRequests(host, Generator, planner, editor);
         peerWatch = new PeerWatch(host, Peers,
             id => local.Haproxies.Query(id, "show peers") is { Problem: null } shown ? shown.Text : null,
-            set => Files.Submit(new(set, ServiceRollback.Actor, "the nodes or their addresses have changed", [])),
+            set => Files.Submit(new(set, "ha-agent", "the nodes or their addresses have changed", [])),
             TimeProvider.System);
-        generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve,
-            failure => _ = Task.Run(() => rollback.RestoreAsync(failure)),
-            () => store.Current.Records.Where(static record => record.Actor == ServiceRollback.Actor)
-                .Select(static record => record.Version));
+        generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         Files.Changed += Certificates.Wake;
     }
 
@@ -100,12 +97,14 @@ internal sealed class LoadBalancerFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        var files = new FileRequests(Files);
+        var files = new FileRequests(Files, Requests.Edits.Find);
         routes.OnRequestAsync(ControlMethod.Files, call => RunAsync(files.Respond, call));
         routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(Requests.RespondAsync, call).Unwrap());
         routes.OnRequestAsync(ControlMethod.Certificates, call => RunAsync(Certificates.Respond, call));
         routes.OnMessage(PeerTopics.Files, Files.Receive);
         routes.OnMessage(PeerTopics.TablePeers, Peers.Receive);
+        routes.OnEffect<TryConfiguration>(Files.Try);
+        routes.OnEffect<EndTrial>(Files.Try);
     }
 
     public override void Start() => Files.Start(generated);
@@ -117,8 +116,12 @@ internal sealed class LoadBalancerFeature : Feature
     }
 
     public override IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
-        .Concat(FindConflicts())
-        .Concat(local.Cluster()?.View is { } view ? peerWatch.Poll(editor.Current, view, local.NodesRunning) : []);
+        .Concat(FindConflicts()).Concat(FindEarlierDefaults()).Concat(local.Cluster()?.View is { } view
+            ? peerWatch.Poll(AsRendered(editor.Current), view, local.NodesRunning) : []);
+
+    /// <summary>Has all members validate the services of a configuration.</summary>
+    public Task<ImmutableArray<FileError>> CheckAsync(ConfigurationDocument proposed, ControlCall call) =>
+        RunAsync((_, _) => Files.Check(editor.Current, proposed), call);
 
     /// <summary>The bridge calls this again if the change fails.</summary>
     public void SwitchOffBridge() => _ = Task.Run(() => editor.ApplyAsync(
@@ -132,7 +135,6 @@ internal sealed class LoadBalancerFeature : Feature
         Files.Dispose();
         Certificates.Dispose();
         Requests.Dispose();
-        editor.Dispose();
     }
 
     private static List<IPEndPoint> ReadListeners()
@@ -154,6 +156,18 @@ internal sealed class LoadBalancerFeature : Feature
     private IEnumerable<ServiceFinding> FindConflicts() =>
         local.Cluster() is { HasConfigurationConflict: false, View.Coordinator: var leader } && leader == local.Node
             ? ConfigurationMerger.Findings(local.Node, editor.Current) : [];
+
+    private ConfigurationDocument AsRendered(ConfigurationDocument document) =>
+        document with { Services = EarlierDefaults.Apply(document.Services, Generator.WithEarlierDefaults(document)) };
+
+    // Not only on the coordinator, so that the first upgraded node names them.
+    private IEnumerable<ServiceFinding> FindEarlierDefaults()
+    {
+        if (Generator.WithEarlierDefaults(editor.InUse) is not { Count: > 0 } ids) yield break;
+        yield return new(local.Node, "services", ServiceFinding.EarlierDefaults,
+            LoadBalancerMessages.ServicesWithEarlierDefaults(NameList.Of([.. ids.Order(StringComparer.Ordinal)])).Text,
+            LoadBalancerMessages.ServicesWithEarlierDefaultsRemedy().Text);
+    }
 
     private LocalHaproxy? FindHaproxy(string resource) =>
         Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings

@@ -20,13 +20,15 @@ internal sealed class ProbeFeature : Feature
     {
         var stoppedUnits = new StoppedUnits(haproxy.Systemd);
         var firstFrontend = new FirstFrontend(agent.Paths.StateDirectory);
+        var listeners = new MissingListeners();
+        var installation = new InstallationFindings(agent.Paths, TimeProvider.System);
         var ports = new PortSearch(haproxy.NewClientRequests(), new ResourceProcesses(agent.Environment).Owns);
         var sources = new ServiceSources(() => haproxy.Instances.PeriodicStatus(LoopClocks.Monotonic),
             id => haproxy.TurnOf(id) == HaproxyTurn.Serves,
             (cluster, haproxies) =>
             [
                 .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),
-                .. features.FindProblems(),
+                .. listeners.Find(cluster, haproxies), .. installation.Find(cluster), .. features.FindProblems(),
             ],
             new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost));
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);

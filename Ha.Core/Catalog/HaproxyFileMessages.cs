@@ -69,4 +69,7 @@ public static class HaproxyFileMessages
 
     public static Message HaproxyCertificateRemedy(string resource, string node) =>
         Message.Of($"renew the certificate, then {HaproxyMessages.HaproxyReloadAdvice(resource, node)}");
+
+    public static Message HaproxyTooOldForProxies(string version, string oldest) => Message.Of(
+        $"HAProxy {version} confuses the clients of a trusted proxy; install {oldest} or later, or trust no proxy");
 }

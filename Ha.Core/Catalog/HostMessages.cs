@@ -19,4 +19,24 @@ public static class HostMessages
 
     public static Message HostRaiseConntrackLimit(string node) =>
         Message.Of($"raise the sysctl net.netfilter.nf_conntrack_max on {node}");
+
+    public static Message HostApiDown(string node) =>
+        Message.Of($"ha-api on {node} is not running, so that node has no REST API and sends no alerts");
+
+    public static Message HostStartApi(string node) =>
+        Message.Of($"Run 'journalctl -u ha-api' on {node} for the cause, and then 'systemctl restart ha-api'");
+
+    public static Message HostRenamed(string node, string name) =>
+        Message.Of($"The host of node {node} is named {name}, so its agent will not rejoin after a restart");
+
+    public static Message HostKeepName(string node, string path) =>
+        Message.Of($"Write the name {node} to {path} on that host");
+
+    public static Message HostWithoutAgent(string node) => Message.Of($"ha-agent on {node} is not running");
+
+    public static Message HostWithoutAgentEffect() =>
+        Message.Of($"Clients are served only if another node is running");
+
+    public static Message HostStartAgent(string node) =>
+        Message.Of($"Run 'journalctl -u ha-agent' on {node} for the cause, and then 'systemctl start ha-agent'");
 }

@@ -8,10 +8,15 @@ public static class LoadBalancerMessages
     public static Message TablesNotSharedRemedy(int port) =>
         Message.Of($"Allow TCP port {port} between the nodes, and check that their host names differ");
 
-    /// <summary>The reason of the configuration version that undoes a failed change of services.</summary>
-    public static Message ServicesRestored(string version, string output) =>
-        Message.Of($"Restored the previous services because version {version} failed; output: {output:text}");
+    public static Message ServicesWithoutListener(string node, Message services) =>
+        Message.Of($"HAProxy on {node} has no listener for these services: {services}");
 
-    public static Message ServicesNotRestored(string version, string output) => Message.Of(
-        $"The services of version {version} are not live; fix them or run a rollback; output: {output:text}");
+    public static Message ServicesWithoutListenerRemedy() =>
+        Message.Of($"Run 'ha-agent files list' for the cause, and correct it or run 'ha-agent config rollback'");
+
+    public static Message ServicesWithEarlierDefaults(Message services) =>
+        Message.Of($"These services keep the defaults of release 0.2.0: {services}");
+
+    public static Message ServicesWithEarlierDefaultsRemedy() =>
+        Message.Of($"When all nodes are upgraded, review 'ha-agent service upgrade --dry-run', and then apply it");
 }

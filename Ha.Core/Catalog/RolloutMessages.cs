@@ -55,4 +55,7 @@ public static class RolloutMessages
             + $"`ha-agent files overwrite --set {set:text}`");
 
     private static string More(int others) => others == 0 ? "" : $" and {others} more";
+
+    public static Message FilesRepaired(string node, Message paths, string directory) =>
+        Message.Of($"{node} restored the missing or damaged files {paths}; what was left of them is in {directory}");
 }

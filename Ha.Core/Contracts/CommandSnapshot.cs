@@ -48,6 +48,12 @@ public sealed record CommandSnapshot
 
     /// <summary>The steps taken, in order.</summary>
     public required ImmutableArray<CommandStep> Steps { get; init; }
+
+    /// <summary>For a change of the configuration, whether it is in effect; null if that is not known.</summary>
+    public bool? Changed { get; init; }
+
+    /// <summary>The rollout that has tried the services of a configuration; null if there is none.</summary>
+    public string? RolloutId { get; init; }
 }
 
 /// <summary>One step of an operation.</summary>

@@ -6,10 +6,10 @@ public sealed record ConfigurationCheck
     /// <summary>Errors and warnings, in validation order. Any error rejects the configuration.</summary>
     public required ImmutableArray<DocumentRemark> Remarks { get; init; }
 
-    /// <summary>Differences from the current configuration; empty if there is an error.</summary>
+    /// <summary>Differences from the current configuration; empty if it cannot be read.</summary>
     public required ImmutableArray<ConfigurationDifference> Differences { get; init; }
 
-    /// <summary>The actions that the cluster would take; null if there is an error or no coordinator.</summary>
+    /// <summary>The actions that the cluster would take; null if it cannot be read, or without a coordinator.</summary>
     public Simulation? Simulation { get; init; }
 }
 

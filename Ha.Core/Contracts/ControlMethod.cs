@@ -124,4 +124,7 @@ public enum ControlMethod
 
     /// <summary>The text of each HAProxy's configuration → <see cref="ControlReply.HaproxyTexts"/>.</summary>
     HaproxyTexts = 28,
+
+    /// <summary>Validates the configuration of a command on all nodes, and responds with its rejection.</summary>
+    CheckConfiguration = 29,
 }

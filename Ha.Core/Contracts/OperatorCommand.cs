@@ -60,6 +60,9 @@ public sealed record OperatorCommand
     /// <summary>The version to roll back to. Only for <see cref="CommandKind.RollBack"/>.</summary>
     public string? ToVersion { get; init; }
 
+    /// <summary>For the change of one service, an id that its retries share. It names their rollout.</summary>
+    public string? EditId { get; init; }
+
     /// <summary>The HAProxy server and its change. Only for <see cref="CommandKind.SetServer"/>.</summary>
     public ServerChange? Server { get; init; }
 
@@ -168,6 +171,10 @@ public sealed record CommandRejection(RejectionCode Code, string Detail)
 {
     /// <summary>All errors in a submitted configuration, with their locations; otherwise empty.</summary>
     public ImmutableArray<ProblemError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The rejection as the errors of a check.</summary>
+    public IEnumerable<DocumentRemark> ToRemarks() => Errors.DefaultIfEmpty(new("", Detail)).Select(static error =>
+        new DocumentRemark(error.Pointer, IsMistake: true, error.Detail, "the change would be rejected"));
 }
 
 /// <summary>Why a command was rejected. Append-only.</summary>

@@ -15,6 +15,9 @@ public sealed record Rollout
     /// <summary>The set's version after a successful rollout.</summary>
     public long? Version { get; init; }
 
+    /// <summary>Whether anything is different after it; null while it runs, and if that is not known.</summary>
+    public bool? Changed { get; init; }
+
     /// <summary>The steps, in order.</summary>
     public ImmutableArray<RolloutStep> Steps { get; init => field = value.IsDefault ? [] : value; } = [];
 

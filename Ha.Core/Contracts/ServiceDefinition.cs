@@ -107,6 +107,9 @@ public sealed record ServiceDefinition
 
     /// <summary>What the request log keeps. Default on.</summary>
     public RequestLogMode? RequestLog { get; init; }
+
+    /// <summary>Set only for rendering, on a service that release 0.2.0 has stored.</summary>
+    internal bool HasEarlierDefaults { get; init; }
 }
 
 /// <summary>The HTTP version between HAProxy and the servers.</summary>

@@ -58,6 +58,18 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>The files that the configuration generates could not be rolled out.</summary>
     public const string ServicesNotApplied = "servicesNotApplied";
 
+    /// <summary>The HAProxy that has the clients has not loaded the port or the backend of a service.</summary>
+    public const string NoListener = "noListener";
+
+    /// <summary>Services keep the defaults of an earlier release.</summary>
+    public const string EarlierDefaults = "earlierDefaults";
+
+    /// <summary>The unit ha-api is enabled, but the API does not report to its agent.</summary>
+    public const string ApiDown = "apiDown";
+
+    /// <summary>The agent would not find its node's name at its next start.</summary>
+    public const string HostRenamed = "hostRenamed";
+
     /// <summary>Real servers of a layer-4 service fail their health checks.</summary>
     public const string RealServersDown = "realServersDown";
 

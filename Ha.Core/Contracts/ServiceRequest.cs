@@ -6,7 +6,7 @@ public sealed record ServiceRequest
     /// <summary>What is requested.</summary>
     public required ServiceAction Action { get; init; }
 
-    /// <summary>The service to remove.</summary>
+    /// <summary>The service to remove or upgrade.</summary>
     public string? Id { get; init; }
 
     /// <summary>For add and put. A listen address that is no virtual IP yet becomes one.</summary>
@@ -40,6 +40,9 @@ public enum ServiceAction
 
     /// <summary>Removes a service.</summary>
     Remove = 3,
+
+    /// <summary>Applies the current defaults to one or all services that keep those of an earlier release.</summary>
+    Upgrade = 4,
 }
 
 /// <summary>A service with the names under which HAProxy reports it.</summary>
@@ -66,6 +69,9 @@ public sealed record ServiceStatus
     /// <summary>Its state; null from an older node, and until the configuration with the service is in use.</summary>
     public ServiceHealth? Health { get; init; }
 
+    /// <summary>True if it keeps the defaults of release 0.2.0 until it is upgraded; otherwise null.</summary>
+    public bool? HasEarlierDefaults { get; init; }
+
     /// <summary>What needs attention, such as a certificate that clients must reject.</summary>
     public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
 }
@@ -91,7 +97,7 @@ public sealed record ServicePreview
     /// <summary>The servers after one health check from the responding node; empty if there is no check.</summary>
     public ImmutableArray<HaproxyServer> Servers { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>What HAProxy rejects on the responding node.</summary>
+    /// <summary>What the nodes reject.</summary>
     public ImmutableArray<FileError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 

@@ -138,6 +138,9 @@ public sealed class OperatorCommanded(OperatorCommand command, long ticket) : Cl
 
     public long Ticket { get; } = ticket;
 
+    /// <summary>Whether to respond only with the rejection that <see cref="Proposed"/> would get.</summary>
+    public bool IsCheck { get; init; }
+
     /// <summary>
     /// The command's configuration, already parsed. If null, the engine parses it, which is acceptable only for a
     /// driver that cannot miss heartbeats.

@@ -57,6 +57,9 @@ public sealed record EngineOptions
     /// <summary>Whether the driver carries out <see cref="VerifyMove"/>.</summary>
     public bool VerifiesMoves { get; init; }
 
+    /// <summary>Whether the driver carries out <see cref="TryConfiguration"/>.</summary>
+    public bool TriesConfigurations { get; init; }
+
     /// <summary>Time between two heartbeats (<c>keepalive</c>).</summary>
     public required TimeSpan Keepalive { get; init; }
 

@@ -125,6 +125,7 @@ public sealed class ClusterEngine
         // 3. Where the groups belong. A fenced member leaves the view, and the failover continues in the same step.
         if (controller.Advance()) AgreeOnView();
         controller.ResumeAfterFencing();
+        if (configuration.Changes.UndoIfHarmful() && controller.Advance()) AgreeOnView();
 
         // 4. What the driver and the peers must learn.
         fencing.RenewAuthority();
@@ -213,6 +214,9 @@ public sealed class ClusterEngine
             case DocumentRead read:
                 if (configuration.Take(read) is { } ready)
                     commands.Begin(ready.OperationId, ready.Command, ready.RequestedAt);
+                break;
+            case ConfigurationTried tried:
+                configuration.Changes.Take(tried);
                 break;
             case VrrpElected elected:
                 membership.Note(elected);

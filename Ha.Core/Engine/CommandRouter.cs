@@ -24,8 +24,10 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
     /// <summary>When commands that wait for the coordinator are sent again.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    public void Respond(OperatorCommanded request) =>
-        step.Effects.Add(new RespondToCommand(request.Ticket, Accept(request.Command, request.Proposed)));
+    public void Respond(OperatorCommanded request) => step.Effects.Add(new RespondToCommand(request.Ticket,
+        request is { IsCheck: true, Proposed.Reading.Active: { } wanted }
+            ? new(null, configuration.Submissions.RefuseContent(request.Command, () => wanted))
+            : Accept(request.Command, request.Proposed)));
 
     /// <summary>
     /// Starts a command: on the coordinator, or on the receiving node if only that node can execute it.

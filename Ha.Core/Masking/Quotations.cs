@@ -44,7 +44,8 @@ public static partial class Quotations
     private static partial Regex HaproxyLine();
 
     [GeneratedRegex(@"(?<kept>(haproxy -c|passes its check|HAProxy did not start|goes on as it was"
-        + @"|keeps its (current|previous) configuration|(version \S+ failed|run a rollback); output: [^\s:]+): )"
+        + @"|keeps its (current|previous) configuration"
+        + @"|(version \S+ failed|run a rollback|nothing was changed|was rolled back); output: [^\s:]+): )"
         + @"(?!(parsing )?\[/[^\s\[\]]+:\d+\]( ?:)? |line \d+: |\S+ is (refused|rejected) by haproxy -c: ).+",
         SafeValues.Options | RegexOptions.Singleline, SafeValues.TimeoutMs)]
     private static partial Regex HaproxyError();

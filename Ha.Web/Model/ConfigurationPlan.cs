@@ -12,7 +12,8 @@ public static class ConfigurationPlan
     private const string Restarts = "Services whose parameters change are restarted.";
 
     /// <summary>Validates and simulates a configuration.</summary>
-    public static ChangeRequest Check(ConfigurationTree edited) => new(HttpMethod.Post, $"{Path}/check", edited.Root);
+    public static ChangeRequest Check(ConfigurationTree edited, bool force) =>
+        new(HttpMethod.Post, force ? Url.Of($"{Path}/check", ("force", "true")) : $"{Path}/check", edited.Root);
 
     /// <param name="verb">"Add", "Change" or "Apply".</param>
     /// <param name="subject">The item that the user edited.</param>
@@ -31,13 +32,13 @@ public static class ConfigurationPlan
     };
 
     /// <summary>Applies a removal. Without force, the cluster refuses to stop a group that is omitted.</summary>
-    public static ChangePlan Remove(string subject, ConfigurationEffects effects, string tag)
+    public static ChangePlan Remove(string subject, ConfigurationEffects effects, string tag, bool force)
     {
         var plan = Apply("Remove", subject, effects, tag);
         return plan with
         {
             Confirm = "Remove", IsDestructive = true,
-            Request = plan.Request with { Path = Url.Of(Path, ("force", "true")) },
+            Request = plan.Request with { Path = force ? Url.Of(Path, ("force", "true")) : Path },
         };
     }
 

@@ -29,6 +29,13 @@ public static class ServicePlan
         Evidence = new(UrlOf(id), "", null),
     };
 
+    public static ChangePlan Upgrade(string id) => new(
+        $"Apply the current defaults to {id}?", "Upgrade service", $"The service {id} has the current defaults",
+        new(HttpMethod.Post, $"{UrlOf(id)}/upgrade"))
+    {
+        Effects = ["The upgrade is rolled back if the service or its health check stops working."],
+    };
+
     public static ChangePlan WithPreview(ChangePlan plan, ServicePreview preview) => plan with
     {
         Effects = [.. plan.Effects, .. preview.NewVirtualIps.Select(static ip => $"Create the virtual IP {ip}.")],

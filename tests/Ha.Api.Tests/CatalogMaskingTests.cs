@@ -95,8 +95,8 @@ public sealed class CatalogMaskingTests
 
         foreach (var message in (Message[])
         [
-            LoadBalancerMessages.ServicesRestored("43.0", output),
-            LoadBalancerMessages.ServicesNotRestored("43.0", output),
+            CommandResultMessages.CommandFailed("change", ChangeMessages.ChangeRejected(output)),
+            CommandResultMessages.CommandFailed("change", ChangeMessages.ChangeRolledBack(output)),
         ])
         {
             var alert = Mask.ForAlert(Event(message));

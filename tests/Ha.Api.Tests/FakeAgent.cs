@@ -78,6 +78,9 @@ internal sealed class FakeAgent : IAsyncDisposable
     /// <summary>What decisions are made from.</summary>
     public ClusterSituation? Situation { get; set; }
 
+    /// <summary>Why the nodes would reject a configuration.</summary>
+    public Func<OperatorCommand, CommandRejection?> OnCheck { get; set; } = static _ => null;
+
     /// <summary>Versions of the cluster configuration with their documents, newest first.</summary>
     public ImmutableArray<ConfigurationView> Versions { get; set; } = [];
 
@@ -290,6 +293,8 @@ internal sealed class FakeAgent : IAsyncDisposable
                     {
                         Id = request.Id, Conflicts = [new("services/shop", "s1", "s2", Differences ?? [])],
                     };
+                case ControlMethod.CheckConfiguration:
+                    return new ControlReply { Id = request.Id, Answer = new(null, OnCheck(request.Command!)) };
                 case ControlMethod.Situation:
                     return new ControlReply { Id = request.Id, Situation = Situation };
                 case ControlMethod.Results:

@@ -84,6 +84,18 @@ public sealed class SimulationTests : IAsyncLifetime
         Assert.Contains(check.Simulation!.Steps, step => step is { Resource: "web", Operation: OperationKind.Stop });
     }
 
+    [Fact]
+    public async Task DocumentThatTheNodesReject_HasTheirErrors()
+    {
+        api.Agent.OnCheck = static _ =>
+            new(RejectionCode.InvalidConfiguration, "rejected") { Errors = [new("/services", "unknown keyword")] };
+
+        var check = await CheckAsync("""{"resources":[{"id":"db","type":"heartbeat:postgres"}]}""");
+
+        Assert.Equal("/services", Assert.Single(check.Remarks, static remark => remark.IsMistake).Pointer);
+        Assert.Empty(api.Agent.Commands);
+    }
+
     private async Task<ConfigurationCheck> CheckAsync(string document)
     {
         using var response = await api.Client.PostAsync("/api/v1/configuration/check", CommandTests.Json(document));

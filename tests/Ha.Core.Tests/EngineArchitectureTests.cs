@@ -16,8 +16,8 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
     [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork SilentOwner ViewChange")]
     [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability SplitEvidence")]
     [InlineData("Controller", "ClusterController",
-        "AwaitedDocument CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]
-    [InlineData("Configuration", "ConfigurationStore", "Submissions")]
+        "AwaitedDocument ChangeWatch CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]
+    [InlineData("Configuration", "ConfigurationStore", "ConfigurationChanges Submissions")]
     public void Component_IsUsedOnlyThroughItsEntryTypeAndItsExports(string component, string entry, string exports)
     {
         var used = References.Where(use => FolderOf(use.To) == component && FolderOf(use.From) != component)

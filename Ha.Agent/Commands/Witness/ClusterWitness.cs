@@ -50,13 +50,7 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
             return ExitCode.Done;
         }
 
-        if (!force && Absent(ControlClient.ReadSnapshot(paths)) is { } absent)
-        {
-            throw Refusal($"{absent.Name} is not online, and may be serving behind a network partition. "
-                + "If you know that it is off, repeat with --force");
-        }
-
-        var code = Submit(With(present, null));
+        var code = Submit(With(present, null), force);
         if (code == ExitCode.Done) AdviseRemoval(witness);
         return code;
     }
@@ -123,6 +117,6 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
 
     private ConfigurationDocument Present() => ConfigurationText.Read(ConfigurationCommands.PresentForChange(paths));
 
-    private int Submit(ConfigurationDocument document) => ConfigurationCommands.Submit(
-        paths, ConfigurationText.Write(document), $"{document.Version}", reason, force: false, ChangeTimeout);
+    private int Submit(ConfigurationDocument document, bool force = false) => ConfigurationCommands.Submit(
+        paths, ConfigurationText.Write(document), $"{document.Version}", reason, force, ChangeTimeout);
 }

@@ -203,7 +203,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         try
         {
             if (unit is null && Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
-            ServerStates.Clear(settings.Generated);
+            ServerStates.SaveUnchecked(settings.Generated);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

@@ -40,7 +40,8 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         var version = output.Split("haproxy version is ", 2) is [_, var rest] ? rest.Split('-', '\n')[0] : null;
         return new HaproxyFilesCheck(files, hash, problem, at)
         {
-            WasRun = wasRun, Alerts = [.. output.Split(Alert).Skip(1).Select(static text => FirstError(Alert + text))],
+            WasRun = wasRun, Alerts = [.. output.Split(Alert).Skip(1).Select(static text => FirstError(Alert + text)),
+                .. FatalWarnings(output)],
             Version = Version.TryParse(version, out var parsed) ? parsed : null,
         };
     }
@@ -59,6 +60,10 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         if (line.StartsWith("config : ", StringComparison.Ordinal)) line = line["config : ".Length..];
         return Shortened(line.Trim().TrimEnd('.'));
     }
+
+    private static IEnumerable<string> FatalWarnings(string output) =>
+        !output.Contains("'zero-warning'", StringComparison.Ordinal) ? [] : output.Split('\n')
+            .Where(static line => line.StartsWith("[WARNING]", StringComparison.Ordinal)).Select(FirstError);
 
     private static string Shortened(string text, int longest = MaxProblemLength) =>
         text.Length <= longest ? text : text[..longest] + "…";

@@ -59,7 +59,12 @@ internal sealed class HaproxyInstance : IDisposable
     public HaproxyStatus Status() => Status(static (_, of) => HaproxyProcesses.Find(of));
 
     /// <summary>The same for one polling thread. It notices unexpected processes some seconds later.</summary>
-    public HaproxyStatus PeriodicStatus(MonotonicTime now) => Status((run, of) => periodicSearch.Find(run, of, now));
+    public HaproxyStatus PeriodicStatus(MonotonicTime now)
+    {
+        var status = Status((run, of) => periodicSearch.Find(run, of, now));
+        Operations.SaveFailedServers(status);
+        return status;
+    }
 
     private HaproxyStatus Status(Func<ProcessRun, HaproxySettings, HaproxyProcesses> findProcesses)
     {

@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -16,6 +17,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     private readonly Lock operations = new();
     private MonotonicTime nextUnitRead;
     private volatile bool reloading;
+    private (int Worker, string Servers) saved;
 
     public bool IsReloading => reloading;
 
@@ -74,6 +76,30 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         }
     }
 
+    /// <summary>Stores which generated servers are down, so that <c>systemctl reload</c> keeps them down.</summary>
+    public void SaveFailedServers(HaproxyStatus status)
+    {
+        if (status.Process is not { Pid: var worker } || !operations.TryEnter()) return;
+        try
+        {
+            var of = state.Settings;
+            var failed = string.Join(' ', from backend in status.Backends
+                where ProxyNames.IsGenerated(backend.Name)
+                from server in backend.Servers
+                where server.State == HaproxyServerState.Down
+                select $"{backend.Name}/{server.Name}");
+            if (saved == (worker, failed)) return;
+            if (failed.Length == 0) FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
+            else if (host.Control(of).Query("show servers state") is not { Problem: null } states) return;
+            else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text));
+            saved = (worker, failed);
+        }
+        finally
+        {
+            operations.Exit();
+        }
+    }
+
     public ImmutableArray<FileError> Exclusively(Func<ImmutableArray<FileError>> operation)
     {
         lock (operations)
@@ -85,7 +111,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             }
             finally
             {
-                reloading = false;
+                (reloading, saved) = (false, default);
             }
         }
     }

@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Programs;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using static Ha.Agent.LoadBalancing.Haproxy.HaproxyVersion;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -9,8 +10,6 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, HaproxyOperations operations,
     Func<HaproxyStatus> status) : IFileService
 {
-    private static readonly Version OldestForServices = new(2, 6);
-
     private volatile string? validatedHash;
 
     public ImmutableArray<FileError> Validate()
@@ -18,6 +17,8 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         var of = operations.RefreshCommand(state.Settings) ?? state.Settings;
         var check = host.Control(of).Check(host.OwnCall(HaproxyHost.MaxCheck));
         if (check.Problem is not null) return ErrorsOf(check);
+        if (FindUnsafeVersion(of) is { } old)
+            return ErrorsOf(HaproxyFileMessages.HaproxyTooOldForProxies($"{old}", $"{OldestForServices}").Text);
         validatedHash = check.Hash;
         var now = state.Run;
         // Where HAProxy is stopped, its addresses may still arrive with the virtual IP.
@@ -33,6 +34,12 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         if (!status().Frontends.IsEmpty) host.Context.Evacuate(host.Id);
         return operations.Exclusively(() => state.NeedsRestart() ? Verify(operations.Restart()) : []);
     }
+
+    // HAProxy 2.4 accepts set-src, but applies it to the connection: a proxy's next client gets the previous address.
+    private Version? FindUnsafeVersion(HaproxySettings of) => !HaproxyFiles.Lines([of.Generated.ServicesFile])
+        .Any(static line => line.Contains(" set-src req.hdr_ip(", StringComparison.Ordinal)) ? null
+            : FindTooOld(host.Context.Programs
+                .Run(host.OwnCall(HaproxyHost.MaxCheck), of.Binary, ["-v"], host.EnvironmentOf(of), "-v").Output);
 
     private ImmutableArray<FileError> WriteAndReload(Func<bool> write)
     {

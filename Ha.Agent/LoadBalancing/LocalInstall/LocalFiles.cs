@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
@@ -20,12 +21,15 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         return StagedView.TryRun(writes, disk, () => errors = service.Validate()) ? errors : [];
     });
 
-    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) => Guarded(() =>
+    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target,
+        ImmutableArray<WatchedService>? watched = null) => Guarded(() =>
     {
         var hasEdits = target.Files.Except(previous?.Files ?? []).Any(static file => file.Origin == FileOrigin.User);
         var haproxy = HaproxyOf(target.Definition);
         var frontends = hasEdits && haproxy is { IsRunning: true }
             ? new FrontendComparison(haproxy.Settings, host.Environment) : null;
+        var services = watched is [_, ..] others && haproxy is { IsRunning: true }
+            ? new ServiceComparison(others, haproxy.Status, IsActive(target.Definition) ? host.Http : null) : null;
         var errors = ServiceOf(target.Definition).Load(() =>
         {
             var writes = WritesOf(previous, target);
@@ -33,7 +37,8 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             // An adopted edit is on disk already, but the service may not have loaded it.
             return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
         });
-        return errors.IsEmpty && frontends?.FindRegression(haproxy!.Status) is { } regression
+        return errors.IsEmpty
+            && (frontends?.FindRegression(haproxy!.Status) ?? services?.FindRegression()) is { } regression
             ? [new() { Node = host.Node, Message = regression }] : errors;
     });
 
@@ -59,6 +64,18 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         .. installed.Files.Where(file => file.Origin == FileOrigin.User ? !disk.Has(file) : !disk.HasContent(file))
             .Select(static file => file.Path),
     ];
+
+    public ImmutableArray<ManagedFile> FindDamage(FileSetContent installed) =>
+        [.. installed.Files.Where(file => FileErrors.OrDefault(() => disk.IsDamaged(file)))];
+
+    public ImmutableArray<FileError> Rewrite(FileSetContent files, bool reloads) => Guarded(() =>
+    {
+        disk.Write(WritesOf(previous: null, files));
+        if (!reloads) return [];
+        var errors = ServiceOf(files.Definition).Load(static () => true);
+        HaproxyOf(files.Definition)?.State.EndRollout();
+        return errors;
+    });
 
     public ChangeRejection? CheckDefinition(FileSetDefinition definition) =>
         FileAdmission.CheckDefinition(definition, host.Configuration());

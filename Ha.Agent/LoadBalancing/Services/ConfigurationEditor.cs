@@ -11,21 +11,31 @@ namespace Ha.Agent.LoadBalancing.Services;
 internal sealed record EditPlan(ProposedConfiguration? Proposed, ChangeRejection? Rejection = null);
 
 /// <summary>The version that contains a change, unless it was rejected.</summary>
-internal sealed record EditResult(ConfigurationDocument? Document, ChangeRejection? Rejection = null);
+internal sealed record EditResult(ConfigurationVersion Version, ChangeRejection? Rejection = null)
+{
+    /// <summary>Whether the configuration had the change already.</summary>
+    public bool IsUnchanged { get; init; }
+
+    /// <summary>The rollout that has rejected the change, or rolled it back.</summary>
+    public string? FailedRollout { get; init; }
+}
 
 /// <summary>Submits partial changes of the configuration, and plans them again if another change came first.</summary>
 /// <param name="submit">Passes a command to the engine.</param>
 /// <param name="cluster">The latest snapshot.</param>
 internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
     Func<OperatorCommand, ProposedConfiguration, CancellationToken, Task<CommandAnswer>> submit,
-    Func<ClusterSnapshot?> cluster, TimeProvider clock) : IDisposable
+    Func<ClusterSnapshot?> cluster, TimeProvider clock)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly SemaphoreSlim turn = new(1, 1);
+    /// <summary>The limit of a change including its rollout, and those that it waits for.</summary>
+    private static readonly TimeSpan TotalLimit = TimeSpan.FromMinutes(20);
 
-    /// <summary>The limit of a change, which is less than the time that clients of the control socket wait.</summary>
+    private Task last = Task.CompletedTask;
+
+    /// <summary>How long a change waits while no rollout explains the delay.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(9);
 
     public TimeProvider Clock => clock;
@@ -47,43 +57,38 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
 
     /// <summary>Applies a change, and returns when this node has stored it.</summary>
     /// <param name="plan">Derives the next configuration from the current one, and keeps its version.</param>
-    public async Task<EditResult> ApplyAsync(Func<ConfigurationDocument, EditPlan> plan, string actor, string reason)
+    /// <param name="id">Names the rollout of the change.</param>
+    public async Task<EditResult> ApplyAsync(
+        Func<ConfigurationDocument, EditPlan> plan, string actor, string reason, string? id = null)
     {
-        using var deadline = new CancellationTokenSource(Timeout, clock);
-        var (obstacle, hasTurn) = ("other changes are in progress", false);
+        var (turn, began) = (new TaskCompletionSource(), clock.GetTimestamp());
+        await Interlocked.Exchange(ref last, turn.Task);
+        var (obstacle, progress) = ("other changes are in progress", clock.GetTimestamp());
         try
         {
-            await turn.WaitAsync(deadline.Token);
-            hasTurn = true;
             while (true)
             {
-                if (Conflict is { } conflict) return new(null, conflict);
+                while (IsRollingOut()) await PauseAsync(PollInterval);
+                if (Conflict is { } conflict) return new(default, conflict);
                 var basis = Current;
                 var (proposed, rejection) = plan(basis);
-                if (proposed is null) return new(null, rejection);
+                if (proposed is null) return new(default, rejection);
                 var hash = History.Find(basis.Version)?.Hash ?? "";
                 // A repeated change may be one that has timed out because of the disk.
-                if (proposed.Hash == hash) return await ConfirmAsync(basis);
+                if (proposed.Hash == hash) return await ConfirmAsync(basis) with { IsUnchanged = true };
                 while (Current.Version == basis.Version && Conflict is null)
                 {
-                    var response =
-                        await submit(Command(proposed, basis.Version, [hash], actor, reason), proposed, deadline.Token);
-                    if (Permanent(response.Rejection) is { } permanent) return new(null, permanent);
-                    obstacle = "the coordinator has not confirmed it";
-                    var failure = response.Rejection?.Detail
-                        ?? await AwaitOutcomeAsync(response.OperationId!, basis.Version, deadline.Token);
-                    if (failure is null) break;
-                    obstacle = failure;
-                    await Task.Delay(RetryDelay, clock, deadline.Token);
+                    var command = Command(proposed, basis.Version, [hash], actor, reason) with { EditId = id };
+                    if (await SubmitAsync(command, proposed, basis.Version) is { } failure) return failure;
                 }
 
-                deadline.Token.ThrowIfCancellationRequested();
                 if (FindAdopted(basis.Version, proposed) is { } adopted) return await ConfirmAsync(adopted);
+                await PauseAsync(TimeSpan.Zero);
             }
         }
-        catch (Exception e) when (e is OperationCanceledException or TimeoutException)
+        catch (TimeoutException)
         {
-            return new(null, new()
+            return new(default, new()
             {
                 Kind = ChangeRejectionKind.Unavailable,
                 Detail = $"the change timed out ({obstacle}); check whether it took effect, and retry if not",
@@ -91,14 +96,42 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
         }
         finally
         {
-            if (hasTurn) turn.Release();
+            turn.SetResult();
+        }
+
+        // Null unless the change has failed for good.
+        async Task<EditResult?> SubmitAsync(
+            OperatorCommand command, ProposedConfiguration proposed, ConfigurationVersion basis)
+        {
+            var response = await submit(command, proposed, CancellationToken.None);
+            if (Permanent(response.Rejection) is { } permanent) return new(default, permanent);
+            obstacle = response.Rejection?.Detail ?? "the coordinator has not confirmed it";
+            if (response.OperationId is { } operation)
+            {
+                if (await AwaitFailureAsync(operation, basis, () => PauseAsync(PollInterval)) is not { } failed)
+                    return null;
+                obstacle = failed.Detail;
+                if (failed.RolloutId is { } rollout && failed.Changed == false)
+                    return new(Version: default) { FailedRollout = rollout };
+            }
+
+            do await PauseAsync(RetryDelay);
+            while (IsRollingOut());
+            return null;
+        }
+
+        Task PauseAsync(TimeSpan delay)
+        {
+            if (IsRollingOut()) progress = clock.GetTimestamp();
+            return clock.GetElapsedTime(progress) < Timeout && clock.GetElapsedTime(began) < TotalLimit
+                ? Task.Delay(delay, clock) : throw new TimeoutException();
         }
 
         async Task<EditResult> ConfirmAsync(ConfigurationDocument adopted)
         {
             obstacle = "this node cannot write it to its disk";
-            while (!store().HasWritten(adopted.Version)) await Task.Delay(PollInterval, clock, deadline.Token);
-            return new(adopted);
+            while (!store().HasWritten(adopted.Version)) await PauseAsync(PollInterval);
+            return new(adopted.Version);
         }
     }
 
@@ -109,10 +142,11 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
         using var deadline = new CancellationTokenSource(Timeout, clock);
         var command = Command(merged, sides.Own.Version, [sides.Own.Hash, sides.Offer.Hash], actor, reason);
         if (await submit(command, merged, deadline.Token) is { Rejection: null, OperationId: { } operation })
-            await AwaitOutcomeAsync(operation, sides.Own.Version, deadline.Token);
+        {
+            await AwaitFailureAsync(
+                operation, sides.Own.Version, () => Task.Delay(PollInterval, clock, deadline.Token));
+        }
     }
-
-    public void Dispose() => turn.Dispose();
 
     private static OperatorCommand Command(ProposedConfiguration proposed, ConfigurationVersion basis,
         ImmutableArray<string> sources, string actor, string reason) => new()
@@ -129,15 +163,18 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
             Detail = rejection.Detail,
         };
 
+    private bool IsRollingOut() => cluster() is { View: not null } state && state.Operations.Any(static operation =>
+        operation is { Kind: CommandKind.Configure or CommandKind.RollBack, State: CommandState.Queued });
+
     // Returns null once any newer version is active.
-    private async Task<string?> AwaitOutcomeAsync(
-        string operation, ConfigurationVersion basis, CancellationToken cancellation)
+    private async Task<CommandSnapshot?> AwaitFailureAsync(
+        string operation, ConfigurationVersion basis, Func<Task> pause)
     {
         while (Current.Version == basis)
         {
             if (cluster()?.Operations.FirstOrDefault(other => other.Id == operation)
-                is { State: CommandState.Failed, Detail: { } failure }) return failure;
-            await Task.Delay(PollInterval, clock, cancellation);
+                is { State: CommandState.Failed } failed) return failed;
+            await pause();
         }
 
         return null;

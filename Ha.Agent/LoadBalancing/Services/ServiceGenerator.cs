@@ -23,6 +23,7 @@ internal sealed class ServiceGenerator(
     private static readonly string[] AuthorityBundles =
         ["/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem"];
 
+    private readonly EarlierDefaultsFile earlierDefaults = new(host.Blobs);
     private volatile CertificateInventory? certificates;
 
     /// <summary>The generated files of a set, or why a service conflicts with its other files.</summary>
@@ -42,9 +43,11 @@ internal sealed class ServiceGenerator(
             })];
         if (!errors.IsEmpty) return new([], errors);
         var context = ContextOf(topology, haproxy, proposed);
-        var rendered = ServiceRenderer.Render(services, context);
+        var earlier = earlierDefaults.Read(services, proposed, haproxy.Layout);
+        var rendered = ServiceRenderer.Render(EarlierDefaults.Apply(services, earlier), context);
         var mode = services.SelectMany(ServiceMasks.Secrets).Any() ? FileModes.Text(FileModes.Private) : null;
         return new([.. FilesOf(rendered, context, haproxy.Layout, proposed)
+            .AddRange(EarlierDefaultsFile.Write(earlier, rendered, haproxy.Layout))
             .Select(file => file.Path == haproxy.Layout.ServicesFile ? file with { Mode = mode } : file)], []);
     }
 
@@ -88,6 +91,23 @@ internal sealed class ServiceGenerator(
         }
     }
 
+    /// <summary>The services of a set as they are rendered.</summary>
+    public ImmutableArray<ServiceDefinition> ServicesOf(ServiceTopology topology, FileSetContent content) =>
+        EarlierDefaults.Apply(topology.ServicesOf(content.Name), WithEarlierDefaults(topology, content));
+
+    /// <summary>The ids of the services that keep the defaults of release 0.2.0.</summary>
+    public HashSet<string> WithEarlierDefaults(ConfigurationDocument document)
+    {
+        if (document.Services.IsEmpty) return [];
+        var topology = new ServiceTopology(document);
+        return [.. topology.Haproxies.Select(host.Committed).OfType<FileSetContent>()
+            .SelectMany(content => WithEarlierDefaults(topology, content))];
+    }
+
+    public HashSet<string> WithEarlierDefaults(ServiceTopology topology, FileSetContent content) =>
+        host.Haproxy(content.Name) is { } haproxy
+            ? earlierDefaults.Read(topology.ServicesOf(content.Name), content, haproxy.Layout) : [];
+
     public string UnknownFiles(string resource) =>
         $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";
 
@@ -99,7 +119,7 @@ internal sealed class ServiceGenerator(
         {
             HasLog = user.HasLog,
             LimitsOldWorkers = user.LimitsOldWorkers,
-            Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
+            Peers = ServicesOf(topology, content).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],
             Acme = AcmeOf(topology, haproxy, content, user),
             TranslatedAddresses = topology.TranslatedAddresses,
@@ -110,8 +130,11 @@ internal sealed class ServiceGenerator(
 
     /// <summary>The warnings for the services of an HAProxy, given its committed certificates.</summary>
     public ServiceWarnings? WarningsOf(ServiceTopology topology, string resource) =>
-        host.Haproxy(resource) is { } haproxy && host.Committed(resource) is { } content
-            ? new(topology.ServicesOf(resource), CertificatesOf(content, haproxy.Layout), DateTimeOffset.UtcNow) : null;
+        host.Committed(resource) is { } content ? WarningsOf(topology, content) : null;
+
+    public ServiceWarnings? WarningsOf(ServiceTopology topology, FileSetContent content) =>
+        host.Haproxy(content.Name) is { } haproxy
+            ? new(ServicesOf(topology, content), CertificatesOf(content, haproxy.Layout), DateTimeOffset.UtcNow) : null;
 
     public ImmutableArray<GeneratedFile> FilesOf(
         RenderedServices rendered, RenderContext context, GeneratedLayout layout, FileSetContent content) =>
@@ -169,10 +192,11 @@ internal sealed class ServiceGenerator(
             content.Files.Any(file => file.Path == names) ? names : null);
     }
 
-    // Generated frontends bind no wildcard, so one that the files on disk do not explain is another process's.
+    // A wildcard that the files on disk do not explain is another process's. Services bind one for a translated IP.
     private Func<HostPort, bool> ForeignSockets(LocalHaproxy haproxy)
     {
         var (sockets, installed) = (host.Listeners().ToList(), UserConfiguration.Read(haproxy, [], host.Blobs));
+        installed.AddBindsOf(haproxy.Layout.ServicesFile);
         return address => installed.FindBind(address) is null && sockets.Exists(socket => socket.Port == address.Port
             && UserConfiguration.IsWildcardFor(socket.Address, IPAddress.Parse(address.Host), isV6Only: false));
     }

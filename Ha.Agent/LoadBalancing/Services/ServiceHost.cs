@@ -1,5 +1,6 @@
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -43,6 +44,20 @@ internal sealed record ServiceHost
 
     /// <summary>The rollout of the files that a configuration generates for a set.</summary>
     public required Func<string, ConfigurationVersion, Rollout> RolloutOf { get; init; }
+
+    /// <summary>A rollout of any member; null if it is unknown.</summary>
+    public required Func<string, Rollout?> FindRollout { get; init; }
+
+    public required Func<FileChange, ChangeResult> Submit { get; init; }
+
+    /// <summary>Has all members validate the services of a configuration that follows another. Blocks.</summary>
+    public required Func<ConfigurationDocument, ConfigurationDocument, ImmutableArray<FileError>> Check { get; init; }
+
+    /// <summary>Has all members validate a change of files. Blocks.</summary>
+    public required Func<FileChange, ImmutableArray<FileError>> CheckFiles { get; init; }
+
+    /// <summary>An id that is unique in the cluster.</summary>
+    public Func<string> NewId { get; init; } = static () => Guid.NewGuid().ToString("N");
 
     /// <summary>The TCP listeners of all processes.</summary>
     public required Func<IEnumerable<IPEndPoint>> Listeners { get; init; }

@@ -21,17 +21,19 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         var resource = next.HaproxyOf(service)!;
         if (host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return null;
         var (oldContext, context) = (files.ContextOf(old, haproxy, content), files.ContextOf(next, haproxy, content));
-        var rendered = ServiceRenderer.Render(next.ServicesOf(resource), context);
+        var rendered = ServiceRenderer.Render(files.ServicesOf(next, content), context);
         var shown = isRestricted ? ServiceRenderer.Render(Visible(next), context) : rendered;
         var errors = Validate(content, files.FilesOf(rendered, context, haproxy.Layout, content));
+        if (errors.IsEmpty) errors = host.Check(before, after);
         var warnings = ServiceAddresses.InUse(before).Except(ServiceAddresses.InUse(after))
             .Select(static address => $"The virtual IP {address} stays, although it is no longer used by a service.")
             .Concat(ServiceListener.Of(service).Select(static listener => listener.Address.Host)
                 .Except(next.AddressesOf(resource))
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
         ImmutableArray<HaproxyServer> servers = [];
-        if (after.Services.Any(kept => kept.Id == service.Id))
+        if (files.ServicesOf(next, content).FirstOrDefault(other => other.Id == service.Id) is { } kept)
         {
+            service = kept;
             warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
             if (errors.IsEmpty && service is { Maintenance: not true, Servers.IsEmpty: false }
                 && service.Check?.Type != ServerCheckType.None)
@@ -61,7 +63,9 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         };
 
         ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>
-            isRestricted ? [.. topology.ServicesOf(resource).Select(ServiceMasks.Hide)] : topology.ServicesOf(resource);
+            EarlierDefaults.Apply(
+                topology.ServicesOf(resource).Select(one => isRestricted ? ServiceMasks.Hide(one) : one),
+                files.WithEarlierDefaults(topology, content));
     }
 
     private IEnumerable<string> CheckWarning(ImmutableArray<HaproxyServer> servers)

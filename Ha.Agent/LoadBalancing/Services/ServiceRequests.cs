@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Netlink;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
@@ -11,14 +12,15 @@ namespace Ha.Agent.LoadBalancing.Services;
 internal sealed class ServiceRequests(
     ServiceHost host, ServiceGenerator files, ServicePlanner planner, ConfigurationEditor editor) : IDisposable
 {
-    private const int MaxRollbackPolls = 40;
-    private static readonly TimeSpan RollbackPollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ServicePreviews previews = new(host, files);
+    private readonly ServiceUpgrades upgrades = new(host, files);
 
     // A preview occupies a thread of the fixed pool while HAProxy validates and checks.
     private readonly SemaphoreSlim previewTurn = new(1, 1);
+
+    public ServiceEdits Edits { get; } = new(host, editor);
 
     /// <summary>Responds with the list, a preview, the rollout of a change, or a rejection.</summary>
     public async Task<ControlReply> RespondAsync(ControlRequest control, string actor)
@@ -31,6 +33,10 @@ internal sealed class ServiceRequests(
         try
         {
             return request.Preview ? await PreviewAsync(request, reply) : await ChangeAsync(request, actor, reply);
+        }
+        catch (RejectedException rejected)
+        {
+            return reply with { Rejection = rejected.Rejection };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NetlinkException)
         {
@@ -47,10 +53,12 @@ internal sealed class ServiceRequests(
         // A failing disk must not hide the services.
         var warnings = topology.Haproxies.ToDictionary(static resource => resource,
             resource => FileErrors.OrDefault(() => files.WarningsOf(topology, resource)));
+        var earlier = files.WithEarlierDefaults(document);
         var states = host.States().ToLookup(static state => state.Id);
         return [.. document.Services.Select(service => new ServiceStatus
         {
             Health = states[service.Id].FirstOrDefault(),
+            HasEarlierDefaults = earlier.Contains(service.Id) ? true : null,
             Service = isRestricted ? ServiceMasks.Hide(service) : service,
             Tag = ServicePlanner.TagOf(service, document.Version),
             Resource = topology.HaproxyOf(service)!,
@@ -65,30 +73,19 @@ internal sealed class ServiceRequests(
     {
         var verb = request.Action == ServiceAction.Put ? "Change" : request.Action.ToString();
         var reason = request.Reason is { Length: > 0 } given ? given : $"{verb} service {ServicePlanner.IdOf(request)}";
-        await AwaitRollbackAsync();
-        var before = editor.Current;
-        var (after, rejection) = await editor.ApplyAsync(Plan, actor, reason);
-        if (after is null) return reply with { Rejection = rejection };
-        var resource = new ServiceTopology(before).HaproxyOf(Subject(request, before, after))!;
-        return reply with { Rollout = host.RolloutOf(resource, after.Version) };
-
-        EditPlan Plan(ConfigurationDocument current)
-        {
-            before = current;
-            var plan = planner.Plan(request, current);
-            return plan.Rejection is null && host.Unavailable() is { } unavailable ? new(null, unavailable) : plan;
-        }
+        var document = editor.Current;
+        var service = request.Service ?? document.Services.FirstOrDefault(known => known.Id == request.Id);
+        var set = service is null ? null : new ServiceTopology(document).HaproxyOf(service);
+        var (rollout, rejection) = request.Action == ServiceAction.Upgrade
+            ? upgrades.Submit(request, document, actor)
+            : await Edits.ApplyAsync(set ?? "", current => Plan(request, current), actor, reason);
+        return reply with { Rollout = rollout, Rejection = rejection };
     }
 
-    // A failed change is about to be undone, and one that built on it would fail with it.
-    private async Task AwaitRollbackAsync()
+    private EditPlan Plan(ServiceRequest request, ConfigurationDocument current)
     {
-        var document = editor.Current;
-        if (!new ServiceTopology(document).Haproxies.Any(resource =>
-            host.RolloutOf(resource, document.Version).State is RolloutState.Rejected or RolloutState.RolledBack))
-            return;
-        for (var poll = 0; poll < MaxRollbackPolls && editor.Current.Version == document.Version; poll++)
-            await Task.Delay(RollbackPollInterval, editor.Clock);
+        var plan = planner.Plan(request, current);
+        return plan.Rejection is null && host.Unavailable() is { } unavailable ? new(null, unavailable) : plan;
     }
 
     private async Task<ControlReply> PreviewAsync(ServiceRequest request, ControlReply reply)
@@ -98,7 +95,9 @@ internal sealed class ServiceRequests(
         try
         {
             var before = editor.Current;
-            var plan = planner.Plan(request, before);
+            if (request.Action == ServiceAction.Upgrade)
+                return reply with { Preview = upgrades.Preview(request, before) };
+            var plan = Plan(request, before);
             if (plan.Proposed?.Reading.Document is not { } after) return reply with { Rejection = plan.Rejection };
             return previews.Create(Subject(request, before, after), before, after, request.Restricted) is { } preview
                 ? reply with { Preview = preview } : Unavailable(reply, files.UnknownFiles("HAProxy"));

@@ -59,6 +59,17 @@ internal sealed class UserConfiguration
             && (bind.Address.Address.Equals(address) || IsWildcardFor(bind.Address.Address, address, bind.IsV6Only)));
     }
 
+    /// <summary>Adds the wildcards that a generated file binds.</summary>
+    public void AddBindsOf(string path)
+    {
+        section = "frontend";
+        foreach (var (index, line) in HaproxyFiles.Lines([path]).Index())
+        {
+            if (line.AsSpan().TrimStart().StartsWith("bind 0.0.0.0:"))
+                Take([.. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)], path, index + 1);
+        }
+    }
+
     private void Take(List<string> words, string path, int line)
     {
         if (HaproxyFileSearch.Sections.Contains(words[0])) section = words[0];

@@ -45,6 +45,20 @@ internal sealed class DiskFiles(BlobStore blobs)
         return hash == file.Hash;
     }
 
+    /// <summary>
+    /// Whether a file looks as a crash or a failing disk leaves it: missing, truncated or zeroed. A user may delete or
+    /// shorten an own file on purpose, so for those only zeros count.
+    /// </summary>
+    public bool IsDamaged(ManagedFile file)
+    {
+        var isOwn = file.Origin == FileOrigin.User;
+        if (FileStatus.Of(file.Path) is not { } status) return !isOwn;
+        if (!status.IsFile || status.Length > file.Size || HasContent(file)) return false;
+        var found = File.ReadAllBytes(file.Path);
+        return isOwn ? found.Length > 0 && !found.AsSpan().ContainsAnyExcept((byte)0)
+            : found.Length == 0 || found.Contains((byte)0) || blobs.Read(file.Hash).AsSpan().StartsWith(found);
+    }
+
     /// <summary>Stores a regular file as a blob; null if there is none.</summary>
     public ManagedFile? Read(string path)
     {

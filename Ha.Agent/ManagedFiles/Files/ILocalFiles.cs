@@ -16,7 +16,9 @@ internal interface ILocalFiles
     /// A drifted file is replaced only if it differs between the versions, or if <paramref name="previous"/> lacks it.
     /// Generated files that <paramref name="target"/> lacks are deleted; files of users stay on disk.
     /// </summary>
-    ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target);
+    /// <param name="watched">The services that must work afterwards if they did before.</param>
+    ImmutableArray<FileError> Apply(
+        FileSetContent? previous, FileSetContent target, ImmutableArray<WatchedService>? watched = null);
 
     /// <summary>
     /// Undoes <c>Apply(previous, failed)</c>, whether it succeeded, failed or never began, also after a restart.
@@ -32,6 +34,13 @@ internal interface ILocalFiles
 
     /// <summary>Undoes installations that a crash interrupted. Call it before any resource starts.</summary>
     ImmutableArray<FileError> Recover();
+
+    /// <summary>The files that are damaged on disk, as opposed to edited.</summary>
+    ImmutableArray<ManagedFile> FindDamage(FileSetContent installed);
+
+    /// <summary>Writes some files of the installed version again.</summary>
+    /// <param name="reloads">Whether a running service loads them.</param>
+    ImmutableArray<FileError> Rewrite(FileSetContent files, bool reloads);
 
     /// <summary>The paths whose content on disk differs. Only files whose status changed are read.</summary>
     ImmutableArray<string> FindDrift(FileSetContent installed);

@@ -21,6 +21,17 @@ internal sealed record FileChange(string Set, string Author, string Reason, Immu
 
     /// <summary>Unmanaged files that the change replaces. The history gets a version with them, for rollback.</summary>
     public ImmutableArray<ManagedFile> Originals { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The services that must work after the change if they did before it.</summary>
+    public ImmutableArray<WatchedService>? Watched { get; init; }
+
+    /// <summary>
+    /// The change that a dry run validates. It is nested, so that a coordinator of an earlier release applies nothing.
+    /// </summary>
+    public FileChange? Checked { get; init; }
+
+    /// <summary>For a dry run, the blob of a configuration whose services replace the active ones.</summary>
+    public string? Configuration { get; init; }
 }
 
 /// <summary>The change of one file.</summary>
@@ -38,11 +49,6 @@ internal sealed record ChangeResult(Rollout? Rollout, ChangeRejection? Rejection
 
 /// <summary>All files of <see cref="FileOrigin.Services"/> in a set, or why they cannot be generated.</summary>
 internal sealed record Generation(ImmutableArray<GeneratedFile> Files, ImmutableArray<FileError> Errors);
-
-/// <summary>The failed rollout of the files that a configuration generates.</summary>
-/// <param name="Live">A version that generates the committed files; null if none were ever generated.</param>
-internal sealed record ConfigurationFailure(
-    string Set, ConfigurationVersion Failed, ConfigurationVersion? Live, ImmutableArray<FileError> Errors);
 
 /// <summary>A set before the other side's changes, or those of a configuration, are in use.</summary>
 /// <param name="Earlier">The versions of both sides that this node stores, newest first.</param>

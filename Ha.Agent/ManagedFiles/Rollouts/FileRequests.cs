@@ -4,7 +4,8 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>Responds to the control method <c>files</c>.</summary>
-internal sealed class FileRequests(FileSets sets)
+/// <param name="findEdit">The rollout of a service's change that was submitted on this node.</param>
+internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEdit = null)
 {
     /// <summary>Responds to an actor's request. It may block for a validation or for a peer's disk.</summary>
     public ControlReply Respond(ControlRequest control, string actor)
@@ -48,8 +49,9 @@ internal sealed class FileRequests(FileSets sets)
         }
     }
 
-    private Rollout Find(FileRequest request) => sets.Find(request.RolloutId ?? "") ?? throw RequestedSet.NotFound(
-        "the rollout is unknown, or this agent has restarted since; see 'ha-agent files history'");
+    private Rollout Find(FileRequest request) =>
+        findEdit?.Invoke(request.RolloutId ?? "") ?? sets.Find(request.RolloutId ?? "") ?? throw RequestedSet.NotFound(
+            "the rollout is unknown, or this agent has restarted since; see 'ha-agent files history'");
 
     private FileReply List() => new() { Sets = [.. sets.All().Select(Describe)] };
 
@@ -119,7 +121,8 @@ internal sealed class FileRequests(FileSets sets)
             throw new RejectedException(ChangeRejectionKind.TooLarge, excess);
         return new()
         {
-            Errors = sets.Local.Validate(committed, proposed),
+            // A coordinator of an earlier release validates nothing.
+            Errors = sets.Local.Validate(committed, proposed) is [_, ..] local ? local : sets.Check(change),
             Differences = FileComparison.Of(sets.Blobs, [.. committed.Files, .. change.Originals], proposed.Files),
         };
     }

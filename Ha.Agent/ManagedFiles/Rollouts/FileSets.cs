@@ -1,6 +1,7 @@
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -12,7 +13,7 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 internal sealed record FileSetsOptions(string Node, string StateDirectory, bool CanEncrypt);
 
 /// <summary>
-/// The managed files of the cluster, for the rest of the agent. Thread-safe; no call waits for a rollout.
+/// The managed files of the cluster, for the rest of the agent. Thread-safe; only a dry run waits for its rollout.
 /// </summary>
 internal sealed class FileSets : IDisposable
 {
@@ -22,6 +23,8 @@ internal sealed class FileSets : IDisposable
     private const int MaxInbox = 256;
     private const int MaxReasonLength = 500;
     private static readonly TimeSpan QueryLimit = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan CheckLimit = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan CheckPollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly FileSetsOptions _options;
     private readonly Func<ConfigurationRecord?> _configuration;
@@ -41,8 +44,7 @@ internal sealed class FileSets : IDisposable
     {
         (_options, Blobs, _configuration, _warn) = (options, blobs, configuration, warn);
         var effects = new RolloutEffects(Send, _threads.Schedule, input => post(input),
-            (document, content) => Generated.Generate(document, content), failure => Generated.Undo(failure),
-            sides => Generated.MergeCertificates(sides));
+            (document, content) => Generated.Generate(document, content), sides => Generated.MergeCertificates(sides));
         _context = new RolloutContext(
             options.Node, NewId(), new RevisionStore(new StoreDisk(options.StateDirectory, blobs)), local, effects);
         _node = new RolloutNode(_context, warn);
@@ -100,6 +102,13 @@ internal sealed class FileSets : IDisposable
         _threads.Wake();
     }
 
+    /// <summary>Called on the loop thread, with the beginning and the end of a configuration's trial.</summary>
+    public void Try(ClusterEffect effect)
+    {
+        _node.Trials.Receive(effect);
+        _threads.Wake();
+    }
+
     /// <summary>The committed files; null if there is no such set.</summary>
     public FileSetContent? Committed(string set) =>
         Overview[set].Content ?? Local.ImplicitSets().FirstOrDefault(unused => unused.Name == set);
@@ -136,7 +145,8 @@ internal sealed class FileSets : IDisposable
         try
         {
             change = change with { Reason = OneLine.Of(RolloutContext.Shorten(change.Reason, MaxReasonLength)) };
-            var submission = new Submission(NewId(), change.Set, Store.Add(change, RolloutJson.Default.FileChange));
+            var id = change.Checked is null ? NewId() : RecentRollouts.IdOfCheck(NewId());
+            var submission = new Submission(id, change.Set, Store.Add(change, RolloutJson.Default.FileChange));
             if (!_node.Recent.TrySubmit(submission, LoopClocks.Monotonic))
                 return Reject(ChangeRejectionKind.Unavailable, "too many changes are queued; retry in a moment");
             _threads.Wake();
@@ -146,6 +156,28 @@ internal sealed class FileSets : IDisposable
         {
             return Reject(ChangeRejectionKind.Unavailable, $"{Node} cannot store the change: {error.Message}");
         }
+    }
+
+    /// <summary>Has all members validate a change, as its rollout would. Blocks.</summary>
+    public ImmutableArray<FileError> Check(FileChange change)
+    {
+        var (queued, rejection) = Submit(new(change.Set, change.Author, "", []) { Checked = change });
+        if (queued is null) return [_context.Error(rejection!.Detail)];
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed < CheckLimit; Thread.Sleep(CheckPollInterval))
+        {
+            if (Find(queued.Id) is { State: not RolloutState.Running } ended) return ended.Errors;
+        }
+
+        return [_context.Error("the validation has timed out; retry when 'ha-agent files list' shows no rollout")];
+    }
+
+    /// <summary>Has all members validate the services of a configuration, as its trial would. Blocks.</summary>
+    public ImmutableArray<FileError> Check(ConfigurationDocument active, ConfigurationDocument proposed)
+    {
+        if (!ServiceTopology.ServicesDiffer(active, proposed)) return [];
+        var blob = Blobs.Add(ConfigurationText.Write(proposed));
+        return [.. ConfigurationTrial.SetsOf(active, proposed)
+            .SelectMany(set => Check(new(set, Revision.ClusterAuthor, "", []) { Configuration = blob }))];
     }
 
     /// <summary>A rollout of any member; null if it is unknown.</summary>
@@ -160,6 +192,8 @@ internal sealed class FileSets : IDisposable
 
         var known = _node.Recent.Find(id);
         if (known is { State: RolloutState.Running or RolloutState.Succeeded }) return known;
+        // The files of a trial are committed before its configuration is.
+        if (known is not null && RecentRollouts.IsTrial(id)) return known;
         // The history outlasts a restart, and reveals that an interrupted rollout was committed after all.
         foreach (var (name, set) in sets)
         {
@@ -171,14 +205,12 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>The rollout of the files that a configuration generates, even before it has begun.</summary>
-    public Rollout OfConfiguration(string set, ConfigurationVersion version) =>
-        _node.Recent.Find(set, version, Generated.UndoingVersions()) ?? RecentRollouts.Interrupted(
-            RecentRollouts.Queued(RecentRollouts.IdOf(set, version), set), Node,
-            "the cluster restored earlier services");
+    public Rollout OfConfiguration(string set, ConfigurationVersion version) => _node.Recent.Find(set, version);
 
     /// <summary>The latest rollout of a set that had anything to do.</summary>
     public Rollout? Latest(string set) => _node.Recent
-        .Where(rollout => rollout.Set == set && !(rollout.Steps.IsEmpty && rollout.Errors.IsEmpty)).LastOrDefault();
+        .Where(rollout => rollout.Set == set && !RecentRollouts.IsCheck(rollout.Id)
+            && !(rollout.Steps.IsEmpty && rollout.Errors.IsEmpty)).LastOrDefault();
 
     /// <summary>Stores files from the disk of a member as blobs on this node. It blocks for some seconds.</summary>
     public ImportResult ReadDisk(

@@ -6,9 +6,6 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 /// <summary>The owner of the files that the cluster generates, as rollouts need it.</summary>
 /// <param name="Generate">Generates all files of the <c>services</c> section for a proposed version of a set.</param>
 /// <param name="MergeCertificates">Decides which files of managed certificates a merge keeps.</param>
-/// <param name="Undo">Is called on the coordinator when a configuration cannot be rolled out. Must not block.</param>
-/// <param name="UndoingVersions">The versions of the configuration that have undone failed changes.</param>
 internal sealed record GeneratedFiles(
     Func<ConfigurationDocument, FileSetContent, Generation> Generate,
-    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates, Action<ConfigurationFailure> Undo,
-    Func<IEnumerable<ConfigurationVersion>> UndoingVersions);
+    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates);

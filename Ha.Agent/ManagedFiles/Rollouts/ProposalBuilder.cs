@@ -81,6 +81,8 @@ internal sealed class ProposalBuilder(
             var generation = context.Effects.Generate(configuration, after);
             if (!generation.Errors.IsDefaultOrEmpty) return Without(generation.Errors);
             after = WithGenerated(after, generation.Files);
+            if (change.Edits.Any(static edit => edit.File?.Origin == FileOrigin.User) && !decision.IsAutomatic)
+                change = change with { Watched = WatchedService.Of(configuration.Services) };
         }
 
         if (FileEdits.CheckLimits(after) is { } excess) return Without(context.Error(excess));

@@ -14,18 +14,12 @@ internal sealed class RecentRollouts
     /// <summary>The time after which a rollout without progress is given up.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
-    /// <summary>The longest time from the failure of a configuration to the version that undoes it.</summary>
-    public static readonly TimeSpan UndoLimit = TimeSpan.FromMinutes(1);
-
     private const int MaxEntries = 512;
-    private const string ConfigurationPrefix = "config";
+    private const string ConfigurationPrefix = "config", TrialPrefix = "change-", CheckPrefix = "check-";
 
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<string, (Rollout Rollout, MonotonicTime At)> _entries = [];
     private readonly List<Submission> _queue = [];
-
-    // A retry of a configuration may succeed while the version that undoes it is on its way.
-    private readonly Dictionary<string, (Rollout Rollout, MonotonicTime Until)> _failed = [];
 
     public long Ended { get; private set; }
 
@@ -46,6 +40,19 @@ internal sealed class RecentRollouts
     public static ConfigurationVersion? ConfigurationOf(string id) =>
         id.Split('-') is [ConfigurationPrefix, var epoch, var update, _]
         && ConfigurationVersion.TryParse($"{epoch}.{update}", out var version) ? version : null;
+
+    /// <summary>The id of the rollout that tries the services of a command. Every node derives the same.</summary>
+    public static string IdOfTrial(string set, string command) =>
+        TrialPrefix + BlobStore.HashOf(Encoding.UTF8.GetBytes($"{set}/{command}"))[..16];
+
+    public static bool IsTrial(string id) => id.StartsWith(TrialPrefix, StringComparison.Ordinal);
+
+    public static string IdOfCheck(string unique) => CheckPrefix + unique;
+
+    public static bool IsCheck(string id) => id.StartsWith(CheckPrefix, StringComparison.Ordinal);
+
+    /// <summary>Whether a member has queued the rollout, as opposed to the configuration causing it.</summary>
+    public static bool IsSubmitted(string id) => ConfigurationOf(id) is null && !IsTrial(id);
 
     public static Rollout Queued(string id, string set) => new() { Id = id, Set = set, State = RolloutState.Running };
 
@@ -85,13 +92,11 @@ internal sealed class RecentRollouts
     {
         lock (_lock)
         {
-            if (Find(rollout.Id) is { State: not RolloutState.Running }
+            if (!IsTrial(rollout.Id) && Find(rollout.Id) is { State: not RolloutState.Running }
                 && (rollout.State == RolloutState.Running || ConfigurationOf(rollout.Id) is null)) return;
             _entries[rollout.Id] = (rollout, now);
             if (rollout.State == RolloutState.Running) return;
             Ended++;
-            if (rollout.State != RolloutState.Succeeded && ConfigurationOf(rollout.Id) is not null)
-                _failed[rollout.Id] = (rollout, now + UndoLimit);
             _queue.RemoveAll(submission => submission.Id == rollout.Id);
             if (_entries.Count > MaxEntries)
                 _entries.Remove(_entries.First(static entry => entry.Value.Rollout.State != RolloutState.Running).Key);
@@ -104,15 +109,10 @@ internal sealed class RecentRollouts
     }
 
     /// <summary>The rollout of a configuration, or that of the next one if the coordinator skipped it.</summary>
-    /// <returns>Null if the outcome is lost: the success of a version that undid a change says nothing.</returns>
-    public Rollout? Find(string set, ConfigurationVersion version, params IEnumerable<ConfigurationVersion> undoing)
-    {
-        var id = IdOf(set, version);
-        if (Where(rollout => rollout.Set == set && ConfigurationOf(rollout.Id) >= version)
-                .MinBy(static rollout => ConfigurationOf(rollout.Id)) is not { } found) return Queued(id, set);
-        lock (_lock) found = _failed.TryGetValue(found.Id, out var first) ? first.Rollout : found;
-        return undoing.Any(undo => undo > version && undo <= ConfigurationOf(found.Id)) ? null : found with { Id = id };
-    }
+    public Rollout Find(string set, ConfigurationVersion version) =>
+        Where(rollout => rollout.Set == set && ConfigurationOf(rollout.Id) >= version)
+            .MinBy(static rollout => ConfigurationOf(rollout.Id)) is { } found
+            ? found with { Id = IdOf(set, version) } : Queued(IdOf(set, version), set);
 
     /// <summary>The matching rollouts, oldest first.</summary>
     public List<Rollout> Where(Func<Rollout, bool> matches)
@@ -120,14 +120,16 @@ internal sealed class RecentRollouts
         lock (_lock) return [.. _entries.Values.Select(static entry => entry.Rollout).Where(matches)];
     }
 
-    /// <summary>Forgets unfinished rollouts of configurations: the next coordinator begins with the newest.</summary>
-    public void ForgetUnfinishedConfigurations()
+    /// <summary>Drops unfinished rollouts of configurations: the next coordinator begins with the newest.</summary>
+    public void DropUnfinishedConfigurations(RolloutContext context)
     {
         lock (_lock)
         {
             foreach (var rollout in Where(static rollout => rollout.State == RolloutState.Running))
             {
                 if (ConfigurationOf(rollout.Id) is not null) _entries.Remove(rollout.Id);
+                else if (IsTrial(rollout.Id))
+                    Update(Interrupted(rollout, context.Node, "the membership has changed"), context.Now);
             }
         }
     }
@@ -137,11 +139,6 @@ internal sealed class RecentRollouts
     {
         lock (_lock)
         {
-            foreach (var (id, failure) in _failed)
-            {
-                if (context.IsDue(failure.Until)) _failed.Remove(id);
-            }
-
             foreach (var rollout in Where(static rollout => rollout.State == RolloutState.Running))
             {
                 if (!context.IsDue(_entries[rollout.Id].At + Lifetime)) continue;

@@ -10,12 +10,11 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 /// <summary>The effects of the rollout protocol. None of them blocks.</summary>
 /// <param name="Send">Sends a packet to a peer. It may be lost, duplicated or overtaken.</param>
 /// <param name="Schedule">Runs an unstarted task after the earlier ones, and then causes a step.</param>
-/// <param name="Post">Passes an event or the installed versions to the engine.</param>
+/// <param name="Post">Passes an event, the installed versions or the result of a trial to the engine.</param>
 /// <param name="Generate">Generates the files of the <c>services</c> section; called by a scheduled task.</param>
-/// <param name="ConfigurationFailed">Asks for the previous <c>services</c> section to be restored.</param>
 /// <param name="MergeCertificates">Chooses among the files of certificates; called by a scheduled task.</param>
 internal sealed record RolloutEffects(Action<string, Packet> Send, Action<Task> Schedule, Action<ClusterInput> Post,
-    Func<ConfigurationDocument, FileSetContent, Generation> Generate, Action<ConfigurationFailure> ConfigurationFailed,
+    Func<ConfigurationDocument, FileSetContent, Generation> Generate,
     Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates);
 
 /// <summary>What the parts of a <see cref="RolloutNode"/> share: its identity, its boundaries and the step.</summary>

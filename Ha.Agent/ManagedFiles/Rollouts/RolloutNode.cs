@@ -28,6 +28,7 @@ internal sealed class RolloutNode
         _board = new NoticeBoard(context, Recent);
         _transfer = new BlobTransfer(context);
         Queries = new DiskQueries(context, _transfer);
+        Trials = new ConfigurationTrials(context, _board);
         _overview = Summarize();
     }
 
@@ -36,6 +37,8 @@ internal sealed class RolloutNode
 
     /// <summary>Reads the disks of peers.</summary>
     public DiskQueries Queries { get; }
+
+    public ConfigurationTrials Trials { get; }
 
     /// <summary>The state after the last step. Thread-safe.</summary>
     public StoreOverview Overview => _overview;
@@ -67,15 +70,18 @@ internal sealed class RolloutNode
     {
         var isNewView = cluster.View != _context.Cluster.View;
         _context.Begin(now, cluster);
+        Trials.TakeRequests();
         if (isNewView) EnterView();
         foreach (var (peer, packet) in packets) Receive(peer, packet);
         Recent.Expire(_context);
         _board.Publish(new Notice(Node: new(cluster.Configuration?.Version, Recent.Queue, cluster.ConfigurationHash)));
         var running = Recent.Where(static rollout => rollout.State == RolloutState.Running);
-        foreach (var name in _board.SetsOfPeers.Concat(cluster.ImplicitSets)) Open(name);
+        foreach (var name in _board.SetsOfPeers.Concat(cluster.ImplicitSets).Concat(Trials.Open?.Sets ?? []))
+            Open(name);
         foreach (var rollout in running) Open(rollout.Set);
         foreach (var set in _sets.Values) Step(set);
         if (_context.IsCoordinator) RepeatOutcomes();
+        Trials.Respond();
         Queries.Step();
         _hasCaughtUp |= _board.IsComplete && _sets.Values.All(static set => set.Replica.IsCurrent);
         Publish();
@@ -88,7 +94,8 @@ internal sealed class RolloutNode
     private void EnterView()
     {
         if (_context.Cluster.View is { } view) _board.Enter(view);
-        Recent.ForgetUnfinishedConfigurations();
+        Recent.DropUnfinishedConfigurations(_context);
+        Trials.Open?.Results.Clear();
         _hasCaughtUp = false;
         foreach (var set in _sets.Values) set.Coordinator = null;
     }
@@ -114,7 +121,8 @@ internal sealed class RolloutNode
     private void Step(Roles set)
     {
         set.Replica.Step();
-        if (_context.IsCoordinator) (set.Coordinator ??= new(set.Replica, _context, _board, _transfer, Recent)).Step();
+        if (_context.IsCoordinator)
+            (set.Coordinator ??= new(set.Replica, _context, _board, _transfer, Recent)).Step(Trials.Open);
         set.Participant.Step();
         // In one notice, so that no member sees the end of an order without the commit.
         _board.Publish(new Notice(Set: set.Participant.Status with { Order = set.Coordinator?.Order }));

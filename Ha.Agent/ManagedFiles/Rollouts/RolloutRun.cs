@@ -42,6 +42,15 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     /// <summary>Whether another revision was committed meanwhile, so that the rollout must begin again.</summary>
     public bool IsOvertaken => _phase < Phase.Confirming && _base != replica.Head?.Hash;
 
+    /// <summary>Whether all members run the proposal, and this node has stored it.</summary>
+    public bool IsCommitted => _phase == Phase.Confirming;
+
+    /// <summary>Fails the rollout, unless it is committed or has failed.</summary>
+    public void Cancel(string cause)
+    {
+        if (_phase < Phase.Confirming) Fail([context.Error(cause)]);
+    }
+
     /// <summary>Advances as far as the members' states allow.</summary>
     public void Step()
     {
@@ -69,7 +78,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     private void Prepare()
     {
         // A previous coordinator may have committed the change without reporting it.
-        if (RecentRollouts.ConfigurationOf(_outcome.Id) is null && replica.Head?.Committed(_outcome.Id) is not null)
+        if (RecentRollouts.IsSubmitted(_outcome.Id) && replica.Head?.Committed(_outcome.Id) is not null)
         {
             Enter(Phase.Confirming);
             return;
@@ -105,6 +114,13 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
 
     private void PlanApplication()
     {
+        if (RecentRollouts.IsCheck(_outcome.Id))
+        {
+            Order = null;
+            Enter(Phase.Confirming);
+            return;
+        }
+
         foreach (var node in _members.OrderBy(node => ProgressOf(node)?.IsActive))
             _steps[(node, RolloutAction.Apply)] = StepState.Pending;
         Enter(Phase.Applying);
@@ -134,8 +150,12 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     {
         var isStored = replica.Head is null || _members.All(node => board.StatusOf(node, replica.Name) is { } status
             && status.Head == replica.Head.Hash && (status.IsSettled || status.Problem is not null));
-        if (isStored || context.IsDue(_deadline))
-            _outcome = _outcome with { State = RolloutState.Succeeded, Version = replica.Head?.Version ?? 0 };
+        if (!isStored && !context.IsDue(_deadline)) return;
+        _outcome = _outcome with
+        {
+            State = RolloutState.Succeeded, Version = replica.Head?.Version ?? 0,
+            Changed = replica.Head?.Committed(_outcome.Id) is not null,
+        };
     }
 
     private void Fail(ImmutableArray<FileError> errors)
@@ -160,7 +180,11 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
 
         if (NodesIn(RolloutAction.Restore, StepState.Running).Count > 0) return;
         var wasApplied = _steps.Keys.Any(static step => step.Action == RolloutAction.Restore);
-        _outcome = _outcome with { State = wasApplied ? RolloutState.RolledBack : RolloutState.Rejected };
+        _outcome = _outcome with
+        {
+            State = wasApplied ? RolloutState.RolledBack : RolloutState.Rejected,
+            Changed = NodesIn(RolloutAction.Restore, StepState.Failed).Count == 0 ? false : null,
+        };
     }
 
     private void End(string node, RolloutAction action, ImmutableArray<FileError> errors)

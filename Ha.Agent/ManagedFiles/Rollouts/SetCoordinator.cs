@@ -1,3 +1,4 @@
+using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
@@ -6,17 +7,22 @@ using Ha.Core.Primitives;
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>
-/// Chooses the next rollout of one set: a merge first, then a changed configuration, then the submitted changes.
+/// Chooses the next rollout of one set: a merge, the active configuration, a proposed one, then submitted changes.
 /// Each membership has a new instance, which repeats the changes that the members still have queued.
 /// </summary>
 internal sealed class SetCoordinator(
     SetReplica replica, RolloutContext context, NoticeBoard board, BlobTransfer transfer, RecentRollouts recent)
 {
+    private const string NotAdopted = "another part of the change has failed; 'ha-agent events' names it";
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ReplicationLimit = TimeSpan.FromSeconds(15);
 
     private readonly MergeSchedule _merges = new(context, RetryInterval);
     private RolloutRun? _run;
-    private ConfigurationFailure? _failure;
+
+    // Set while the run is that of a proposed configuration.
+    private ConfigurationTrial? _trial;
 
     // The last configuration that was rolled out, and the last that succeeded.
     private ConfigurationVersion? _attempted, _live;
@@ -37,34 +43,68 @@ internal sealed class SetCoordinator(
         && !context.Peers.Any(peer => board.StatusOf(peer)?.Configuration > own.Version) ? own : null;
 
     /// <summary>Advances the current rollout, or begins the next.</summary>
-    public void Step()
+    public void Step(ConfigurationTrial? open)
     {
-        // A member that has missed the failure may confirm the change after a partition.
-        if (_failure is { } failure && board.IsDelivered)
-        {
-            _failure = null;
-            if (failure.Failed == Configuration?.Version && HasFailedConfiguration)
-                context.Effects.ConfigurationFailed(failure);
-        }
-
-        if (_run is { IsOvertaken: true }) _run = null;
-        if (_run is null && replica.IsCurrent) _run = NextMerge() ?? NextOfConfiguration() ?? NextSubmitted();
+        if (_run is { IsOvertaken: true }) (_run, _trial) = (null, null);
+        if (_run is null && replica.IsCurrent)
+            _run = NextMerge() ?? NextOfConfiguration() ?? NextTrial(open) ?? NextSubmitted();
+        else if (_run is null && replica.Problem is not null) _run = NextTrial(open);
         if (_run is null)
         {
             if (replica.Problem is { } problem) Waiting().ForEach(waiting => Interrupt(waiting, problem.Message));
             return;
         }
 
+        if (_trial is { IsAdopted: false }) _run.Cancel(NotAdopted);
         _run.Step();
-        var rollout = _run.Rollout;
+        var rollout = _trial is null ? _run.Rollout : FollowTrial(_trial, _run);
         board.Publish(new Notice(Rollout: rollout));
         if (rollout.State == RolloutState.Running) return;
-        _run = null;
+        (_run, _trial) = (null, null);
         context.StepBy(context.Now);
         if (rollout.Id == _merges.Last?.Id) EndMerge(rollout);
         else if (RecentRollouts.ConfigurationOf(rollout.Id) is { } version) EndConfiguration(rollout, version);
-        else if (rollout.State != RolloutState.Succeeded) ReportFailure(rollout);
+        else if (rollout.State != RolloutState.Succeeded && !RecentRollouts.IsCheck(rollout.Id)
+            && !RecentRollouts.IsTrial(rollout.Id)) ReportFailure(rollout);
     }
+
+    private RolloutRun? NextTrial(ConfigurationTrial? open)
+    {
+        if (open is null || !open.Sets.Contains(replica.Name) || open.Results.ContainsKey(replica.Name)) return null;
+        var (request, queued, builder) = ((_trial = open).Request, open.Queued(replica.Name), NewBuilder());
+        var run = Begin(queued, () => () => builder.BuildConfiguration(queued.Id, request.Proposed,
+            Generating(request.Proposed) with
+            {
+                Watched = request.Command.Force ? null : WatchedService.Of(request.Active, request.Proposed),
+            }));
+        if ((context.Cluster.Obstacle ?? replica.Problem?.Message) is { } obstacle) run.Cancel(obstacle);
+        return run;
+    }
+
+    // The run lasts until the engine has decided, because any other would generate the previous services again.
+    private Rollout FollowTrial(ConfigurationTrial trial, RolloutRun run)
+    {
+        var rollout = run.Rollout;
+        if (run.IsCommitted || rollout.State != RolloutState.Running) trial.Results[replica.Name] = rollout;
+        if (rollout.State != RolloutState.Succeeded) return rollout;
+        if (trial.IsAdopted == false)
+        {
+            _retryAt = context.Now;
+            return RecentRollouts.Interrupted(trial.Queued(replica.Name) with { Steps = rollout.Steps }, context.Node,
+                NotAdopted);
+        }
+
+        // A member that rejects the configuration never gets its version; the operation reports that.
+        var lagging = context.Cluster.Members
+            .Where(node => !(board.StatusOf(node)?.Configuration >= trial.Request.Proposed.Version));
+        return trial.IsAdopted == true
+            && (!lagging.Any() || context.IsDue(trial.ReportAt ??= context.Now + ReplicationLimit))
+            ? rollout with { Changed = true }
+            : rollout with { State = RolloutState.Running, Version = null, Changed = null };
+    }
+
+    private FileChange Generating(ConfigurationDocument document) =>
+        new(replica.Name, Revision.ClusterAuthor, $"generated from configuration {document.Version}", []);
 
     private RolloutRun? NextMerge()
     {
@@ -90,11 +130,9 @@ internal sealed class SetCoordinator(
         if (context.Cluster.Obstacle is not null || Configuration is not { } document
             || (document.Version == _attempted && !context.IsDue(_retryAt))) return null;
         var id = RecentRollouts.IdOf(replica.Name, document.Version);
-        var change = new FileChange(
-            replica.Name, Revision.ClusterAuthor, $"generated from configuration {document.Version}", []);
         var builder = NewBuilder();
         return Begin(RecentRollouts.Queued(id, replica.Name),
-            () => () => builder.BuildConfiguration(id, document, change));
+            () => () => builder.BuildConfiguration(id, document, Generating(document)));
     }
 
     private RolloutRun? NextSubmitted()
@@ -114,7 +152,7 @@ internal sealed class SetCoordinator(
     }
 
     private List<Rollout> Waiting() => recent.Where(rollout => rollout.State == RolloutState.Running
-        && rollout.Set == replica.Name && RecentRollouts.ConfigurationOf(rollout.Id) is null);
+        && rollout.Set == replica.Name && RecentRollouts.IsSubmitted(rollout.Id));
 
     private void Interrupt(Rollout rollout, string cause) =>
         board.Publish(new Notice(Rollout: RecentRollouts.Interrupted(rollout, context.Node, cause)));
@@ -127,15 +165,24 @@ internal sealed class SetCoordinator(
         if (!transfer.Fetch(node, submission.Id, BlobsOf(submission))) return null;
         // A configuration that fails must not block other changes. It is tried again after each, which may repair it.
         var document = Configuration is { } active && active.Version == _live ? active : null;
-        if (document is null) _retryAt = context.Now;
-        var (builder, change) = (NewBuilder(), context.Store.Read(submission.Change, RolloutJson.Default.FileChange));
-        return () => builder.Build(submission.Id, change, document);
+        var (builder, change) = (NewBuilder(), ChangeOf(submission));
+        if (document is null && !RecentRollouts.IsCheck(submission.Id)) _retryAt = context.Now;
+        return () => change.Configuration is not { } proposed ? builder.Build(submission.Id, change, document)
+            : builder.BuildConfiguration(
+                submission.Id, ConfigurationText.Read(context.Store.Disk.ReadBlob(proposed)), change);
+    }
+
+    private FileChange ChangeOf(Submission submission)
+    {
+        var change = context.Store.Read(submission.Change, RolloutJson.Default.FileChange);
+        return change.Checked ?? change;
     }
 
     private IEnumerable<IEnumerable<string>> BlobsOf(Submission submission)
     {
         yield return [submission.Change];
-        var change = context.Store.Read(submission.Change, RolloutJson.Default.FileChange);
+        var change = ChangeOf(submission);
+        if (change.Configuration is { } proposed) yield return [proposed];
         yield return change.Edits.Select(static edit => edit.File).OfType<ManagedFile>().Concat(change.Originals)
             .Select(static file => file.Hash);
     }
@@ -148,18 +195,8 @@ internal sealed class SetCoordinator(
         // Only validation is retried automatically, because it disturbs no service.
         _retryAt = rollout.State == RolloutState.Rejected ? context.Now + RetryInterval : MonotonicTime.Never;
         _attempted = version;
-        if (rollout.State == RolloutState.Succeeded)
-        {
-            _live = version;
-            return;
-        }
-
-        if (!isRetry) ReportFailure(rollout);
-        // Otherwise the cause may be that this node lacks files which an absent node has, such as a certificate.
-        var isAtFault = _live is not null || context.Cluster.Members.Length == context.Cluster.Nodes.Length;
-        // During a merge, the services may need files that are not in use yet.
-        if (isAtFault && replica.Head?.IsMerging != true)
-            _failure = new(replica.Name, version, _live ?? replica.Head?.Configuration, rollout.Errors);
+        if (rollout.State == RolloutState.Succeeded) _live = version;
+        else if (!isRetry) ReportFailure(rollout);
     }
 
     private void ReportFailure(Rollout rollout)

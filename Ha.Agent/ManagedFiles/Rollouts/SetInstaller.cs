@@ -18,6 +18,19 @@ internal sealed class SetInstaller(string name, RolloutContext context)
 
     public void Load() => _state = Store.ReadInstallation(name);
 
+    /// <summary>Writes the damaged files of the installed version again, and keeps their copies.</summary>
+    public ImmutableArray<FileError> Repair(bool reloads)
+    {
+        if (_state.Attempt is not null || Store.FindContent(_state.Manifest) is not { } installed
+            || context.Local.FindDamage(installed) is not [_, ..] damaged) return [];
+        foreach (var file in damaged.Where(file => Store.Disk.Exists(file.Path))) Store.Disk.Preserve(file.Path);
+        var errors = context.Local.Rewrite(installed with { Files = damaged }, reloads);
+        if (!errors.IsEmpty) return errors;
+        context.Report(EventKind.ServiceReloaded, EventSeverity.Warning, name, RolloutMessages.FilesRepaired(
+            context.Node, NameList.Of([.. damaged.Select(static file => file.Path)]), Store.Disk.PreservedDirectory));
+        return [];
+    }
+
     /// <summary>Checks that a proposed revision is valid here and would destroy no edit.</summary>
     public ImmutableArray<FileError> Validate(RolloutOrder order, FileSetContent? committed, out bool isActive)
     {
@@ -40,7 +53,7 @@ internal sealed class SetInstaller(string name, RolloutContext context)
         if (FindProtected(installed, committed, target, change) is { IsEmpty: false } edits) return edits;
         var previous = WithoutOverwritten(installed, target, change.OverwritesAll, change.Overwrite);
         foreach (var path in FindEndangered(previous, target)) Store.Disk.Preserve(path);
-        return Install(previous, target, revision.Manifest, revision.History[0].RolloutId);
+        return Install(previous, target, revision.Manifest, revision.History[0].RolloutId, change.Watched);
     }
 
     /// <summary>
@@ -93,12 +106,12 @@ internal sealed class SetInstaller(string name, RolloutContext context)
         return [];
     }
 
-    private ImmutableArray<FileError> Install(
-        FileSetContent? previous, FileSetContent target, string manifest, string? rolloutId)
+    private ImmutableArray<FileError> Install(FileSetContent? previous, FileSetContent target, string manifest,
+        string? rolloutId, ImmutableArray<WatchedService>? watched = null)
     {
         var attempt = new Attempt(previous is null ? null : Store.Add(previous), manifest, rolloutId);
         Save(_state with { Attempt = attempt });
-        var errors = context.Local.Apply(previous, target);
+        var errors = context.Local.Apply(previous, target, watched);
         if (errors.IsEmpty) Save(_state with { Attempt = attempt with { IsVerified = true } });
         return errors;
     }

@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -26,6 +27,7 @@ internal sealed class SetParticipant(
     private MonotonicTime _retryAt = MonotonicTime.LongAgo, _driftAt = MonotonicTime.LongAgo;
     private TimeSpan _retryDelay = FirstRetry;
     private string? _lastHead;
+    private bool _hasReadBlobs;
 
     public SetStatus Status => new(replica.Name, replica.Head?.Hash, _installer.State.Version, IsSettled, _drifted,
         _problem ?? replica.Problem, _progress, Order: null);
@@ -44,7 +46,12 @@ internal sealed class SetParticipant(
         && (replica.Head is not { } head
             || (state.Manifest == head.Manifest && state.Version == head.Version && !state.OverwritesAll));
 
-    public void Load() => _installer.Load();
+    /// <summary>Runs before any resource starts, so that no service loads a damaged file.</summary>
+    public void Load()
+    {
+        _installer.Load();
+        _ = Guarded(() => _installer.Repair(reloads: false));
+    }
 
     /// <summary>Takes finished work, and begins the next.</summary>
     public void Step()
@@ -85,7 +92,8 @@ internal sealed class SetParticipant(
         var length = 0;
         if (_driftTask.IsCompletedSuccessfully)
             _drifted = [.. _driftTask.Result.TakeWhile(path => (length += path.Length) <= MaxDriftCharacters)];
-        _driftTask = null;
+        if (!_hasReadBlobs || !_drifted.IsEmpty) replica.Repair();
+        (_driftTask, _hasReadBlobs) = (null, true);
     }
 
     private void Postpone(FileError problem)
@@ -187,7 +195,17 @@ internal sealed class SetParticipant(
     {
         if (_driftTask is not null || replica.Content is not { Files.IsEmpty: false } content
             || !context.IsDue(_driftAt)) return;
-        _driftTask = context.Run(() => context.Local.FindDrift(content));
+        var (mayRepair, isFirst) = (!context.Cluster.Maintenance, !_hasReadBlobs);
+        _driftTask = context.Run(() =>
+        {
+            // The store discards a damaged blob when it is read.
+            foreach (var file in isFirst ? content.Files : [])
+                FileErrors.Ignore(() => context.Store.Disk.ReadBlob(file.Hash));
+            var drifted = context.Local.FindDrift(content);
+            if (drifted.IsEmpty || !mayRepair) return drifted;
+            _ = Guarded(() => _installer.Repair(reloads: true));
+            return context.Local.FindDrift(content);
+        });
         _driftAt = context.Now + DriftInterval + (DriftIntervalPerFile * content.Files.Length);
     }
 

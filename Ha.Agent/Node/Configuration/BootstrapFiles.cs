@@ -44,7 +44,7 @@ internal static class BootstrapFiles
             findings.Any(static finding => finding.Severity == FindingSeverity.Error) ? null : configuration, findings);
     }
 
-    private static (string Name, ConfigurationFinding? Finding) LocalNode(string directory, string? node)
+    public static (string Name, ConfigurationFinding? Finding) LocalNode(string directory, string? node)
     {
         if (node is not null) return (node.Trim().ToLowerInvariant(), null);
         var path = Path.Combine(directory, "nodeinfo");

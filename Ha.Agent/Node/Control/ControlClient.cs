@@ -6,7 +6,7 @@ namespace Ha.Agent.Node.Control;
 /// <summary>A connection to the agent, for the command line: blocking, every wait bounded.</summary>
 internal sealed class ControlClient : IDisposable
 {
-    private static readonly TimeSpan ReplyLimit = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ReplyLimit = TimeSpan.FromSeconds(15), CheckLimit = TimeSpan.FromMinutes(2);
     private readonly Socket socket;
     private readonly LineBuffer lines = new();
     private readonly string runtimeDirectory;
@@ -54,8 +54,10 @@ internal sealed class ControlClient : IDisposable
     {
         var id = ++lastId;
         Send(ControlLine.Of(request with { Id = id }));
-        var line = ReadLine(ReplyLimit) ??
-            throw new RequestFailedException($"the agent did not respond within {ReplyLimit.TotalSeconds} s");
+        var limit = request is { Method: ControlMethod.CheckConfiguration } or { Services.Preview: true }
+            or { Files.Action: FileAction.Validate } ? CheckLimit : ReplyLimit;
+        var line = ReadLine(limit) ??
+            throw new RequestFailedException($"the agent did not respond within {limit.TotalSeconds} s");
         var reply = JsonSerializer.Deserialize(line.Span, HaJson.Default.ControlReply) ??
             throw new RequestFailedException("the agent's response is null");
         if (reply.Error is { } error) throw new RequestFailedException(error);

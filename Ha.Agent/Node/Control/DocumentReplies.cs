@@ -18,14 +18,20 @@ internal static class DocumentReplies
             .Select(finding => new ProblemError(finding.Pointer, $"{finding.Problem}; {finding.Advice}"))];
         if (errors.IsEmpty) return null;
         return new(RejectionCode.InvalidConfiguration,
-            "the resource agents on this node reject "
-            + $"{(errors.Length == 1 ? "a parameter" : $"{errors.Length} parameters")}; "
-            + "nothing was changed (use --force to override): "
-            + $"{errors[0].Pointer}: {errors[0].Detail}")
+            $"this node rejects {(errors.Length == 1 ? "a setting" : $"{errors.Length} settings")}, so nothing was "
+            + $"changed: {errors[0].Pointer}: {errors[0].Detail}")
         {
             Errors = errors,
         };
     }
+
+    /// <summary>Null unless a node rejects the generated files.</summary>
+    public static CommandRejection? Refusal(ImmutableArray<FileError> errors) => errors.IsEmpty ? null
+        : new(RejectionCode.InvalidConfiguration, "the nodes reject the services")
+        {
+            Errors = [.. errors.Select(static error => new ProblemError("/services",
+                $"{error.Node}: {(error.Line is { } line ? $"{error.Path}:{line}: " : "")}{error.Message}"))],
+        };
 
     public static void Warn(ImmutableArray<DocumentFinding> findings, Action<Message> report)
     {

@@ -14,15 +14,20 @@ internal sealed class PendingCommands(InputQueue inputs)
     private long lastTicket;
 
     /// <exception cref="TimeoutException">The heartbeat loop did not answer in time.</exception>
+    public Task<CommandAnswer> SubmitAsync(
+        OperatorCommand command, ProposedConfiguration? proposed, CancellationToken cancellation) =>
+        SubmitAsync(command, proposed, isCheck: false, cancellation);
+
+    /// <param name="isCheck">Whether the engine only validates the configuration.</param>
     public async Task<CommandAnswer> SubmitAsync(
-        OperatorCommand command, ProposedConfiguration? proposed, CancellationToken cancellation)
+        OperatorCommand command, ProposedConfiguration? proposed, bool isCheck, CancellationToken cancellation)
     {
         var ticket = Interlocked.Increment(ref lastTicket);
         var response = new TaskCompletionSource<CommandAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
         waiting[ticket] = response;
         try
         {
-            if (!inputs.TryPost(new OperatorCommanded(command, ticket) { Proposed = proposed }))
+            if (!inputs.TryPost(new OperatorCommanded(command, ticket) { Proposed = proposed, IsCheck = isCheck }))
                 return new CommandAnswer(null, new CommandRejection(RejectionCode.Busy,
                     $"{InputQueue.MaxCommands} commands are already queued; check 'ha-agent status' and retry"));
             return await response.Task.WaitAsync(Limit, cancellation);

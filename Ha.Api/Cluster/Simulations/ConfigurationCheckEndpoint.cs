@@ -1,8 +1,10 @@
 using Ha.Api.Access.Masking;
 using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
+using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
@@ -14,21 +16,24 @@ namespace Ha.Api.Cluster.Simulations;
 /// <summary>Validates a proposed cluster configuration and reports what it would change.</summary>
 internal static class ConfigurationCheckEndpoint
 {
+    private static readonly KnownParameter Force =
+        new("force", "Omit the errors that a forced replaceConfiguration overrides.", ["true", "false"]);
+
     public static void MapConfigurationCheck(this RouteGroupBuilder api) =>
         api.MapPost("/configuration/check", CheckAsync).WithName("checkConfiguration").WithTags("Configuration")
             .WithMetadata(ChangesNothing.Yes)
             .WithSummary("Validate a cluster configuration")
             .WithDescription(
                 "Performs a dry run and returns all errors, the differences from the current configuration, and the " +
-                "actions that the cluster would take. *** represents the stored secret. Only replaceConfiguration " +
-                "validates the parameters of resource agents.")
+                "actions that the cluster would take. *** represents the stored secret. With the permission " +
+                "'configure', all nodes validate it, and each cause for which they would reject it is an error.")
             .Accepts<ConfigurationDocument>("application/json")
-            .WithMetadata(new BodyLimit(ConfigurationReader.MaxBytes))
+            .WithMetadata(new BodyLimit(ConfigurationReader.MaxBytes), new KnownQuery([Force]))
             .WithProblems(ProblemType.UnsupportedMediaType, ProblemType.TooLarge, ProblemType.Busy,
                 ProblemType.AgentRefused, ProblemType.AgentNotRunning, ProblemType.AgentNoAnswer);
 
     private static async Task<Results<Ok<ConfigurationCheck>, ProblemResult>> CheckAsync(
-        AgentClient agent, DocumentLimiter turns, HttpContext context)
+        string? force, AgentClient agent, AgentQueues queues, DocumentLimiter turns, HttpContext context)
     {
         if (!context.Request.HasJsonContentType())
             return new ProblemResult(ProblemType.UnsupportedMediaType, ProblemType.UnsupportedMediaType.Help);
@@ -37,8 +42,19 @@ internal static class ConfigurationCheckEndpoint
         {
             var text = await DocumentLimiter.ReadAsync(context.Request);
             var cluster = await PresentCluster.FetchAsync(agent, context.RequestAborted);
-            return TypedResults.Ok(
-                MaskFilter.MaskOf(context) is null ? Check(text, cluster) : CheckWithoutSecrets(text, cluster));
+            // HAProxy validates raw lines as root, which lesser roles must not cause.
+            if (MaskFilter.MaskOf(context) is not null) return TypedResults.Ok(CheckWithoutSecrets(text, cluster));
+            var check = Check(text, cluster);
+            if (check.Remarks.Any(static remark => remark.IsMistake)) return TypedResults.Ok(check);
+            var command = CommandSender.Command(context, CommandKind.Configure, null) with
+            {
+                Document = HiddenSecrets.Restore(text, cluster.Text.Span, ImmutableArray.CreateBuilder<ProblemError>()),
+                Force = force == "true",
+            };
+            var reply = await queues.DryRunAsync(
+                new(ControlMethod.CheckConfiguration) { Command = command }, context.RequestAborted);
+            return reply.Answer is not { } answer ? AgentQueues.ProblemOf(reply)
+                : TypedResults.Ok(check with { Remarks = [.. answer.Rejection?.ToRemarks() ?? [], .. check.Remarks] });
         }
         finally
         {

@@ -48,6 +48,12 @@ internal static class ServiceEndpoints
         services.MapDelete("/{id}", RemoveAsync).WithName("deleteService").WithSummary("Delete a service")
             .WithDescription("Removes the service from HAProxy on all nodes. Its virtual IPs and certificates remain.")
             .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch).WithProblems(ProblemType.PreconditionFailed);
+        services.MapPost("/{id}/upgrade", UpgradeAsync).WithName("upgradeService")
+            .WithSummary("Apply the current defaults to a service")
+            .WithDescription(
+                "A service with 'hasEarlierDefaults' behaves as in release 0.2.0 until this request. It needs the " +
+                "permission 'configure'.")
+            .StartsRollout(Preview).WithMetadata(PreviewResponse);
         api.MapGet("/service-templates", ListTemplates).WithName("listServiceTemplates").WithTags("Services")
             .WithSummary("List service templates")
             .WithDescription("Set the id, addresses and servers of a template's 'service', and create it.");
@@ -103,6 +109,11 @@ internal static class ServiceEndpoints
         SendAsync(new() { Action = ServiceAction.Remove, Id = id, Preview = preview == "true" },
             query, agent, changes, context);
 
+    private static Task<IResult> UpgradeAsync(string id, string? preview,
+        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>
+        SendAsync(new() { Action = ServiceAction.Upgrade, Id = id, Preview = preview == "true" },
+            query, agent, changes, context);
+
     private static async Task<IResult> SendAsync(
         ServiceRequest change, ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context)
     {
@@ -122,7 +133,7 @@ internal static class ServiceEndpoints
                 JsonSerializer.SerializeToUtf8Bytes(preview, ApiJson.Readable.ServicePreview), "application/json");
         }
 
-        var current = change.Action == ServiceAction.Add ? null
+        var current = change.Action is ServiceAction.Add or ServiceAction.Upgrade ? null
             : (await ReadAsync(agent, context)).Services?.FirstOrDefault(status => status.Service.Id == change.Id);
         ChangeAudit.Describe(note, current?.Service, change.Service);
         return await changes.SendAsync(context, request, query);

@@ -68,12 +68,13 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
                 + "if { req.hdr(host) -m reg '^[^:[]*[A-Za-z]' }");
         }
 
-        var ids = IsHashed ? StableIds() : [];
+        var ids = IsHashed && !service.HasEarlierDefaults ? StableIds() : [];
         foreach (var server in service.Servers) WriteServer(server, ids);
         if (check.PortCheck() is { } ports) new BackendSection(ports, context, output).Write();
     }
 
-    private static bool SendsClientName(ServiceServer server) => server is { Tls: ServerTls.Unverified, TlsName: null };
+    private bool SendsClientName(ServiceServer server) =>
+        server is { Tls: ServerTls.Unverified, TlsName: null } && !service.HasEarlierDefaults;
 
     // By default a server's id is its position, so removing one server would move the clients of the later ones.
     private Dictionary<string, int> StableIds()
@@ -120,7 +121,8 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         if (SticksBySource) output.Line("stick on src");
         if (service.RateLimit is not { } limit) return;
         // An IPv6 host can use any address of its /64.
-        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src,ipmask(32,64)");
+        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src"
+            + (service.HasEarlierDefaults ? "" : ",ipmask(32,64)"));
         output.Line($"{access.Reject(429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
     }
 
@@ -198,8 +200,10 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         if (ids.TryGetValue(name, out var id)) line.Append($" id {id}");
         if (server.Weight is { } weight) line.Append($" weight {weight}");
         // Persistence would keep clients on a backup server after the others have returned.
-        if (server.Backup == true) line.Append(SticksBySource ? " backup non-stick" : " backup");
-        else if (service.Persistence == SessionPersistence.Cookie) line.Append($" cookie {ProxyNames.Digest(name)}");
+        var persists = server.Backup != true || service.HasEarlierDefaults;
+        if (server.Backup == true) line.Append(SticksBySource && !persists ? " backup non-stick" : " backup");
+        if (persists && service.Persistence == SessionPersistence.Cookie)
+            line.Append($" cookie {ProxyNames.Digest(name)}");
         if (service.SendProxy is { } proxy) line.Append(proxy == ProxyProtocol.V1 ? " send-proxy" : " send-proxy-v2");
         if (address.IsName)
         {
@@ -234,12 +238,13 @@ internal sealed class BackendSection(ServiceDefinition service, RenderContext co
         var sni = clientName ?? (name is null ? null : $"str({name})");
         if (!isOff) line.Append(sni is null ? " ssl" : $" ssl sni {sni}");
         // HAProxy 2.6 prepends ca-base to @system-ca, and reads only the first certificate of each of its files.
+        var authorities = service.HasEarlierDefaults ? "@system-ca" : Quote(context.SystemAuthorities ?? "@system-ca");
         line.Append(server.Tls == ServerTls.Verified
-            ? $" verify required ca-file {Quote(context.SystemAuthorities ?? "@system-ca")} verifyhost {name}"
-            : " verify none");
+            ? $" verify required ca-file {authorities} verifyhost {name}" : " verify none");
         if (check.UsesTls) line.Append(" check-ssl");
         var host = check.Host?.Split(':')[0];
-        string?[] checkNames = clientName is null ? [name, host] : [host, name];
+        string?[] checkNames = service.HasEarlierDefaults ? [name ?? check.Host]
+            : clientName is null ? [name, host] : [host, name];
         if (Array.Find(checkNames, static text => text is not null && HostPort.IsDnsName(text)) is { } checkName)
             line.Append($" check-sni {checkName}");
     }

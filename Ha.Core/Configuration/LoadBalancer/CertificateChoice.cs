@@ -46,6 +46,8 @@ internal sealed class CertificateChoice
     {
         var owners = ((string[])[name, WildcardOf(name), ""]).Select(host => servicesByHost[host])
             .FirstOrDefault(static services => services.Any(), []).ToList();
+        if (owners is [{ HasEarlierDefaults: true }, ..]
+            && Covering(name, certificate => !IsPlaceholder(certificate)) is [_, ..] any) return any;
         foreach (var owner in owners)
         {
             if (Covering(name, certificate => !IsPlaceholder(certificate) && owner.Certificates.Contains(certificate))

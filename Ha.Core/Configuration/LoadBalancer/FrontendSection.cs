@@ -150,7 +150,8 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
             output.Line($"http-request set-var({AccessLines.ProtocolVariable}) req.hdr(x-forwarded-proto)");
         // An upstream proxy knows better how the client has connected.
         output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}"
-            + (AcceptsProxy ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
+            + (AcceptsProxy && !listeners.Any(static listener => listener.Service.HasEarlierDefaults)
+                ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
         // Browsers send the dashboard's cookies to every port of its address, all in one header.
         output.Line("http-request set-header Cookie "
             + $"'%[req.fhdr(cookie),regsub(\"{DashboardCookie}\",,g),ltrim(\"; \")]' "

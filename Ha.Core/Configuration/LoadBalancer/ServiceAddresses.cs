@@ -1,6 +1,6 @@
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>Adds and removes the virtual IPs that are created for services.</summary>
+/// <summary>Adds the virtual IPs that are created for services.</summary>
 public static class ServiceAddresses
 {
     /// <summary>
@@ -32,31 +32,6 @@ public static class ServiceAddresses
                 .Select((location, number) => location with { Id = $"{id}-location-{number + 1}", Resource = id })),
             Checks = document.Checks.Add(
                 new() { Id = $"{id}-service", Type = CheckKind.Service, Effect = new() { Group = id } }),
-        };
-    }
-
-    /// <summary>Restores the earlier services of an HAProxy, and drops the virtual IPs created since.</summary>
-    public static ConfigurationDocument Revert(
-        ConfigurationDocument document, string haproxy, ConfigurationDocument earlier)
-    {
-        var (now, then) = (new ServiceTopology(document), new ServiceTopology(earlier));
-        var restored = then.ServicesOf(haproxy)
-            .Select(service => now.HaproxyOf(service) is null ? service with { Haproxy = haproxy } : service);
-        var reverted = document with
-        {
-            Services = [.. restored.UnionBy(
-                document.Services.Where(service => now.HaproxyOf(service) != haproxy), static service => service.Id)],
-        };
-        var created = InUse(document).Except(InUse(reverted)).Except(then.VirtualIps.Keys).Select(IdOf)
-            .Where(id => now.UnitOf(id) == id).ToHashSet();
-        bool IsCreated(string? id) => id is not null && created.Contains(id);
-        return reverted with
-        {
-            Resources = document.Resources.RemoveAll(resource => IsCreated(resource.Id)),
-            Locations = document.Locations.RemoveAll(location => IsCreated(location.Resource)),
-            Colocations = document.Colocations.RemoveAll(colocation => IsCreated(colocation.Resource)),
-            Orders = document.Orders.RemoveAll(order => IsCreated(order.Then)),
-            Checks = document.Checks.RemoveAll(check => IsCreated(check.Effect?.Group)),
         };
     }
 

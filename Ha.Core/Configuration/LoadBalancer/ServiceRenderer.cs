@@ -17,7 +17,10 @@ public static class ServiceRenderer
 
     /// <summary>Whether all connections of a service go to one server at a time, as a database needs.</summary>
     public static bool UsesOneServer(ServiceDefinition service) =>
-        service is { Mode: ServiceMode.Tcp or ServiceMode.Passthrough, Balance: BalanceMethod.First };
+        service is { Mode: ServiceMode.Tcp or ServiceMode.Passthrough, Balance: BalanceMethod.First }
+        // A backend has one table, and the service's own takes precedence.
+        && !service.HasEarlierDefaults && !service.BackendLines.Any(static line =>
+            line.TrimStart().StartsWith("stick-table", StringComparison.Ordinal));
 
     /// <summary>Renders the services of one HAProxy. Equal input gives equal output.</summary>
     public static RenderedServices Render(ImmutableArray<ServiceDefinition> services, RenderContext context)

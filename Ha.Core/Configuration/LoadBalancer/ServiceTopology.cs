@@ -33,6 +33,11 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     public ImmutableArray<ServiceDefinition> ServicesOf(string haproxy) =>
         [.. document.Services.Where(service => HaproxyOf(service) == haproxy)];
 
+    /// <summary>Whether two configurations have other services, or bind them differently.</summary>
+    public static bool ServicesDiffer(ConfigurationDocument one, ConfigurationDocument other) =>
+        !ServiceEquality.AreEqual(one.Services, other.Services) || (!one.Services.IsEmpty && !new ServiceTopology(one)
+            .TranslatedAddresses.SequenceEqual(new ServiceTopology(other).TranslatedAddresses));
+
     /// <summary>What release 0.2.0 cannot read in these services; null if it reads them all.</summary>
     public static string? FindLaterSetting(ImmutableArray<ServiceDefinition> services)
     {

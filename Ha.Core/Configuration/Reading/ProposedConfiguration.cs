@@ -9,6 +9,10 @@ public sealed class ProposedConfiguration
     /// <summary>Room for the digits of the version that the cluster assigns.</summary>
     private const int VersionBytes = 32;
 
+    /// <summary>A configuration that has been adopted before, with its canonical text.</summary>
+    internal ProposedConfiguration(ConfigurationReading reading, ReadOnlyMemory<byte> text) =>
+        (Reading, Text, Hash) = (reading, text, reading.Active!.Hash);
+
     private ProposedConfiguration(ConfigurationReading reading, int maxBytes)
     {
         Reading = reading;

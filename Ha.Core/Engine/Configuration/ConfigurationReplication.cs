@@ -97,6 +97,10 @@ internal sealed class ConfigurationReplication(EngineOptions options, EngineStep
                 nodes.LocalName, active.Version.ToString(), before.ToString(), origin.Actor, origin.Reason));
     }
 
+    /// <summary>The active configuration, to return to later; null if this node has no document.</summary>
+    public ProposedConfiguration? AsProposal() =>
+        History.Current is { } current ? new(new(current.Document, running.Active, []), DocumentText) : null;
+
     public void RepeatFetches()
     {
         if (fetch is { } wanted && step.At >= wanted.RetryAt)

@@ -47,27 +47,33 @@ internal sealed class ConfigurationStore
         var activation = new ConfigurationActivation(step, running, executor, fencing);
         replication = new ConfigurationReplication(options, step, nodes, events, running, documents, conflicts,
             activation);
-        Submissions = new Submissions(step, nodes, running, commands, replication, documents, conflicts, choice);
+        Changes = new ConfigurationChanges(options, step, nodes, running, commands, replication, conflicts, choice);
+        Submissions = new Submissions(step, nodes, running, commands, replication, documents, conflicts, Changes);
         warnings = new ConfigurationWarnings(nodes, transport, executor, conflicts, directives, replication);
     }
 
     public Submissions Submissions { get; }
 
+    public ConfigurationChanges Changes { get; }
+
     public ActiveConfiguration Active => running.Active;
 
     public bool HasConflict => conflicts.Current is not null;
 
-    public MonotonicTime NextDeadline => MonotonicTime.Min(replication.NextDeadline, Submissions.NextDeadline);
+    public MonotonicTime NextDeadline =>
+        MonotonicTime.Min(replication.NextDeadline, MonotonicTime.Min(Submissions.NextDeadline, Changes.NextDeadline));
 
     public void AdvanceTime()
     {
         replication.RepeatFetches();
         Submissions.Repeat();
+        Changes.AdvanceTime();
     }
 
     public void BeginView()
     {
         choice.Forget();
+        Changes.BeginView();
         compared = null;
     }
 

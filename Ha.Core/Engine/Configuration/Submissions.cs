@@ -14,7 +14,7 @@ namespace Ha.Core.Engine.Configuration;
 internal sealed class Submissions(
     EngineStep step, NodeTable nodes, RunningConfiguration running, CommandTracker commands,
     ConfigurationReplication replication, DocumentExchange documents, ConfigurationConflicts conflicts,
-    ContentChoice choice)
+    ConfigurationChanges changes)
 {
     private const string ChangeInProgress = "another configuration change is in progress; retry when it has finished";
 
@@ -22,8 +22,9 @@ internal sealed class Submissions(
 
     public CommandRejection? Refuse(OperatorCommand command, ProposedConfiguration? proposed)
     {
+        if (command.Kind is not (CommandKind.Configure or CommandKind.RollBack)) return null;
+        if (changes.IsTrying) return new(RejectionCode.Busy, ChangeInProgress);
         if (command.Kind == CommandKind.RollBack) return RefuseRollBack(command);
-        if (command.Kind != CommandKind.Configure) return null;
         if (command.Document is not { } document)
             return new(RejectionCode.Malformed, "the command contains no configuration");
         if (command.ExpectedVersion is null)
@@ -35,13 +36,18 @@ internal sealed class Submissions(
         proposed ??= ProposedConfiguration.Read(document, documents.Facts, replication.History.Current?.Document);
         if (proposed.Refusal is { } invalid) return invalid;
         if (RefuseVersion(command) is { } conflicting) return conflicting;
-        if (RefuseForPeers(() => proposed.Reading.Active!) is { } unfollowed) return unfollowed;
+        if (RefuseContent(command, () => proposed.Reading.Active!) is { } unfollowed) return unfollowed;
         replication.Given = new SubmittedDocument("", VersionOf(command.ExpectedVersion), proposed.Hash, proposed.Text)
         {
             Proposed = proposed,
         };
         return null;
     }
+
+    /// <summary>Why the cluster cannot change to a valid configuration; null if it can.</summary>
+    public CommandRejection? RefuseContent(OperatorCommand command, Func<ActiveConfiguration> wanted) =>
+        RefuseForHeartbeat(wanted) ?? ReleaseSupport.Reject(nodes.Peers, running.Active, wanted)
+        ?? RefuseArbiter(command, wanted);
 
     /// <summary>Runs on the coordinator.</summary>
     public void Begin(string id, OperatorCommand command)
@@ -132,7 +138,7 @@ internal sealed class Submissions(
         }
 
         if (command.ExpectedVersion is not null && RefuseVersion(command) is { } conflicting) return conflicting;
-        if (kept is not null && RefuseForPeers(() => DocumentCompiler.Compile(kept.Document, nodes.Names))
+        if (kept is not null && RefuseContent(command, () => DocumentCompiler.Compile(kept.Document, nodes.Names))
             is { } unfollowed) return unfollowed;
         if (replication.Given is not null
             && commands.All.Any(
@@ -151,49 +157,25 @@ internal sealed class Submissions(
             return new(RejectionCode.Malformed, $"invalid version '{command.ExpectedVersion}'; use the form 3.0");
         var known = nodes.View is null || conflicts.Current is null
             ? [running.Active.Version] : replication.MemberOffers().Select(one => one.Offer.Version).ToImmutableArray();
-        return known.Contains(expected) ? RefuseSources(command)
+        return known.Contains(expected) ? changes.RefuseSources(command)
             : new(RejectionCode.VersionConflict, "the cluster configuration has changed: the current version is "
                 + $"{running.Active.Version}, not {expected}; review the differences and reapply your change");
     }
-
-    // Any submitted version supersedes those that were imported from differing files.
-    private CommandRejection? RefuseSources(OperatorCommand command)
-    {
-        if (command.DerivesFrom is not { } hashes || conflicts.IsOfFiles || nodes.View is null) return null;
-        var (own, offers) = (replication.OwnOffer, KnownOffers());
-        if (conflicts.Current is not null)
-        {
-            // The new version follows this node's in the history, and so replaces it.
-            return hashes.Length == 2 && hashes.Contains(own.Hash) && hashes.Contains(running.Active.Hash)
-                && hashes.All(hash => offers.Exists(offer => offer.Hash == hash)) ? null
-                : new(RejectionCode.VersionConflict, MergeMessages.MergeInProgress().Text);
-        }
-
-        // A coordinator that has just returned may still be fetching a newer version.
-        return hashes is [var only] && only == own.Hash
-            && !offers.Exists(offer => offer.Version > own.Version && !IsRefused(offer)) ? null
-            : new(RejectionCode.VersionConflict, MergeMessages.MergeChangedMeanwhile().Text);
-    }
-
-    private bool IsRefused(ConfigurationOffer offer) => offer.Hash == replication.Refusal?.Hash;
-
-    private List<ConfigurationOffer> KnownOffers() =>
-        [.. replication.MemberOffers().Select(static one => one.Offer).Append(replication.Borrowed?.Offer)
-            .OfType<ConfigurationOffer>()];
 
     private void Configure(string id, OperatorCommand command, SubmittedDocument document)
     {
         // Another one may have been adopted since it was submitted.
         if (RefuseVersion(command) is { } conflicting) commands.End(id, CommandState.Failed, conflicting.Detail);
-        else AdoptNext(id, document.Proposed!, command);
+        else Propose(id, document.Proposed!, command);
     }
 
     private void RollBack(string id, OperatorCommand command)
     {
         if (replication.Given is { Proposed: { } proposed } given && given.Operation == id)
         {
-            if (RefuseSources(command) is { } conflicting) commands.End(id, CommandState.Failed, conflicting.Detail);
-            else AdoptNext(id, proposed, command);
+            if (changes.RefuseSources(command) is { } conflicting)
+                commands.End(id, CommandState.Failed, conflicting.Detail);
+            else Propose(id, proposed, command);
             return;
         }
 
@@ -221,31 +203,29 @@ internal sealed class Submissions(
         documents.Read(kept, text, heldBefore: true, replication.History.Current?.Document, isRollback: true);
     }
 
-    // Newer than what any member has. A command that names no sources replaces all of that.
-    private void AdoptNext(string id, ProposedConfiguration proposed, OperatorCommand command)
+    private void Propose(string id, ProposedConfiguration proposed, OperatorCommand command)
     {
-        if (proposed.Refusal is { } invalid)
-        {
-            commands.End(id, CommandState.Failed, invalid.Detail);
-            return;
-        }
-
-        var known = KnownOffers();
-        var next = replication.History.Next(proposed.Reading.Document!, known.Max(static offer => offer.Version));
-        if (command.DerivesFrom is { } sources && !conflicts.IsOfFiles)
-            known.RemoveAll(offer => !sources.Contains(offer.Hash) && !IsRefused(offer));
-        // A node that is absent may have an earlier version of either side of a conflict.
-        var earlier = conflicts.Current is null ? [] : known.SelectMany(static offer => offer.Ancestors);
-        replication.Adopt(next, proposed, new ConfigurationOrigin(command.Actor, step.Now.Wall, command.Reason),
-            [.. known.Select(static offer => new ConfigurationAncestor(offer.Version, offer.Hash)).Union(earlier)]);
-        if (command.DerivesFrom is { Length: > 1 }) choice.Hold(replication.OwnOffer);
+        if (proposed.Refusal is { } invalid) commands.End(id, CommandState.Failed, invalid.Detail);
+        else if (changes.IsTrying) commands.End(id, CommandState.Failed, ChangeInProgress);
+        else if (RefuseArbiter(command, () => proposed.Reading.Active!) is { } risky)
+            commands.End(id, CommandState.Failed, risky.Detail);
+        else changes.Begin(id, proposed, command);
     }
 
     private static ConfigurationVersion VersionOf(string? text) =>
         text is not null && ConfigurationVersion.TryParse(text, out var version) ? version : ConfigurationVersion.None;
 
-    private CommandRejection? RefuseForPeers(Func<ActiveConfiguration> wanted) =>
-        RefuseForHeartbeat(wanted) ?? ReleaseSupport.Reject(nodes.Peers, running.Active, wanted);
+    // An absent node may hold the grant of the present arbiter, and be serving behind a partition.
+    private CommandRejection? RefuseArbiter(OperatorCommand command, Func<ActiveConfiguration> wanted)
+    {
+        var present = running.Active.Safety;
+        if (command.Force || !present.HasArbiter || command.DerivesFrom is { Length: > 1 }
+            || nodes.Peers.FirstOrDefault(peer => !nodes.IsMember(peer)) is not { } absent) return null;
+        var next = wanted().Safety;
+        var isSame = next.HasArbiter && next.ArbiterAccess.WitnessKey == present.ArbiterAccess.WitnessKey
+            && next.ArbiterEndpoints.Intersect(present.ArbiterEndpoints).Any();
+        return isSame ? null : new(RejectionCode.NodeNotOnline, ChangeMessages.ChangeNeedsAllNodes(absent.Name).Text);
+    }
 
     // If the nodes disagreed on the placement of a group, both would run it.
     private CommandRejection? RefuseForHeartbeat(Func<ActiveConfiguration> wanted)

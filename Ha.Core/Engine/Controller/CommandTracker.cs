@@ -1,5 +1,6 @@
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Transport;
 using Ha.Core.Scheduling;
@@ -22,6 +23,11 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// On the coordinator: a command whose document is being fetched from another member; null when there is none.
     /// </summary>
     public AwaitedDocument? Awaited { get; set; }
+
+    /// <summary>On the coordinator: the command whose services are being rolled out; null if there is none.</summary>
+    public string? Tried { get; set; }
+
+    public ChangeWatch Watch => field ??= new(running, switchovers);
 
     /// <summary>Commands that were handed to the coordinator and not answered yet.</summary>
     public List<ForwardedCommand> Forwarded { get; } = [];
@@ -50,11 +56,11 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public void Evaluate(ImmutableArray<GroupPlacement> placements)
     {
         // A command that is rolled back ends when its groups run again.
-        if (switchovers.RollBackAfter(placements) || Trials.Advance()) return;
+        if (switchovers.RollBackAfter(placements) || Trials.Advance() || Watch.FindHarm(Running())) return;
         foreach (var operation in Running())
         {
             if (CommandOf(operation) is { } command && (switchovers.FindFailure(operation.Id, command, placements)
-                ?? Shortfall(command, placements)) is { } shortfall)
+                ?? Watch.FindFailure(operation.Id) ?? Shortfall(command, placements)) is { } shortfall)
                 End(operation.Id, CommandState.Failed, shortfall);
             else
                 End(operation.Id, CommandState.Succeeded, CommandResultMessages.CommandResultDone(operation.Title));
@@ -75,11 +81,14 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// </summary>
     public void TakeOver()
     {
-        foreach (var operation in All.Where(other => (other.State == CommandState.Queued || IsLost(other))
-            && other.Id != Awaited?.Message.OperationId
+        foreach (var operation in All.Where(other =>
+            (other.State == CommandState.Queued || IsLost(other) || Watch.IsUnverified(other))
+            && other.Id != Awaited?.Message.OperationId && other.Id != Tried
             && Forwarded.All(command => command.OperationId != other.Id)).ToList())
         {
-            End(operation.Id, CommandState.Failed, CommandResultMessages.CommandResultCoordinatorChanged());
+            Update(operation.Id, static lost => lost with { Changed = null });
+            End(operation.Id, CommandState.Failed, CommandOf(operation) is Command.Reconfigure
+                ? ChangeMessages.ChangeOutcomeUnknown() : CommandResultMessages.CommandResultCoordinatorChanged());
         }
     }
 
@@ -125,6 +134,13 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         All.Insert(0, operation);
         if (All.Count > ClusterSnapshot.MaxOperations)
             All.RemoveAt(All.FindLastIndex(IsFinal) is var last and >= 0 ? last : All.Count - 1);
+        step.RequestSnapshot();
+    }
+
+    public void Update(string id, Func<CommandSnapshot, CommandSnapshot> change)
+    {
+        if (All.FindIndex(operation => operation.Id == id) is >= 0 and var index) All[index] = change(All[index]);
+        step.RequestReport();
         step.RequestSnapshot();
     }
 

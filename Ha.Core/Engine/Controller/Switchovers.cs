@@ -81,7 +81,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
     private static bool IsSwitchover(Command command) =>
         command is Command.Standby or Command.Takeover or Command.Move;
 
-    private IEnumerable<string> RunsOn(ResourceGroup group) =>
+    public IEnumerable<string> RunsOn(ResourceGroup group) =>
         Nodes.Select(nodes.NameOf).Where(node => cluster.IsComplete(group.Id, node));
 
     private bool RollBack(ImmutableArray<GroupPlacement> plan, Func<ResourceGroup, GroupPlacement, bool> isLost)
@@ -110,7 +110,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
     }
 
     // A group that the configuration allows on no other node has no such cause: it stops as the operator asked.
-    private Message? FindCause(ResourceGroup group)
+    public Message? FindCause(ResourceGroup group)
     {
         var needed = DrainObstacle.Needed(running.Active, group);
         return (from node in Nodes

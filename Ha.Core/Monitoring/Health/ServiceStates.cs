@@ -22,7 +22,7 @@ public sealed class ServiceStates
     private readonly Dictionary<string, (GroupSnapshot Group, Lazy<ServiceCondition> Condition)> groups = [];
     private readonly ILookup<(string Node, string Resource, string? Service), EmptyBackend> backends;
     private readonly ILookup<(string Node, string Resource, string? Service), DownServer> servers;
-    private readonly HashSet<string> rejected;
+    private readonly ILookup<string, ServiceFinding> findings;
 
     /// <summary>The nodes that may have more failures than they can report.</summary>
     private readonly HashSet<string> truncated;
@@ -40,7 +40,8 @@ public sealed class ServiceStates
             static empty => (empty.Node, empty.Resource, ProxyNames.ServiceOf(empty.Backend)));
         servers = cluster.DownServers.ToLookup(
             static down => (down.Node, down.Resource, ProxyNames.ServiceOf(down.Backend)));
-        rejected = [.. cluster.ServiceFindings.SelectMany(static finding => finding.Services)];
+        findings = (from finding in cluster.ServiceFindings from id in finding.Services select (id, finding))
+            .ToLookup(static entry => entry.id, static entry => entry.finding);
         truncated = [.. Full(cluster.EmptyBackends.CountBy(static empty => empty.Node), EmptyBackend.MaxPerNode),
             .. Full(cluster.DownServers.CountBy(static down => down.Node), DownServer.MaxPerNode)];
 
@@ -109,6 +110,8 @@ public sealed class ServiceStates
         if (backends[(node, service.Resource, service.Id)].FirstOrDefault() is { } empty
             && BackendProblems.Of(cluster, empty) is { } backend)
             return new(group, node, backend.Sentence) { Age = TimeSpan.FromSeconds(empty.DetectionSeconds) };
-        return rejected.Contains(service.Id) ? new(group, node, HealthCertificateRejected(service.Id).Text) : null;
+        if (findings[service.Id].FirstOrDefault(static found => found.Kind == ServiceFinding.NoListener) is { } absent)
+            return new(group, node, absent.Sentence);
+        return findings.Contains(service.Id) ? new(group, node, HealthCertificateRejected(service.Id).Text) : null;
     }
 }

@@ -117,24 +117,6 @@ public sealed class ConfigurationMergerTests : IDisposable
         Assert.True(shown.IsUnsaved);
     }
 
-    [Fact]
-    public async Task FailedChange_AfterAMergeThatNeverWentLive_IsUndoneWithoutTheMerge()
-    {
-        cluster.Put(Site("x", 81));
-        var live = cluster.Document.Version;
-        Merge(Site("web"), Site("y", 82));
-        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static why => Assert.Fail(why.Text))
-        {
-            HasFailed = static _ => true,
-        };
-
-        await rollback.RestoreAsync(new(ServiceCluster.Set, cluster.Document.Version, live, []));
-        cluster.Put(Site("z", 83));
-        await rollback.RestoreAsync(new(ServiceCluster.Set, cluster.Document.Version, live, []));
-
-        Assert.Equal(["web 9001", "x 9001", "y 9001"], Services(cluster.Document));
-    }
-
     [Theory]
     [InlineData(null, 1, false)]
     [InlineData(null, 31, true)]

@@ -9,6 +9,7 @@ using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.State;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
@@ -49,6 +50,7 @@ internal sealed class ServiceCluster : IDisposable
             Haproxy = _ => new(new() { Config = MainFile, Binary = "haproxy", Socket = "" }, Layout, []),
             Validate = _ => [.. ValidationErrors], Unavailable = static () => null,
             RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
+            FindRollout = static _ => null, Check = static (_, _) => [], CheckFiles = static _ => [], Submit = Commit,
             CheckNewAddress = static address => address.GetAddressBytes()[0] == 10 ? "outside the subnets" : null,
             CheckServers = (_, service, _) => [.. service.Servers.Select(server => CheckedServer(server.Address))],
             SelinuxDirectory = Folder.File("selinux"), States = static () => [],
@@ -86,6 +88,8 @@ internal sealed class ServiceCluster : IDisposable
     public ConfigurationDocument Document => Editor.Current;
 
     public FileSetContent Content { get; private set; } = new(Set, new(), []);
+
+    public RenderContext Context => generator.ContextOf(new(Document), Host.Haproxy(Set)!, Content);
 
     public List<IPEndPoint> Listeners { get; } = [];
 
@@ -163,6 +167,8 @@ internal sealed class ServiceCluster : IDisposable
     public Generation Generate()
     {
         var generation = generator.Generate(Document, Content);
+        if (generation.Errors.IsEmpty)
+            Content = Content with { Files = Content.Files.RemoveAll(static old => old.Origin == FileOrigin.Services) };
         foreach (var file in generation.Files)
             AddFile(file.Path, Encoding.UTF8.GetString(file.Content), FileOrigin.Services);
         return generation;
@@ -171,9 +177,14 @@ internal sealed class ServiceCluster : IDisposable
     public void Dispose()
     {
         requests.Dispose();
-        Editor.Dispose();
         store.Dispose();
         Folder.Dispose();
+    }
+
+    private ChangeResult Commit(FileChange change)
+    {
+        Content = FileEdits.Apply(Content, change.Edits);
+        return new(new() { Id = "files", Set = Set, State = RolloutState.Succeeded }, null);
     }
 
     private CommandAnswer Submit(OperatorCommand command, ProposedConfiguration proposed)

@@ -246,29 +246,31 @@ public sealed class ServiceRequestTests : IDisposable
     }
 
     [Fact]
-    public async Task NewVirtualIp_IsTiedToHaproxyAndRemovedIfTheRolloutFails()
+    public void NewVirtualIp_IsTiedToHaproxy()
     {
-        cluster.Put(Site("kept"));
-        var live = cluster.Document;
         cluster.Put(Site("shop") with { Listen = ["192.0.2.1:80"] });
-        var failed = cluster.Document;
-        var vip = failed.Resources[^1];
+        var next = cluster.Document;
+        var vip = next.Resources[^1];
         Assert.Equal(("192.0.2.1", "1"), (vip.Parameters["address"], vip.Parameters["lease"]));
-        Assert.Contains(failed.Colocations, tie => tie.Resource == vip.Id && tie.With == "haproxies");
-        Assert.Contains(failed.Orders, order => order.Then == vip.Id && order.Kind == OrderKind.Optional);
-        Assert.Contains(failed.Locations, location => location.Resource == vip.Id && location.Node == "s1");
-        Assert.Equal(vip.Id, Assert.Single(failed.Checks).Effect?.Group);
-        var rollback = new ServiceRollback(cluster.Editor, cluster.Planner, static note => Assert.Fail(note.Text))
-        {
-            HasFailed = static _ => true,
-        };
+        Assert.Contains(next.Colocations, tie => tie.Resource == vip.Id && tie.With == "haproxies");
+        Assert.Contains(next.Orders, order => order.Then == vip.Id && order.Kind == OrderKind.Optional);
+        Assert.Contains(next.Locations, location => location.Resource == vip.Id && location.Node == "s1");
+        Assert.Equal(vip.Id, Assert.Single(next.Checks).Effect?.Group);
+    }
 
-        await rollback.RestoreAsync(new(Set, failed.Version, live.Version, []));
-        Assert.Empty(ConfigurationDiff.Between(live, cluster.Document));
+    [Fact]
+    public void WildcardOfAGeneratedFrontend_IsNoOtherProcess()
+    {
+        cluster.AddFile(cluster.Layout.ThumbprintFile, "thumb");
+        cluster.Listeners.Add(new(System.Net.IPAddress.Any, 80));
+        Assert.Equal(Invalid, cluster.TryPut(Site("shop"))?.Kind);
 
-        cluster.Put(Site("later", 81));
-        await rollback.RestoreAsync(new(Set, failed.Version, live.Version, []));
-        Assert.Equal(2, cluster.Document.Services.Length);
+        Directory.CreateDirectory(cluster.Layout.Directory);
+        File.WriteAllText(cluster.Layout.ServicesFile, "frontend ha.eip\n    bind 0.0.0.0:80 transparent\n");
+        cluster.Put(Site("shop"));
+        cluster.Generate();
+
+        Assert.Contains("acme-challenge", cluster.TextOf(cluster.Layout.ServicesFile), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -197,6 +197,34 @@ public sealed class LocalFilesTests : IDisposable
         Assert.True(IsUp());
     }
 
+    [Theory]
+    [InlineData("deleted", false)]
+    [InlineData("empty", false)]
+    [InlineData("truncated", false)]
+    [InlineData("zeroed", true)]
+    public void GeneratedFile_IsDamagedUnlessItIsEdited_AndAnOwnFileOnlyByZeros(string damage, bool ofOwnFile)
+    {
+        var own = Set(("list", "one\ntwo\n"));
+        var generated = own with { Files = [own.Files[0] with { Origin = FileOrigin.Services }] };
+        File.WriteAllText(bench.File("list"), "one\nsix\n");
+        Assert.Empty(local.FindDamage(generated));
+
+        Damage.Apply(damage, bench.File("list"));
+
+        Assert.Equal((1, ofOwnFile), (local.FindDamage(generated).Length, local.FindDamage(own).Length == 1));
+        Assert.Empty(local.Rewrite(generated, reloads: false));
+        Assert.Equal("one\ntwo\n", File.ReadAllText(bench.File("list")));
+    }
+
+    [Fact]
+    public void WarningThatZeroWarningMakesFatal_IsReportedAtItsLine()
+    {
+        var set = Set(("haproxy.cfg", "global\n zero-warning\n pidfile /run/a\n pidfile /run/b\n" + Defaults
+            + "frontend web\n bind 127.0.0.1:81\n timeout server 1s\n"));
+
+        Assert.Contains(local.Validate(null, set), static error => error.Line > 4);
+    }
+
     [Fact]
     public void InterruptedInstallation_IsUndoneAtTheNextStart()
     {

@@ -10,6 +10,7 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Merges;
@@ -24,7 +25,6 @@ internal sealed class MergeAgent : IDisposable
     private readonly SimulatedEngine engine;
     private readonly RolloutNode rollouts;
     private readonly ConfigurationMerger merger;
-    private readonly ServiceRollback rollback;
     private readonly Queue<Func<Task>> edits = [];
     private Task editing = Task.CompletedTask;
     private MonotonicTime nextStep = MonotonicTime.Never, busyUntil;
@@ -35,7 +35,8 @@ internal sealed class MergeAgent : IDisposable
     {
         (this.cluster, this.host) = (cluster, host);
         host.Generation++;
-        engine = new(cluster, host, Later, () => Later(TimeSpan.Zero, () => StepRollouts()));
+        engine = new(cluster, host, Later, () => Later(TimeSpan.Zero, () => StepRollouts()),
+            effect => rollouts!.Trials.Receive(effect));
         Editor = new(() => engine.Configurations, SubmitAsync, () => engine.Snapshot, cluster.Time);
         var services = new ServiceHost
         {
@@ -45,17 +46,14 @@ internal sealed class MergeAgent : IDisposable
             Unavailable = () => Obstacle is { } cause ? new() { Kind = ChangeRejectionKind.Unavailable, Detail = cause }
                 : null,
             RolloutOf = (_, version) => RolloutOf(version), NodeAddresses = static () => Array.Empty<IPAddress>(),
-            CheckNewAddress = static _ => null, States = static () => [],
+            CheckNewAddress = static _ => null, States = static () => [], NewId = NewId,
+            FindRollout = id => rollouts!.Recent.Find(id), Check = static (_, _) => [], CheckFiles = static _ => [],
+            Submit = static _ => throw new NotSupportedException(),
         };
         var generator = new ServiceGenerator(services, static (_, known) => known);
         var planner = new ServicePlanner(services, generator, cluster.Facts);
-        rollback = new(Editor, planner, message => cluster.Note($"  {host.Name}: {message.Text}"))
-        {
-            HasFailed = _ => Set.HasFailedConfiguration,
-        };
         Services = new(services, generator, planner, Editor);
-        var effects = new RolloutEffects(Send, Schedule, input => cluster.Note(host, input),
-            generator.Generate, failure => Edit(() => rollback.RestoreAsync(failure)),
+        var effects = new RolloutEffects(Send, Schedule, Post, generator.Generate,
             new CertificateMerge(cluster.Certificates.Blobs, static _ => Layout).Resolve);
         rollouts = new(new(host.Name, NewId(), new(host.Machine), host.Machine.Service, effects), Assert.Fail);
         merger = new(Editor, cluster.Facts, () => rollouts.Overview.CanMerge);
@@ -73,7 +71,7 @@ internal sealed class MergeAgent : IDisposable
 
     public FileSetContent Content => Set.Content ?? host.Machine.Service.ImplicitSets()[0];
 
-    public bool IsIdle => editing.IsCompleted && edits.Count == 0;
+    public bool IsIdle => editing.IsCompleted && edits.Count == 0 && Services.Edits.IsIdle;
 
     public bool IsSettled => IsIdle && engine.Snapshot is { HasConfigurationConflict: false, View: { } view } state
         && view.Members.Length == cluster.Hosts.Count && state.ConfigurationVersion == $"{Editor.Current.Version}"
@@ -101,7 +99,7 @@ internal sealed class MergeAgent : IDisposable
         if (IsRunning) action();
     });
 
-    /// <summary>Runs changes in turn. The editor's own queue would continue on another thread.</summary>
+    /// <summary>Runs changes in turn.</summary>
     public void Edit(Func<Task> change)
     {
         edits.Enqueue(change);
@@ -139,25 +137,24 @@ internal sealed class MergeAgent : IDisposable
     }
 
     public RolloutState StateOf(string id) => RecentRollouts.ConfigurationOf(id) is { } version
-        ? RolloutOf(version).State : rollouts.Recent.Find(id)!.State;
+        ? RolloutOf(version).State : (Services.Edits.Find(id) ?? rollouts.Recent.Find(id))!.State;
 
     public string NewId() => $"{host.Name}g{host.Generation}n{++ids}";
 
-    public void Dispose()
-    {
-        Services.Dispose();
-        Editor.Dispose();
-    }
+    public void Dispose() => Services.Dispose();
 
     public override string ToString() => $"{host.Name} at {Editor.Current.Version}, idle {IsIdle}, diverged "
         + $"{engine.Snapshot?.HasConfigurationConflict}, merging {Set.Head?.IsMerging}, "
         + $"{Set.Statuses.GetValueOrDefault(host.Name)?.Problem}, {RolloutOf(Editor.Current.Version).State} "
         + string.Join(", ", RolloutOf(Editor.Current.Version).Errors.Select(static error => error.Message));
 
-    private Rollout RolloutOf(ConfigurationVersion version) => rollouts.Recent.Find(FakeService.Set, version,
-            Editor.History.Records.Where(static record => record.Actor == ServiceRollback.Actor)
-                .Select(static record => record.Version))
-        ?? new() { Id = RecentRollouts.IdOf(FakeService.Set, version), Set = "", State = RolloutState.Rejected };
+    private Rollout RolloutOf(ConfigurationVersion version) => rollouts.Recent.Find(FakeService.Set, version);
+
+    private void Post(ClusterInput input)
+    {
+        cluster.Note(host, input);
+        if (input is ConfigurationTried) Later(cluster.Delay(20), () => engine.Step(input));
+    }
 
     private Task<CommandAnswer> SubmitAsync(
         OperatorCommand command, ProposedConfiguration proposed, CancellationToken cancellation) => Task.FromResult(

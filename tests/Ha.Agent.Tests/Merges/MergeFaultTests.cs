@@ -21,24 +21,50 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
     [Fact]
     public void EveryAcknowledgedChange_IsLive_Replaced_OrInAnOpenConflict()
     {
+        var (original, populated) = (Started(), new ChangeLedger());
+        new Operators(original, populated).Populate(original.Hosts[0]);
+        ForEachSeed([.. Regressions, .. Enumerable.Range(1, 25)], original, (cluster, seed) =>
+        {
+            var ledger = new ChangeLedger();
+            ledger.Changes.AddRange(populated.Changes);
+            Run(cluster, ledger, rounds: seed % 16 == 0 ? 40 : 9);
+        });
+    }
+
+    [Fact]
+    public void WholeConfiguration_IsServedCompletelyOrNotAtAll_AsItsOutcomeSays()
+    {
+        var original = Started();
+        new WholeChange(original, WholeChange.Flaw.None).Run(disturb: null);
+        ForEachSeed([150, .. Enumerable.Range(1, 40)], original, static (cluster, _) =>
+        {
+            cluster.Heal();
+            cluster.Converge();
+            var flaw = (WholeChange.Flaw)Math.Max(0, cluster.Random.Next(-2, 5));
+            new WholeChange(cluster, flaw).Run(cluster.Random.Chance(1, 3) ? null : host => Inject(cluster, host));
+        });
+    }
+
+    private MergeCluster Started()
+    {
+        var cluster = new MergeCluster(size: 1, seed: 1, certificates);
+        cluster.Heal();
+        cluster.Converge();
+        return cluster;
+    }
+
+    private void ForEachSeed(int[] usualSeeds, MergeCluster original, Action<MergeCluster, int> run)
+    {
         static int Setting(string name, int usual) => Environment.GetEnvironmentVariable(name) is { } text
             ? int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture) : usual;
         int[] seeds = Setting("HA_MERGE_SEEDS", 0) is > 0 and var wanted
-            ? [.. Enumerable.Range(Setting("HA_MERGE_FROM", 1), wanted)] : [.. Regressions, .. Enumerable.Range(1, 25)];
+            ? [.. Enumerable.Range(Setting("HA_MERGE_FROM", 1), wanted)] : usualSeeds;
         var count = seeds.Length;
         ConcurrentDictionary<int, string> failures = [];
-
-        var (original, populated) = (new MergeCluster(size: 1, seed: 1, certificates), new ChangeLedger());
-        original.Heal();
-        original.Converge();
-        new Operators(original, populated).Populate(original.Hosts[0]);
-
         Parallel.ForEach(seeds, new() { MaxDegreeOfParallelism = Environment.ProcessorCount }, seed =>
         {
             var cluster = new MergeCluster(size: seed % 5 == 0 ? 3 : 2, seed, certificates, original.Hosts[0]);
-            var ledger = new ChangeLedger();
-            ledger.Changes.AddRange(populated.Changes);
-            if (Record.Exception(() => Run(cluster, ledger, rounds: seed % 16 == 0 ? 40 : 9)) is { } failure)
+            if (Record.Exception(() => run(cluster, seed)) is { } failure)
                 failures[seed] = count == 1 ? $"{failure}\n{cluster}" : failure.Message.ReplaceLineEndings(" ");
         });
 

@@ -10,17 +10,21 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Tests.Merges;
 
-/// <summary>Drives the real engine of one run of an agent. Resources always work; the disk may be full.</summary>
+/// <summary>Drives the real engine of one run of an agent. The disk may be full.</summary>
 /// <param name="later">Schedules an action for as long as the agent runs.</param>
 /// <param name="conditionsChanged">Wakes the rollouts.</param>
-internal sealed class SimulatedEngine(
-    MergeCluster cluster, MergeHost host, Action<TimeSpan, Action> later, Action conditionsChanged)
+/// <param name="tryConfiguration">Passes the beginning and the end of a trial to the rollouts.</param>
+internal sealed class SimulatedEngine(MergeCluster cluster, MergeHost host, Action<TimeSpan, Action> later,
+    Action conditionsChanged, Action<ClusterEffect> tryConfiguration)
 {
+    /// <summary>A virtual IP that fails to start.</summary>
+    public const string UnusableAddress = "192.0.2.66";
+
     // Encryption would only take time.
     private static readonly AuthenticationKeys Keys = new(1, [new(1, AuthenticationMethod.Crc, Array.Empty<byte>())]);
 
     private readonly EffectList effects = new();
-    private readonly HashSet<string> running = [];
+    private readonly HashSet<(string Id, string? Address)> running = [];
     private readonly int index = cluster.Hosts.IndexOf(host);
     private ClusterEngine engine = null!;
     private MonotonicTime wakeAt = MonotonicTime.Never;
@@ -31,6 +35,9 @@ internal sealed class SimulatedEngine(
 
     public NodeConfigurations Configurations { get; private set; } = new(host.Written, host.Written);
 
+    /// <summary>The virtual IPs that this node has.</summary>
+    public IEnumerable<string> Addresses => running.Select(static resource => resource.Address).OfType<string>();
+
     public void Start()
     {
         var facts = cluster.Facts;
@@ -40,7 +47,7 @@ internal sealed class SimulatedEngine(
             Nodes = facts.Nodes, Media = ["bcast eth0"], Keys = Keys, History = host.Written, Seed = (ulong)index + 7,
             Configuration = DocumentCompiler.Compile(host.Written.Current!.Document, facts.Nodes),
             Keepalive = facts.Keepalive, Deadtime = facts.Deadtime, Warntime = facts.Keepalive * 2,
-            Initdead = facts.Deadtime,
+            Initdead = facts.Deadtime, TriesConfigurations = true,
         });
         Step(TimeAdvanced.Instance);
     }
@@ -96,6 +103,10 @@ internal sealed class SimulatedEngine(
                 Configurations = Configurations with { History = store.History, Sides = store.Sides };
                 later(cluster.Delay(200), Write);
                 break;
+            case TryConfiguration or EndTrial:
+                tryConfiguration(effect);
+                conditionsChanged();
+                break;
             case RespondToCommand response:
                 answer = response.Answer;
                 break;
@@ -116,13 +127,17 @@ internal sealed class SimulatedEngine(
 
     private OperationCompleted Perform(RunOperation run)
     {
-        if (run.Kind == OperationKind.Start) running.Add(run.Resource.Id);
-        if (run.Kind == OperationKind.Stop) running.Remove(run.Resource.Id);
-        var isStopped = run.Kind is OperationKind.Probe or OperationKind.Monitor && !running.Contains(run.Resource.Id);
+        var address = run.Resource.Vip?.Address;
+        var key = (run.Resource.Id, address);
+        var fails = run.Kind == OperationKind.Start && address == UnusableAddress;
+        if (run.Kind == OperationKind.Start && !fails) running.Add(key);
+        if (run.Kind == OperationKind.Stop) running.Remove(key);
+        var isStopped = run.Kind is OperationKind.Probe or OperationKind.Monitor && !running.Contains(key);
         return new()
         {
-            Number = run.Number, Outcome = isStopped ? OperationOutcome.NotRunning : OperationOutcome.Succeeded,
-            Output = "", Duration = TimeSpan.Zero,
+            Number = run.Number, Output = "", Duration = TimeSpan.Zero,
+            Outcome = fails ? OperationOutcome.Failed
+                : isStopped ? OperationOutcome.NotRunning : OperationOutcome.Succeeded,
         };
     }
 }

@@ -21,10 +21,10 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
 
     public bool Serves { get; set; }
 
-    /// <summary>Content that fails validation.</summary>
+    /// <summary>A line that fails validation.</summary>
     public string Invalid { get; set; } = "invalid";
 
-    /// <summary>Content that is valid, but fails the reload.</summary>
+    /// <summary>A line that is valid, but fails the reload.</summary>
     public string Unloadable { get; set; } = "unloadable";
 
     /// <summary>The files that a file's text refers to. Validation fails without them.</summary>
@@ -49,7 +49,8 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
             .Except(proposed.Files.Select(static file => file.Path)).Except(Files.Keys)
             .Select(path => new FileError { Node = node, Path = path, Message = "missing" })];
 
-    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target)
+    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target,
+        ImmutableArray<WatchedService>? watched = null)
     {
         Changing();
         var before = previous?.Files ?? [];
@@ -77,6 +78,15 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
     public ImmutableArray<string> FindDrift(FileSetContent installed) =>
         [.. installed.Files.Where(file => !Files.TryGetValue(file.Path, out var text)
             || BlobStore.HashOf(Encoding.UTF8.GetBytes(text)) != file.Hash).Select(static file => file.Path)];
+
+    public ImmutableArray<ManagedFile> FindDamage(FileSetContent installed) =>
+        [.. installed.Files.Where(file => file.Size > 0 && Files.GetValueOrDefault(file.Path) == "\0")];
+
+    public ImmutableArray<FileError> Rewrite(FileSetContent files, bool reloads)
+    {
+        Write(files.Files.ToDictionary(static file => file.Path, file => (string?)TextOf(file)));
+        return [];
+    }
 
     public ChangeRejection? CheckDefinition(FileSetDefinition definition) => null;
 
@@ -106,6 +116,6 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
     }
 
     private ImmutableArray<FileError> Find(FileSetContent content, string text) =>
-        [.. content.Files.Where(file => TextOf(file) == text)
+        [.. content.Files.Where(file => TextOf(file).Split('\n', StringSplitOptions.TrimEntries).Contains(text))
             .Select(file => new FileError { Node = node, Path = file.Path, Line = 1, Message = text })];
 }

@@ -231,7 +231,7 @@ public sealed class FileRequestTests : IDisposable
         _nodes[node] = new FileSets(new(node, Path.Join(_root, node), CanEncrypt: true), blobs,
             new FakeService(node, blobs.Read, content => blobs.Add(content)), static () => null, Post,
             _warnings.Enqueue);
-        _nodes[node].Start(new(static (_, _) => new([], []), static _ => [], static _ => { }, static () => []));
+        _nodes[node].Start(new(static (_, _) => new([], []), static _ => []));
 
         bool Post(ClusterInput input)
         {

@@ -195,8 +195,6 @@ public sealed class RolloutProtocolTests
 
         Assert.Equal(RolloutState.Succeeded, _cluster[2].Agent!.Recent.Find(FakeService.Set, good)?.State);
         Assert.Equal(RolloutState.Rejected, _cluster[2].Agent!.Recent.Find(FakeService.Set, bad)?.State);
-        var failure = Assert.Single(_cluster.Failures);
-        Assert.Equal((bad, good), (failure.Failed, failure.Live));
         Assert.Equal(RolloutState.Succeeded, _cluster.Put(2, "one").State);
         _cluster.AssertEverywhere("good", Generated);
     }
@@ -215,8 +213,24 @@ public sealed class RolloutProtocolTests
         _cluster.Heal();
         _cluster.Run(5);
 
-        Assert.Empty(_cluster.Failures);
         _cluster.AssertEverywhere("good", Generated);
+    }
+
+    [Fact]
+    public void DamagedFile_IsRestoredBeforeTheNodeJoins_OrFromAPeerIfTheStoreLacksIt()
+    {
+        _cluster.Put(1, "one");
+        _cluster.Crash(_cluster[2]);
+        _cluster[2].Service.Files[Main] = "\0";
+
+        _cluster.Start(_cluster[2]);
+        Assert.Equal(("one", "\0"), (_cluster[2].Service.Files[Main], _cluster[2].Preserved[Main]));
+
+        _cluster.Run(5);
+        _cluster[2].Service.Files[Main] = "\0";
+        _cluster[2].Blobs.Remove(BlobStore.HashOf("one"u8));
+        _cluster.Run(10);
+        _cluster.AssertEverywhere("one");
     }
 
     [Fact]

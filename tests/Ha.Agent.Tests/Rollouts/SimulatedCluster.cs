@@ -46,8 +46,6 @@ internal sealed class SimulatedCluster
     /// <summary>The generated text for a configuration's epoch; null generates no file.</summary>
     public Func<long, FileSetContent, string?> Generate { get; set; } = static (_, _) => null;
 
-    public List<ConfigurationFailure> Failures { get; } = [];
-
     public List<ShellReported> Reports { get; } = [];
 
     /// <summary>Sees, and may alter, each packet that is sent.</summary>
@@ -65,7 +63,7 @@ internal sealed class SimulatedCluster
         var effects = new RolloutEffects((peer, packet) => Send(machine, peer, packet), Schedule, Post,
             (document, content) => new(Generate(document.Version.Epoch, content) is { } text
                 ? [new GeneratedFile(FakeService.Generated, Encoding.UTF8.GetBytes(text), IsSecret: false)] : [], []),
-            Failures.Add, static _ => []);
+            static _ => []);
         var context = new RolloutContext(machine.Name, $"w{++_ids}", new(machine), machine.Service, effects);
         machine.Agent = agent = new RolloutNode(context, Assert.Fail);
         agent.Load();

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Contracts;
+using Ha.Core.Primitives;
+using Ha.Tests;
+using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
+
+namespace Ha.Agent.Tests.LoadBalancer;
+
+/// <summary>
+/// Generated sets of services get the same HAProxy configuration from their release and from the upgraded state.
+/// </summary>
+[Trait(Category.Name, Category.Extended)]
+public sealed class UpgradedRenderingTests
+{
+    private const int Sets = 500;
+
+    private static readonly string[] Certificates = ["a.x.test", "b.x.test", "wild"];
+
+    [Theory]
+    [InlineData("0ed38202")]
+    [InlineData("ec1721ea")]
+    public void StoredServices_RenderAsInTheirRelease(string commit)
+    {
+        var release = new ReleasedRenderer(commit);
+        using var cluster = new ServiceCluster();
+        foreach (var name in Certificates) cluster.AddCertificate(name, [name == "wild" ? "*.x.test" : name]);
+        for (var seed = 1; seed <= Sets; seed++)
+        {
+            var random = new SplitMix64((ulong)seed);
+            cluster.Adopt(cluster.Document with { Services = [] });
+            cluster.Generate();
+            var document = cluster.Document;
+            for (var number = 0; document.Services.Length < 1 + (seed % 6); number++)
+            {
+                var request = new ServiceRequest { Action = ServiceAction.Add, Service = Any(random, $"s{number}") };
+                if (cluster.Planner.Plan(request, document).Proposed?.Reading.Document is { } next
+                    && (commit != "0ed38202" || ServiceTopology.FindLaterSetting(next.Services) is null))
+                    document = next;
+            }
+
+            cluster.Adopt(document);
+            var (text, files) = release.Render(cluster.Document.Services, cluster.Context);
+            cluster.AddFile(cluster.Layout.ServicesFile, text, FileOrigin.Services);
+
+            // The second time stands for a renewal: the release's own file is gone.
+            for (var round = 0; round < 2; round++)
+            {
+                Assert.Empty(cluster.Generate().Errors);
+                var upgraded = cluster.TextOf(cluster.Layout.ServicesFile);
+                Assert.Equal(text, commit == "0ed38202" ? WithoutKnownChanges(upgraded, cluster) : upgraded);
+                Assert.All(files, file => Assert.Equal(file.Value, cluster.TextOf(file.Key)));
+            }
+        }
+    }
+
+    // The security fix for the dashboard's cookies, the cluster's own probes, and two other spellings.
+    private static string WithoutKnownChanges(string text, ServiceCluster cluster)
+    {
+        const string Added = @"\nbackend \S+:probes\n(    .*\n)+|    use_backend \S+:probes .*\n"
+            + @"|    http-request (set|del)-header Cookie .*\n| if TRUE";
+        return Pattern("crt-list '(?<list>[^']+)'").Replace(Pattern(Added).Replace(text, ""), match => string.Join(' ',
+            cluster.TextOf(match.Groups["list"].Value).TrimEnd().Split('\n').Select(static path => $"crt '{path}'")));
+
+        static Regex Pattern(string pattern) => new(pattern, RegexOptions.None, TimeSpan.FromSeconds(10));
+    }
+
+    // Every field of release 0.2.0 that the renderer interprets. The planner rejects the invalid combinations.
+    private static ServiceDefinition Any(SplitMix64 random, string id)
+    {
+        T Pick<T>(params T[] values) => values[random.Next(0, values.Length)];
+        T? Maybe<T>(T value) where T : struct => random.Chance(1, 3) ? value : null;
+        T? Either<T>() where T : struct, Enum => random.Chance(2, 3) ? Pick(Enum.GetValues<T>()) : null;
+        ImmutableArray<T> Some<T>(params T[] values) => [.. values.Where(_ => random.Chance(1, 3))];
+
+        var mode = Either<ServiceMode>();
+        var isHttp = mode is null or ServiceMode.Http;
+        var certificates = mode == ServiceMode.Passthrough ? [] : Some(Certificates);
+        return Site(id, Pick(443, 443, 8080, random.Next(1000, 2000))) with
+        {
+            Mode = mode, Certificates = certificates, Balance = Either<BalanceMethod>(),
+            Hosts = mode == ServiceMode.Tcp && certificates.IsEmpty ? [] : Some("a.x.test", "c.x.test", "*.x.test"),
+            Paths = isHttp ? Some("/api", "/files/") : [], Persistence = Either<SessionPersistence>(),
+            RedirectToHttps = isHttp && !certificates.IsEmpty ? Maybe(true) : null,
+            AcceptProxy = Maybe(true), SendProxy = Maybe(ProxyProtocol.V2), Maintenance = Maybe(random.Chance(1, 3)),
+            Allow = Some("10.0.0.0/8"), Deny = Some("fd00::/64"), BackendLines = Some("retries 5"),
+            RateLimit = random.Chance(1, 3) ? new() { Limit = 5 } : null,
+            RequestHeaders = isHttp ? Some(new ServiceHeader { Name = "Host", Value = "inner.test" }) : [],
+            Check = Pick<ServerCheck?>(null, new() { Type = Pick(Enum.GetValues<ServerCheckType>()) },
+                new() { Type = Pick(ServerCheckType.Mysql, ServerCheckType.Postgresql), User = "check" },
+                new()
+                {
+                    Type = ServerCheckType.Http, Host = Pick(null, null, "check.test", "check.test:81"),
+                    Port = Maybe(8008), Tls = Maybe(true), Interval = Pick(null, "1s"), Status = Pick(null, "200"),
+                }),
+            Servers = [.. Some("192.0.2.12:80", "app.x.test:80").Add("192.0.2.11:80").Select(Server)],
+        };
+
+        ServiceServer Server(string address)
+        {
+            var tls = mode == ServiceMode.Passthrough ? null : Either<ServerTls>();
+            return new()
+            {
+                Address = address, Backup = Maybe(true), Weight = Maybe(7), Tls = tls,
+                TlsName = tls == ServerTls.Verified ? "server.test" : null,
+            };
+        }
+    }
+}

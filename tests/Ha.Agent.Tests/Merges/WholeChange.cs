@@ -1,0 +1,109 @@
+using Ha.Agent.Administration.Validation;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Tests.Merges;
+
+/// <summary>
+/// Submits a configuration that moves the virtual IP together with its service, and that may fail at any step. Then all
+/// nodes must serve the old or the new definition, as the operation has reported.
+/// </summary>
+internal sealed class WholeChange(MergeCluster cluster, WholeChange.Flaw flaw)
+{
+    private const string Line = "flawed";
+
+    private CommandSnapshot? outcome;
+
+    public enum Flaw
+    {
+        None,
+        Generation,
+        Validation,
+        Reload,
+        Address,
+    }
+
+    public void Run(Action<MergeHost>? disturb)
+    {
+        var agent = AnyHost().Agent!;
+        var (old, next) = (agent.Editor.Current, Next(agent.Editor.Current));
+        // A node that is cut off would not be asked, so in a disturbed cluster all nodes fail.
+        foreach (var host in disturb is null ? [AnyHost()] : cluster.Hosts)
+        {
+            if (flaw == Flaw.Validation) host.Machine.Service.Invalid = Line;
+            if (flaw == Flaw.Reload) host.Machine.Service.Unloadable = Line;
+        }
+
+        var answer = agent.Command(new()
+        {
+            Id = agent.NewId(), Kind = CommandKind.Configure, Actor = "anna",
+            Document = ConfigurationText.Write(next), ExpectedVersion = $"{old.Version}",
+        });
+        Assert.Null(answer.Rejection);
+        cluster.Note($"submitted {answer.OperationId} with the flaw {flaw}");
+        Follow(agent, answer.OperationId!, old.Version);
+        cluster.Run(cluster.Random.Next(0, 400));
+        disturb?.Invoke(AnyHost());
+        cluster.Run(disturb is null ? 0 : cluster.Random.Next(0, 6000));
+        cluster.Heal();
+        cluster.Converge();
+        cluster.Run(100);
+
+        var isNew = Verify(old, next);
+        if (flaw is not (Flaw.None or Flaw.Address)) Assert.Equal(old.Version, Active.Version);
+        if (disturb is null) Assert.Equal(flaw == Flaw.None, outcome?.Changed);
+        if (outcome?.Changed is { } changed) Assert.True(changed == isNew, $"untrue: {outcome.Detail}");
+        if (outcome?.State == CommandState.Succeeded) Assert.True(isNew && flaw == Flaw.None, "untrue success");
+    }
+
+    private ConfigurationDocument Active => cluster.Hosts[0].Agent!.Editor.Current;
+
+    private MergeHost AnyHost() => cluster.Hosts[cluster.Random.Next(0, cluster.Hosts.Count)];
+
+    private ConfigurationDocument Next(ConfigurationDocument old)
+    {
+        var address = flaw == Flaw.Address ? SimulatedEngine.UnusableAddress : $"192.0.2.{100 + old.Version.Epoch}";
+        var vip = old.Resources[1];
+        return old with
+        {
+            Resources = old.Resources.SetItem(1, vip with { Parameters = vip.Parameters.SetItem("address", address) }),
+            Services =
+            [
+                new()
+                {
+                    Id = "shop", Listen = [$"{address}:8000"], Servers = [new() { Address = "192.0.2.11:80" }],
+                    Certificates = flaw == Flaw.Generation ? ["absent"] : [],
+                    BackendLines = flaw is Flaw.Validation or Flaw.Reload ? [Line] : [],
+                },
+            ],
+        };
+    }
+
+    // As `config set --wait` does, which also waits for the version to be on this node's disk.
+    private void Follow(MergeAgent agent, string id, ConfigurationVersion before)
+    {
+        var (seen, stored) = (agent.Engine.Snapshot!.Operations.FirstOrDefault(other => other.Id == id),
+            agent.Engine.Configurations.Written.Current!.Version);
+        if (seen?.State == CommandState.Failed || (seen?.State == CommandState.Succeeded && stored > before))
+            cluster.Note($"{(outcome = seen).State}, changed {seen.Changed}: {seen.Detail}");
+        else agent.Later(TimeSpan.FromMilliseconds(50), () => Follow(agent, id, before));
+    }
+
+    private bool Verify(ConfigurationDocument old, ConfigurationDocument next)
+    {
+        var isNew = ConfigurationDiff.Between(Active, next).IsEmpty;
+        Assert.True(isNew || ConfigurationDiff.Between(Active, old).IsEmpty, "neither the old nor the new definition");
+        var address = Active.Resources[1].Parameters["address"];
+        Assert.All(cluster.Hosts, host => Assert.Contains(
+            $"bind {address}:8000 ", host.Machine.Service.Files[MergeAgent.Layout.ServicesFile]));
+        for (var second = 0; second < 5 && !Held().SequenceEqual([address]); second++) cluster.Run(1000);
+        Assert.True(Held().SequenceEqual(address == SimulatedEngine.UnusableAddress ? [] : [address]),
+            $"{address} is not held once: {string.Join("; ", cluster.Hosts[0].Agent!.Engine.Snapshot!.Groups
+                .Select(static group => $"{group.Id} {group.State} {group.Reason}"))}");
+        return isNew;
+
+        List<string> Held() => [.. cluster.Hosts.SelectMany(static host => host.Agent!.Engine.Addresses)];
+    }
+}
