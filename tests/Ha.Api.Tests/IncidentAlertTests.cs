@@ -17,6 +17,19 @@ namespace Ha.Api.Tests;
 public sealed class IncidentAlertTests
 {
     [Fact]
+    public async Task ApiWithoutItsAgent_AlertsByItself()
+    {
+        await using var pair = await StartAsync("--Webhooks:AgentAbsenceSeconds=1");
+        await pair.AddAsync(WebhookFormat.Signed, WebhookContent.Incidents);
+
+        await pair.S1.Agent.DisposeAsync();
+        await pair.ReceivesAsync(1);
+
+        var body = pair.Bodies[0];
+        Assert.Equal(("ha.incident.opened", "s1"), ((string)body["type"]!, (string)body["data"]!["nodes"]![0]!));
+    }
+
+    [Fact]
     public async Task SignedReceiver_GetsEachStageOnce_AcrossAStoppedApiAndLostDatabases()
     {
         await using var pair = await StartAsync();

@@ -27,7 +27,7 @@ internal static class WebhookParts
         parts.AddSingleton<Func<IncidentChannel>>(
             static provider => () => ActivatorUtilities.CreateInstance<IncidentChannel>(provider));
         parts.AddRunning<DeliveryLedger>().AddRunning<SyncWait>().AddRunning<IncidentSender>()
-            .AddRunning<SenderReporter>();
+            .AddRunning<SenderReporter>().AddRunning<AgentAbsenceAlerts>();
         parts.AddRunning<WebhookSender>();
         parts.AddRunning<SharedWebhooks>();
         parts.AddRunning<PeerOutboxes>();

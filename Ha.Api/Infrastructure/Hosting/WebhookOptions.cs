@@ -24,6 +24,9 @@ internal sealed class WebhookOptions
     /// <summary>The timeout of one attempt.</summary>
     public int AttemptSeconds { get; set; } = 20;
 
+    /// <summary>How long the local agent may be absent before this API alerts by itself.</summary>
+    public int AgentAbsenceSeconds { get; set; } = 30;
+
     /// <summary>
     /// How long other nodes retain events to send if they become the coordinator. Must exceed the time to detect the
     /// coordinator's failure.
@@ -80,6 +83,7 @@ internal sealed class WebhookOptions
         if (LongestRetrySeconds is < 1 or > 86_400) yield return "Webhooks:LongestRetrySeconds must be 1 to 86,400.";
         if (GiveUpAfterSeconds is < 1 or > 864_000) yield return "Webhooks:GiveUpAfterSeconds must be 1 to 864,000.";
         if (AttemptSeconds is < 1 or > 120) yield return "Webhooks:AttemptSeconds must be 1 to 120.";
+        if (AgentAbsenceSeconds is < 1 or > 86_400) yield return "Webhooks:AgentAbsenceSeconds must be 1 to 86,400.";
         if (SyncWaitMs is < 0 or > 60_000) yield return "Webhooks:SyncWaitMs must be 0 to 60,000.";
         if (OverlapSeconds is < 0 or > 3600) yield return "Webhooks:OverlapSeconds must be 0 to 3,600.";
     }
