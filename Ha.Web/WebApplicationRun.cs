@@ -110,7 +110,8 @@ internal static class WebApplicationRun
 
     private static void ConfigureServices(WebApplicationBuilder builder, WebOptions options, CertificatePins pins)
     {
-        ImmutableArray<ApiEndpoint> apis = [.. options.Apis.Select(address => new ApiEndpoint(address, pins))];
+        var addresses = LocalApi.IsExpected ? LocalApi.AddTo(options.Apis) : options.Apis;
+        ImmutableArray<ApiEndpoint> apis = [.. addresses.Select(address => new ApiEndpoint(address, pins))];
         if (string.IsNullOrEmpty(builder.Configuration["urls"])) builder.WebHost.UseUrls(DefaultUrl);
 
         // Lets an unpublished build find its static assets.

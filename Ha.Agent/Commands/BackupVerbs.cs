@@ -28,10 +28,11 @@ internal static class BackupVerbs
                 paths, line.GetRequiredValue(output), line.GetValue(encrypt), line.GetValue(passphraseFile))),
             encrypt, passphraseFile, output);
 
+        var moved = Many("--new-address", "OLD=NEW", "Replace a node's address; repeatable, and alike on all hosts");
         yield return Verb("restore", "Restore this host from a backup and start it; run it on each node",
             (paths, line) => BackupCommand.Run(() => RestoreCommand.Run(paths, line.GetRequiredValue(input),
-                line.GetValue(passphraseFile), line.GetValue(force), line.GetValue(check))),
-            passphraseFile, force, check, input);
+                line.GetValue(passphraseFile), line.GetValue(force), line.GetValue(check), line.GetValue(moved)!)),
+            passphraseFile, force, check, moved, input);
 
         yield return Verb("support-bundle", "Collect logs, configuration and state from all nodes, without secrets",
             (paths, line) => BackupCommand.Run(

@@ -18,6 +18,9 @@ internal static class SetupVerbs
         var code = Valued("--code", "CODE", "Use this join code with --join. Default: prompt");
         var invite = Flag("--invite", "Invite another node to this cluster");
         var port = Integer("--port", "N", "Use this TCP port for the join", Invitation.Port);
+        var apiPort = Integer("--api-port", "N", "Use this TCP port for the API", new DashboardPorts().Api, min: 1);
+        var webPort =
+            Integer("--dashboard-port", "N", "Use this TCP port for the dashboard", new DashboardPorts().Web, min: 1);
         var allNodes = Flag("--all-nodes", "Run the services on all nodes, and move only the virtual IP");
         var oneNode = Flag("--one-node", "Run the services on one node at a time, with the virtual IP");
         var checkPort = Valued<int?>("--check-port", "N",
@@ -47,9 +50,11 @@ internal static class SetupVerbs
                 FromKeepalived = line.GetValue(fromKeepalived), ToKeepalived = line.GetValue(toKeepalived),
                 BgpNeighbors = [.. line.GetValue(neighbor)!], BgpAs = line.GetValue(localAs),
                 BgpNeighborAs = line.GetValue(neighborAs), CloudFile = line.GetValue(cloud),
+                Ports = new(line.GetValue(apiPort), line.GetValue(webPort)),
             }),
             address, service, allNodes, oneNode, checkPort, peer, fast, neighbor, localAs, neighborAs, cloud, print,
-            join, code, keepFiles, invite, port, convert, fromKeepalived, toKeepalived, force, dryRun);
+            apiPort, webPort, join, code, keepFiles, invite, port, convert, fromKeepalived, toKeepalived, force,
+            dryRun);
         checkPort.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !ushort.TryParse(token.Value, CultureInfo.InvariantCulture, out _))

@@ -1,4 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 
 namespace Ha.Agent.Administration.Backups;
@@ -26,6 +27,11 @@ internal sealed class RestorePlan(
     private static readonly string[] OwnCertificates =
         [BackupLayout.Api + "/api/tls.pfx", BackupLayout.State + "/api/tls.pfx"];
 
+    private IReadOnlyDictionary<string, string> sources = manifest.SourceAddresses;
+
+    /// <summary>The heartbeat addresses of all nodes; empty if they use no unicast.</summary>
+    public List<string> Addresses => [.. sources.Values.Union(sources.Keys)];
+
     /// <summary>Rejects an archive that is not a complete backup.</summary>
     public static void Check(Staging staging, Manifest manifest)
     {
@@ -42,10 +48,38 @@ internal sealed class RestorePlan(
     public bool HasFilesOf(string node) =>
         node == manifest.Node || staging.Entries.ContainsKey($"{BackupLayout.Nodes}/{node}/{BackupLayout.HaCf}");
 
+    /// <summary>Gives nodes other addresses. Call it before <see cref="Adapt"/>.</summary>
+    public void Readdress(IReadOnlyDictionary<string, string> changes)
+    {
+        if (changes.Keys.Except(Addresses).FirstOrDefault() is { } unknown)
+        {
+            throw new BackupException($"nothing was changed: no node in the backup has the address {unknown}; they "
+                + $"have {string.Join(", ", Addresses)}");
+        }
+
+        if (changes.Count == 0) return;
+        sources = sources.ToDictionary(entry => Changed(entry.Key), entry => Changed(entry.Value));
+        foreach (var name in staging.Entries.Keys.ToList())
+        {
+            if (name.EndsWith(BackupLayout.HaCf, StringComparison.Ordinal))
+                Edit(name, text => HaCfText.Readdress(text, changes));
+        }
+
+        Edit(BackupLayout.WebSettings, text => string.Join('\n', text.Split('\n').Select(line =>
+            !line.StartsWith(ApiSetting, StringComparison.Ordinal) ? line
+                : ApiSetting + string.Join(',', line[ApiSetting.Length..].Split(',').Select(ChangedApi)))));
+
+        string Changed(string address) => changes.GetValueOrDefault(address, address);
+
+        string ChangedApi(string api) => Uri.TryCreate(api, UriKind.Absolute, out var url)
+            ? $"{url.Scheme}://{HostNetwork.InUrl(Changed(url.DnsSafeHost))}:{url.Port}" : api;
+    }
+
     public void Adapt(string node, string hostName)
     {
+        var hadName = staging.Entries.ContainsKey(NodeInfo);
         staging.Remove(NodeInfo);
-        if (node != hostName)
+        if (hadName || node != hostName)
         {
             var mode = Staging.OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
             staging.Add(NodeInfo, StagedEntry.Private with { Mode = mode },
@@ -65,7 +99,7 @@ internal sealed class RestorePlan(
         if (!HasFilesOf(node))
         {
             Edit(BackupLayout.HaCf,
-                text => ClusterTexts.ForThisNode(text, manifest.SourceAddresses, isOwn, interfaceTo));
+                text => ClusterTexts.ForThisNode(text, sources, isOwn, interfaceTo));
         }
 
         Edit(BackupLayout.WebSettings, text => string.Join('\n', text.Split('\n').Select(OwnApiFirst)));

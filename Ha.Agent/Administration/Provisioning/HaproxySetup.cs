@@ -47,6 +47,12 @@ internal sealed record HaproxySetup(string Config, ImmutableArray<string> Enviro
             + $"`bind *:{found.Port}`, or add `transparent` to the line"
         : null;
 
+    public IEnumerable<IPEndPoint> Binds() => BindProbe
+        .Binds(HaproxyFiles.Lines(HaproxyFiles.Parsed(Config)), Environment).Select(static bind => bind.Place);
+
+    /// <summary>Whether it still has the sample site of Red Hat's package, whose servers do not exist.</summary>
+    public bool HasSample => Lines().Any(static words => words is ["server", "static", "127.0.0.1:4331", ..]);
+
     private static bool MayBindNonLocal(IPAddress address)
     {
         var family = address.AddressFamily == AddressFamily.InterNetworkV6 ? "ipv6" : "ipv4";

@@ -17,7 +17,9 @@ internal static class RestoreCommand
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Validates the backup, then writes its files and starts the services.</summary>
-    public static void Run(AgentPaths paths, string file, string? passphraseFile, bool force, bool checkOnly)
+    /// <param name="addresses">The changed addresses of nodes, each as <c>OLD=NEW</c>.</param>
+    public static void Run(
+        AgentPaths paths, string file, string? passphraseFile, bool force, bool checkOnly, params string[] addresses)
     {
         if (!force && !checkOnly && ExistingFile(paths) is { } existing)
         {
@@ -39,7 +41,18 @@ internal static class RestoreCommand
 
         var node = paths.Node ?? (manifest.HostName == Manifest.ThisHostName ? manifest.Node : Manifest.ThisHostName);
         var plan = new RestorePlan(staging, manifest, IsOwn, InterfaceTo);
+        plan.Readdress(ReadChanges(addresses));
+        if (plan.Addresses is [var first, ..] known && !known.Exists(IsOwn))
+        {
+            throw new BackupException($"nothing was changed: this host has none of the nodes' addresses "
+                + $"({string.Join(", ", known)}), so the nodes would not meet. On every host, name each changed "
+                + $"address, as in --new-address {first}=NEW");
+        }
+
         plan.Adapt(node, Manifest.ThisHostName);
+        var ports = new DashboardFiles(staging.PathOf(BackupLayout.Settings)).ReadPorts();
+        if (!force && HostInspection.FindTakenPort(ports, []) is { } taken)
+            throw new BackupException($"nothing was changed: {taken}; free it, or pass --force");
         var active = Validate(staging, paths, node);
         var previous = string.Create(CultureInfo.InvariantCulture,
             $"{Path.GetFullPath(paths.StateDirectory).TrimEnd('/')}.before-restore-{DateTime.UtcNow:yyyyMMddTHHmmss}");
@@ -57,6 +70,19 @@ internal static class RestoreCommand
         Console.Out.WriteLine("Unless another node still runs, users and tokens that were revoked after the backup can "
             + "be valid again.");
         Start(paths with { Node = node }, active);
+    }
+
+    private static Dictionary<string, string> ReadChanges(string[] addresses)
+    {
+        var changes = new Dictionary<string, string>();
+        foreach (var text in addresses)
+        {
+            if (text.Split('=') is not [var old, var next] || !IPAddress.TryParse(next, out var address)
+                || changes.ContainsValue($"{address}") || !changes.TryAdd(old, $"{address}"))
+                throw Symbols.UsageError($"--new-address {text}: use OLD=NEW, with each IP address once");
+        }
+
+        return changes;
     }
 
     private static string? ExistingFile(AgentPaths paths) =>
@@ -138,15 +164,9 @@ internal static class RestoreCommand
 
         Console.Out.WriteLine("Started. Restore each other blank node from the same file now.");
         NodeStart.ShowMeeting(paths);
-        // The agent has responded already.
-        if (HostServices.Own.Skip(1).FirstOrDefault(static unit => HostServices.Exists(unit) && !IsRunning(unit))
-            is { } failed)
+        if (NodeStart.FindFailed() is { } failed)
             throw new BackupException($"the files are restored, but {failed} does not run: journalctl -u {failed}");
     }
-
-    // A unit that fails and is restarted again and again is "activating".
-    private static bool IsRunning(string unit) =>
-        HostServices.Run("/usr/bin/systemctl", ["is-active", "--quiet", unit]).Code == 0;
 
     private static bool IsOwn(string host) => RestorePlan.Resolve(host) is { } address && HostNetwork.IsOwn(address);
 

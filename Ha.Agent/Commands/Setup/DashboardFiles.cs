@@ -5,6 +5,7 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -17,12 +18,9 @@ namespace Ha.Agent.Commands.Setup;
 internal sealed partial class DashboardFiles(
     string folder = DashboardFiles.DefaultFolder, string webFolder = "/var/lib/ha-web")
 {
-    public const int ApiPort = 8443;
-
-    public const int WebPort = 8080;
-
     private const string DefaultFolder = "/etc/ha-appliance";
     private const string ApiSetting = "HA_WEB_API=";
+    private const string ApiUrls = "ASPNETCORE_URLS=https://*:", WebUrls = "HA_WEB_URLS=https://*:";
     private const int MaxApis = 16; // ha-web rejects a longer list
     private const int SecretBytes = 32;
     private const int SessionKeyBytes = 64;
@@ -38,22 +36,32 @@ internal sealed partial class DashboardFiles(
 
     /// <param name="names">Names and addresses of its nodes and services, for the certificate.</param>
     /// <param name="nodes">An address of each node.</param>
-    public static DashboardKeys New(IEnumerable<string> names, IEnumerable<string> nodes) => new(
+    public static DashboardKeys New(IEnumerable<string> names, IEnumerable<string> nodes, DashboardPorts ports) => new(
         "ha_" + Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes)),
         SetupCertificates.OfCluster("ha-cluster", ["localhost", "127.0.0.1", .. names]),
         SessionKey(DateTimeOffset.UtcNow),
-        [.. nodes.Select(ApiOf)]);
+        [.. nodes.Select(ports.ApiOf)]) { Ports = ports };
 
-    public static string ApiOf(string address) => $"https://{HostNetwork.InUrl(address)}:{ApiPort}";
+    /// <summary>The ports in this node's settings.</summary>
+    public DashboardPorts ReadPorts()
+    {
+        var usual = new DashboardPorts();
+        return new(PortIn(ApiSettings, ApiUrls) ?? usual.Api, PortIn(WebSettings, WebUrls) ?? usual.Web);
+
+        static int? PortIn(string file, string prefix) => !File.Exists(file) ? null : File.ReadLines(file)
+            .Where(line => line.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(line => Unsigned.Parse<int>(line.AsSpan(prefix.Length))).FirstOrDefault();
+    }
 
     /// <summary>A list of APIs after a node has left, come, or changed its address.</summary>
     /// <param name="removed">Addresses that no longer belong to a node.</param>
     /// <param name="added">An address of the new node; null if there is none.</param>
-    public static ImmutableArray<string> Changed(IEnumerable<string> apis, IEnumerable<string> removed, string? added)
+    public static ImmutableArray<string> Changed(
+        IEnumerable<string> apis, IEnumerable<string> removed, string? added, DashboardPorts ports)
     {
-        string[] created = added is null ? [] : [ApiOf(added)];
-        return [.. apis.Except(removed.Select(ApiOf), StringComparer.Ordinal).Union(created, StringComparer.Ordinal)
-            .TakeLast(MaxApis)];
+        string[] created = added is null ? [] : [ports.ApiOf(added)];
+        return [.. apis.Except(removed.Select(ports.ApiOf), StringComparer.Ordinal)
+            .Union(created, StringComparer.Ordinal).TakeLast(MaxApis)];
     }
 
     /// <summary>Applies <see cref="Changed"/> to the settings of this node's dashboard.</summary>
@@ -66,7 +74,7 @@ internal sealed partial class DashboardFiles(
         var index = Array.FindIndex(lines, static line => line.StartsWith(ApiSetting, StringComparison.Ordinal));
         if (index < 0) return false;
         var apis = lines[index][ApiSetting.Length..].Split(',');
-        var setting = ApiSetting + string.Join(',', Changed(apis, removed, added));
+        var setting = ApiSetting + string.Join(',', Changed(apis, removed, added, ReadPorts()));
         if (setting == lines[index]) return false;
         lines[index] = setting;
         // systemd reads the file as root.
@@ -84,7 +92,10 @@ internal sealed partial class DashboardFiles(
             .FirstOrDefault(static line => line.StartsWith(ApiSetting, StringComparison.Ordinal));
         var session = Directory.EnumerateFiles(keys, "key-*.xml").Order(StringComparer.Ordinal).FirstOrDefault();
         return session is null || apis is null ? null : new DashboardKeys(File.ReadAllText(TokenFile).Trim(),
-            File.ReadAllBytes(CertificateFile), File.ReadAllText(session), [.. apis[ApiSetting.Length..].Split(',')]);
+            File.ReadAllBytes(CertificateFile), File.ReadAllText(session), [.. apis[ApiSetting.Length..].Split(',')])
+        {
+            Ports = ReadPorts(),
+        };
     }
 
     /// <summary>Writes the keys, and the settings by which the services find them.</summary>
@@ -94,13 +105,14 @@ internal sealed partial class DashboardFiles(
         using var certificate = X509CertificateLoader.LoadPkcs12(keys.Certificate, password: null);
         var fingerprint = certificate.GetCertHashString(HashAlgorithmName.SHA256);
         ImmutableArray<string> apis =
-            [.. keys.Apis.OrderByDescending(api => api == ApiOf(own))];
+            [.. keys.Apis.OrderByDescending(api => api == keys.Ports.ApiOf(own))];
         foreach (var one in (string[])[folder, webFolder, Path.Combine(webFolder, "keys")])
             Directory.CreateDirectory(one, PrivateFile.DirectoryMode);
         Write(TokenFile, keys.Token + "\n");
         StateFile.Replace(CertificateFile, keys.Certificate, PrivateFile.Mode);
         Write(ApiSettings, $"""
             {ClusterTexts.Mark}; settings in /etc/default/ha-api take precedence.
+            {ApiUrls}{keys.Ports.Api}
             HA_API_TOKEN_FILE={TokenFile}
             Kestrel__Certificates__Default__Path={CertificateFile}
 
@@ -111,7 +123,7 @@ internal sealed partial class DashboardFiles(
         Write(Path.Combine(webFolder, "keys", $"key-{id}.xml"), keys.SessionKey);
         Write(WebSettings, $"""
             {ClusterTexts.Mark}; settings in /etc/default/ha-web take precedence.
-            HA_WEB_URLS=https://*:{WebPort}
+            {WebUrls}{keys.Ports.Web}
             {ApiSetting}{string.Join(',', apis)}
             HA_WEB_API_FINGERPRINT={fingerprint}
             Kestrel__Certificates__Default__Path={webCertificate}
@@ -156,4 +168,10 @@ internal sealed partial class DashboardFiles(
 
     [GeneratedRegex("<key id=\"(?<id>[0-9a-f-]{36})\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex KeyId();
+}
+
+/// <summary>The ports of the API and the dashboard, which are the same on all nodes.</summary>
+internal sealed record DashboardPorts(int Api = 8443, int Web = 8080)
+{
+    public string ApiOf(string address) => $"https://{HostNetwork.InUrl(address)}:{Api}";
 }

@@ -26,7 +26,8 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         ImmutableArray<string> nodes = [files.Node, .. peers.Select(static peer => peer.Name)];
         BgpSetup.Verify(document, nodes);
         CloudSetup.Verify(document, nodes);
-        var reading = Write(document, peers, request.Fast);
+        Inspect(document, request.Ports);
+        var reading = Write(document, peers, request);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
         NodeStart.HandOver(reading, paths, runsOn: true);
         BgpSetup.PrepareHost(NodeStart.Configuration(reading, paths), files.Node);
@@ -40,7 +41,9 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         }
 
         NodeStart.NameNextStep(document);
-        return new Inviting(paths, files).Run(request.Port);
+        var code = new Inviting(paths, files).Run(request.Port);
+        NodeStart.Verify();
+        return code;
     }
 
     /// <summary>The same for the first node of a keepalived pair.</summary>
@@ -53,11 +56,27 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var document = plan.MergeInto(KeepalivedImport.For([files.Node, peer.Name])) with { Version = new(1, 0) };
         peer = peer with { Addresses = [.. peer.Addresses, .. plan.FindClientLink(peer.Name, peer.Addresses)] };
         plan.Compare(request.Fast, peer.Addresses);
+        Inspect(document, request.Ports);
         if (!plan.Confirm(request.DryRun)) return ExitCode.Done;
-        Write(document, [peer], request.Fast, plan);
+        Write(document, [peer], request, plan);
         new KeepalivedSwitch(paths, files).TakeOver(document, plan.Mail);
         if (plan.Mail is { } mail && new DashboardFiles().Read() is { } keys) MailReceivers.Create(mail, keys);
         return new Inviting(paths, files).Run(request.Port);
+    }
+
+    private static void Inspect(ConfigurationDocument document, DashboardPorts ports)
+    {
+        var haproxies = HostInspection.Haproxies(document).ToList();
+        if (HostInspection.FindTakenPort(ports, haproxies.SelectMany(static haproxy => haproxy.Binds())) is { } taken)
+        {
+            throw new SetupException(
+                $"nothing was changed: {taken}. Choose a free port with --api-port N or --dashboard-port N");
+        }
+
+        HostInspection.WarnOfOldHaproxy(document);
+        List<string> addresses = [.. new ServiceTopology(document).VirtualIps.Keys];
+        foreach (var warning in haproxies.SelectMany(haproxy => HostInspection.Warnings(haproxy, addresses)))
+            Console.Out.WriteLine($"Warning: {warning}");
     }
 
     // A keepalived backup is silent, so the master's node may not know it.
@@ -71,7 +90,8 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
     };
 
     private BootstrapReading Write(ConfigurationDocument document,
-        List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, bool fast, KeepalivedPlan? plan = null)
+        List<(string Name, ImmutableArray<IPAddress> Addresses)> peers, SetupRequest request,
+        KeepalivedPlan? plan = null)
     {
         var ways = peers.SelectMany(static peer => peer.Addresses)
             .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
@@ -80,7 +100,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             Node = files.Node,
             Peers = [.. peers.Select(static peer => peer.Name)],
             Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
-            Fast = fast, Timers = plan?.Timers, Broadcasts = plan?.FindBroadcasts(peers[0].Addresses) ?? [],
+            Fast = request.Fast, Timers = plan?.Timers, Broadcasts = plan?.FindBroadcasts(peers[0].Addresses) ?? [],
             TakesOverFast = document.Options?.EarlyTakeover == EarlyTakeoverDefaults.FastDelay,
             Failback = document.Options?.Failback != false,
         };
@@ -96,7 +116,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         {
             var names = hosts.Concat(new ServiceTopology(document).VirtualIps.Keys)
                 .Append(files.Node).Concat(cluster.Peers);
-            new DashboardFiles().Write(DashboardFiles.New(names, hosts), own);
+            new DashboardFiles().Write(DashboardFiles.New(names, hosts, request.Ports), own);
         }
 
         return reading;

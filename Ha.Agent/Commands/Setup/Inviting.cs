@@ -143,7 +143,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         var file = new DashboardFiles().TokenFile;
         // Redirected output may be stored, so it must not contain the token.
         var token = Console.IsOutputRedirected ? $"the token in {file}" : $"{dashboard.Token} (stored in {file})";
-        Console.Out.WriteLine($"Dashboard: https://{HostNetwork.InUrl(host)}:{DashboardFiles.WebPort}/, "
+        Console.Out.WriteLine($"Dashboard: https://{HostNetwork.InUrl(host)}:{dashboard.Ports.Web}/, "
             + $"also on every other node and virtual IP; sign in with {token}, "
             + "unless `ha-api token --new` has replaced it on another node");
         Console.Out.WriteLine("To sign in with a password, choose \"Create the first administrator\" on the sign-in "

@@ -52,7 +52,11 @@ internal sealed record ClusterAccess
 /// <param name="SessionKey">The key that sessions of the dashboard are encrypted with, as ASP.NET keeps it.</param>
 /// <param name="Apis">The API of each node.</param>
 internal sealed record DashboardKeys(
-    string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis);
+    string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis)
+{
+    /// <summary>Earlier releases omit this member.</summary>
+    public DashboardPorts Ports { get; init => field = value ?? new(); } = new();
+}
 
 /// <summary>The join messages as length-prefixed JSON.</summary>
 /// <remarks>The generated fast path would write a null byte array as an empty one.</remarks>

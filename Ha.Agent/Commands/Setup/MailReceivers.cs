@@ -18,7 +18,7 @@ internal static class MailReceivers
         using var handler = new SocketsHttpHandler { UseProxy = false };
         handler.SslOptions.RemoteCertificateValidationCallback =
             (_, presented, _, _) => presented?.GetRawCertData().SequenceEqual(certificate.RawData) == true;
-        using var api = new HttpClient(handler) { BaseAddress = new($"{DashboardFiles.ApiOf("127.0.0.1")}/api/v1/") };
+        using var api = new HttpClient(handler) { BaseAddress = new($"{keys.Ports.ApiOf("127.0.0.1")}/api/v1/") };
         api.DefaultRequestHeaders.Authorization = new("Bearer", keys.Token);
         try
         {

@@ -63,9 +63,9 @@ internal sealed class NodeFiles(AgentPaths paths)
             if (cluster is not null) WriteCluster(cluster, bootstrap);
             foreach (var (name, _) in Files)
                 File.Move(Path.Combine(staging, name), Path.Combine(paths.ConfigDirectory, name), overwrite: false);
-            // Without nodeinfo, the agent's service uses the host name.
-            if (paths.Node is { } given && given != new NodeFiles(paths with { Node = null }).Node)
-                File.WriteAllText(Path.Combine(paths.ConfigDirectory, "nodeinfo"), given + "\n");
+            // The node keeps its name when the host gets another one.
+            StateFile.Replace(Path.Combine(paths.ConfigDirectory, "nodeinfo"),
+                Encoding.Latin1.GetBytes($"{Node}\n{ClusterTexts.Mark}. The first line names this node.\n"), Public);
             return reading;
         }
         catch (Exception e) when (e is StateException or IOException or UnauthorizedAccessException)
@@ -82,7 +82,7 @@ internal sealed class NodeFiles(AgentPaths paths)
     public void MoveToBackup()
     {
         Directory.CreateDirectory(BackupDirectory, PrivateFile.DirectoryMode);
-        foreach (var name in Existing)
+        foreach (var name in Existing.Add("nodeinfo").Where(Exists))
             File.Move(Path.Combine(paths.ConfigDirectory, name), Path.Combine(BackupDirectory, name));
     }
 

@@ -96,6 +96,18 @@ internal static class NodeStart
         return true;
     }
 
+    /// <summary>A service of the product that is installed, but does not run; null if there is none.</summary>
+    public static string? FindFailed() => HostServices.Own.FirstOrDefault(static unit => HostServices.Exists(unit)
+        // A unit that fails and is restarted again and again is "activating".
+        && HostServices.Run("/usr/bin/systemctl", ["is-active", "--quiet", unit]).Code != 0);
+
+    /// <summary>Call it some time after <see cref="Start"/>.</summary>
+    public static void Verify()
+    {
+        if (FindFailed() is { } unit)
+            throw new SetupException($"the node is configured, but {unit} does not run: journalctl -u {unit}");
+    }
+
     /// <summary>Waits until all nodes have joined, and prints the status summary.</summary>
     /// <returns>Whether a heartbeat of every node has arrived.</returns>
     public static bool ShowMeeting(AgentPaths paths)

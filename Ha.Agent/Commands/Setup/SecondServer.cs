@@ -2,6 +2,8 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands.Setup;
@@ -26,6 +28,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         var cluster = access.Configuration is { } stored ? ReadConfiguration(stored) : null;
         cluster = WithKeepalived(cluster, plan);
         if (plan is not null) haCf = ClusterTexts.WithOwnBroadcasts(haCf, cluster!.Current!.Document, files.Node);
+        Inspect(access, cluster?.Current?.Document, request.KeepFiles);
         var reading = files.Write(haCf, access.AuthKeys, access.HaResources, cluster);
         Console.Out.WriteLine($"Wrote the cluster's configuration to {paths.ConfigDirectory} on {files.Node}");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
@@ -45,8 +48,32 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
                 + "elects the owner. Allow UDP port 694 between the nodes; the migration then completes by itself");
         }
 
+        NodeStart.Verify();
         NodeStart.NameNextStep(cluster?.Current?.Document ?? reading.Configuration!.Import());
         return ExitCode.Done;
+    }
+
+    private static void Inspect(ClusterAccess access, ConfigurationDocument? document, bool keepFiles)
+    {
+        const string Again = "`ha-agent setup --invite` on the other node prints a new code";
+        // The cluster installs its managed files in any case.
+        var copied = access.Files.Where(file => !keepFiles || access.ManagedPaths.Contains(file.Path)).ToList();
+        List<string> addresses = document is null ? [.. access.HaResources.Split([' ', '\t', '\n', '/', ':'])]
+            : [.. new ServiceTopology(document).VirtualIps.Keys];
+        if (HostInspection.FindImpossibleBind(copied, addresses) is { } impossible)
+        {
+            throw new SetupException($"nothing was changed: {impossible}, so HAProxy could not start. Correct that "
+                + $"line on the other node, or keep this host's unmanaged files with --keep-files. {Again}");
+        }
+
+        if (access.Dashboard is { } keys && HostInspection.FindTakenPort(
+            keys.Ports, HostInspection.BindsIn(copied).Select(static bind => bind.Place)) is { } taken)
+        {
+            throw new SetupException($"nothing was changed: {taken}. Free the port, or set the first node up with "
+                + $"--api-port or --dashboard-port. {Again}");
+        }
+
+        if (document is not null) HostInspection.WarnOfOldHaproxy(document);
     }
 
     // The inviting node adopts the newer version when the two meet.
@@ -103,9 +130,9 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
     {
         var addresses = access.SeenFrom.Keys
             .Where(static text => IPAddress.TryParse(text, out var address) && HostNetwork.IsOwn(address)).ToList();
-        var own = addresses.Find(address => keys.Apis.Contains(DashboardFiles.ApiOf(address), StringComparer.Ordinal))
+        var own = addresses.Find(address => keys.Apis.Contains(keys.Ports.ApiOf(address), StringComparer.Ordinal))
             ?? addresses.FirstOrDefault() ?? IPAddress.Loopback.ToString();
-        new DashboardFiles().Write(keys with { Apis = DashboardFiles.Changed(keys.Apis, [], own) }, own);
+        new DashboardFiles().Write(keys with { Apis = DashboardFiles.Changed(keys.Apis, [], own, keys.Ports) }, own);
     }
 
     private void WarnOfMissing(BootstrapReading reading)

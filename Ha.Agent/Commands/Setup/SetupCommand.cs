@@ -13,6 +13,10 @@ internal static class SetupCommand
 {
     public static int Run(AgentPaths paths, SetupRequest request)
     {
+        if (request.Ports is var (api, web) && (api == web || Math.Max(api, web) > ushort.MaxValue))
+            throw Symbols.UsageError("--api-port and --dashboard-port take two different ports from 1 to 65535");
+        if (request.Ports != new DashboardPorts() && (request.Join is not null || request.Invite || request.Convert))
+            throw Symbols.UsageError("--api-port and --dashboard-port apply only to the setup of the first node");
         try
         {
             if (request.Print) return Print(paths, request);

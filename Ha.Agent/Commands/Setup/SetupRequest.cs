@@ -54,6 +54,8 @@ internal sealed record SetupRequest
 
     public int Port { get; init; } = Invitation.Port;
 
+    public DashboardPorts Ports { get; init; } = new();
+
     public bool FromKeepalived { get; init; }
 
     public bool ToKeepalived { get; init; }

@@ -18,7 +18,8 @@ internal static class BindProbe
     public static string? FindProblem(string config, IReadOnlyList<string> environment, int worker)
     {
         var inherited = new Lazy<List<IPEndPoint>>(() => Listeners.Of(worker));
-        foreach (var (place, options) in Binds(config, environment).Take(MaxPorts))
+        foreach (var (place, options) in Binds(HaproxyFiles.Lines(HaproxyFiles.Parsed(config)), environment)
+            .Take(MaxPorts))
         {
             var errno = TryBind(place, options);
             if (errno == Errno.AddressInUse && !inherited.Value.Exists(own => Overlap(own, place)))
@@ -36,17 +37,17 @@ internal static class BindProbe
     private static bool Overlap(IPEndPoint left, IPEndPoint right) => left.Port == right.Port
         && (left.Address.Equals(right.Address) || IsWildcard(left.Address) || IsWildcard(right.Address));
 
-    private static bool IsWildcard(IPAddress address) =>
+    public static bool IsWildcard(IPAddress address) =>
         address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
 
     // Skips what HAProxy may not bind, or not here: conditional blocks, disabled proxies, other network namespaces.
-    private static IEnumerable<(IPEndPoint Place, List<string> Options)> Binds(
-        string config, IReadOnlyList<string> environment)
+    public static IEnumerable<(IPEndPoint Place, List<string> Options)> Binds(
+        IEnumerable<string> lines, IReadOnlyList<string> environment)
     {
         var language = new ConfigurationTokenizer(environment);
         var (binds, section) = (new List<List<string>>(), new List<List<string>>());
         var (kind, depth, disabled, disabledByDefault) = ("", 0, false, false);
-        foreach (var words in HaproxyFiles.Lines(HaproxyFiles.Parsed(config)).Select(language.Cut).Append(["global"]))
+        foreach (var words in lines.Select(language.Cut).Append(["global"]))
         {
             if (words.Count == 0 || language.Change(words)) continue;
             if (HaproxyFileSearch.Sections.Contains(words[0]))
@@ -68,7 +69,7 @@ internal static class BindProbe
     }
 
     // With the socket options that HAProxy sets. Any other error than the two above says nothing about the reload.
-    private static int TryBind(IPEndPoint place, List<string> options)
+    public static int TryBind(IPEndPoint place, List<string> options)
     {
         var six = place.AddressFamily == AddressFamily.InterNetworkV6;
         var socket = Libc.Socket(six ? Libc.InterNetwork6 : Libc.InterNetwork, Stream | Libc.SocketCloseOnExec, 0);

@@ -55,6 +55,12 @@ internal static class HaCfText
         return string.Join('\n', [.. before, .. ways.Select(static way => way.ToString()), .. after]);
     }
 
+    /// <summary>Replaces several addresses at once, so that two nodes can exchange theirs.</summary>
+    public static string Readdress(string text, IReadOnlyDictionary<string, string> changes) =>
+        string.Join('\n', Lines(text).Select(line =>
+            AddressIn(line) is { } address && changes.TryGetValue(address, out var next)
+                ? new PeerLine(Tokens(line)[1], next).ToString() : line));
+
     private static void Insert(List<string> lines, Func<string[], bool> isAlike, IEnumerable<string> added)
     {
         var last = lines.FindLastIndex(line => Tokens(line) is { Length: > 0 } words && isAlike(words));

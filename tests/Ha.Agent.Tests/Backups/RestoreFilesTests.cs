@@ -65,7 +65,8 @@ public sealed class RestoreFilesTests : IDisposable
     {
         Restore("s2");
 
-        Assert.All([Uuid, Generation, Audit, Audit + "-wal", "/etc/ha.d/nodeinfo"], path => Assert.Null(Read(path)));
+        Assert.All([Uuid, Generation, Audit, Audit + "-wal"], path => Assert.Null(Read(path)));
+        Assert.Equal("s2\n", Read("/etc/ha.d/nodeinfo"));
         Assert.Equal("of s1", Read(Users));
         Assert.Equal($"node s1 s2\nucast eth7 {S1}\n", Read(HaCf));
         Assert.Equal($"HA_WEB_API=https://{S2}:8443,https://{S1}:8443\n", Read(WebSettings));

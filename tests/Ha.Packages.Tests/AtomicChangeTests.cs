@@ -1,0 +1,129 @@
+using System.Text.Json.Nodes;
+using Ha.Core.Contracts;
+using Ha.Lab.LoadBalancing;
+using Ha.Tests;
+
+namespace Ha.Packages.Tests;
+
+/// <summary>A change or a setup works completely, or changes nothing; a node repairs its own files.</summary>
+public sealed class AtomicChangeTests : PackageScenario
+{
+    private const string Vip = "192.168.1.100", Edited = "/run/edited.json";
+    private const string Generated = "/etc/haproxy/ha-appliance/services.cfg";
+    private const string Document = "/var/lib/ha-appliance/cluster.json";
+
+    [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void FailingChanges_LeaveTheSiteServed_AndDamagedFilesReturn()
+    {
+        BootWithShop();
+        var before = S2.Run("ha-agent", "config", "show");
+        var moved = JsonNode.Parse(before.Replace(Vip, "192.168.1.101", StringComparison.Ordinal))!;
+        moved["services"]![0]!["backendLines"] = new JsonArray("bogus");
+        S2.Host.Write(Edited, moved.ToJsonString());
+        AssertExit(6, S2, $"config check {Edited}");
+        AssertExit(6, S2, $"config set {Edited} --wait");
+
+        S2.Host.Write(Edited, $$"""
+            { "id": "other", "listen": ["{{Vip}}:81"], "hosts": ["other.test"],
+              "frontendLines": ["http-request deny unless { req.hdr(x-ha-probe) -m found }"] }
+            """);
+        AssertExit(1, S2, $"service add other --file {Edited} --server 192.168.1.2:80 --wait");
+        Assert.Equal(before, S2.Run("ha-agent", "config", "show"));
+        Assert.Equal("hello", Shop());
+
+        S2.Shell($"systemctl stop ha-agent && truncate -s 0 {Generated} && truncate -s 99 {Document} && hostname lb2 "
+            + "&& systemctl start ha-agent");
+        WaitUntilReadyForFailover(S2);
+        S1.Host.Die();
+        Eventually(() => Shop() == "hello", S2.StatusText);
+        Assert.Equal(99, S2.Host.Read($"{Document}.damaged").Length);
+    }
+
+    [Fact]
+    public void AddressThatCannotStart_IsUndone_AndAServiceWithoutAListenerIsDown()
+    {
+        BootWithShop();
+        var document = JsonNode.Parse(S2.Run("ha-agent", "config", "show"))!;
+        document["resources"]!.AsArray().Single(static one => (string?)one!["id"] == "vip")!["parameters"]!
+            ["interface"] = "eth9";
+        S2.Host.Write(Edited, document.ToJsonString());
+        AssertExit(1, S2, $"config set {Edited} --wait");
+        Assert.Equal("hello", Shop());
+
+        foreach (var server in Both) server.Shell($"echo '# edited' >{Generated} && systemctl reload haproxy");
+        Eventually(() => S1.Try("ha-agent", "status", "--json").Output.Contains(ServiceFinding.NoListener),
+            S1.StatusText);
+        var listed = JsonNode.Parse(S1.Run("ha-agent", "service", "list", "--json"))!;
+        Assert.Equal("down", (string?)listed[0]!["health"]!["state"]);
+    }
+
+    [Fact]
+    public void FailedServers_GetNoClient_AfterAnOutsideReload_OrBeforeADatabasesFirstCheck()
+    {
+        BootWithShop();
+        // The first check of the absent server takes seconds to fail.
+        AssertExit(0, S1, $"service add db --mode tcp --balance first --listen {Vip}:82 --check http --check-port 80 "
+            + "--server 192.168.1.77:80 --server 192.168.1.2:80 --wait");
+        const string States = "/etc/haproxy/ha-appliance/server-state";
+        Eventually(() => S1.Host.Read(States).Contains("192.168.1.77"), S1.StatusText);
+        S1.Run("systemctl", "reload", "haproxy");
+        Assert.Equal("down", FirstServer(S1));
+
+        AssertExit(0, S2, "standby s2 --wait");
+        AssertExit(0, S2, "online s2 --wait");
+        Assert.Equal("down", FirstServer(S2));
+        S1.Host.Die();
+        Eventually(() => Shop(82) == "hello", S2.StatusText);
+
+        static string? FirstServer(Server server) =>
+            (string?)JsonNode.Parse(server.Run("ha-agent", "haproxy", "--json"))!["live"]![0]!["backends"]!.AsArray()
+                .Single(static backend => (string?)backend!["name"] == "ha.db")!["servers"]![0]!["state"];
+    }
+
+    [Fact]
+    public void SetupJoinAndRestore_RefuseWhatCannotWork_AndOfferTheWayOut()
+    {
+        const string Setup = $"setup --address {Vip}/24 --service haproxy --peer s2";
+        Parallel.ForEach(Both, server =>
+        {
+            BootBlank(server);
+            server.Shell($"printf 'frontend own\\n bind {server.Host.Address}:8443\\n' >>/etc/haproxy/haproxy.cfg");
+            StartWebsite(server);
+        });
+        AssertExit(1, S1, Setup);
+        using (var setup = S1.Start(["ha-agent", .. Setup.Split(' '), "--api-port", "9443"]))
+            Assert.NotNull(Record.Exception(() => S2.Join(setup)));
+        S2.Shell("test ! -e /etc/ha.d/ha.cf && systemctl is-active haproxy");
+
+        S1.Shell("sed -i 's/bind .*:8443/bind *:8443/' /etc/haproxy/haproxy.cfg && systemctl reload haproxy");
+        using (var invitation = S1.Start("ha-agent", "setup", "--invite")) S2.Join(invitation);
+        Assert.All(Both, server => Eventually(() => Lab.Client.Try(
+            "curl", "-skf", $"https://{server.Host.Address}:9443/health/ready").ExitCode == 0, server.StatusText));
+
+        AssertExit(0, S2, "backup /var/backup");
+        S2.Shell("systemctl stop ha-agent; ip address del 192.168.1.203/24 dev eth0; "
+            + "ip address add 192.168.1.213/24 dev eth0");
+        AssertExit(1, S2, "restore /var/backup --force");
+        AssertExit(0, S1, "node replace s2 192.168.1.213");
+        AssertExit(0, S2, "restore /var/backup --force --new-address 192.168.1.203=192.168.1.213");
+        WaitUntilReadyForFailover(S2);
+        Assert.Contains("https://192.168.1.213:9443", S2.Host.Read("/etc/ha-appliance/ha-web.env"));
+    }
+
+    private static void AssertExit(int code, Server server, string command)
+    {
+        var result = server.Try(["ha-agent", .. command.Split(' ')]);
+        Assert.True(result.ExitCode == code, result.ToString());
+    }
+
+    private void BootWithShop()
+    {
+        BootCluster();
+        new LoadBalancerClient(Lab.S1).WaitUntilCurrent();
+        AssertExit(0, S1, $"service add shop --listen {Vip}:81 --server 192.168.1.2:80 --wait");
+    }
+
+    private string Shop(int port = 81) =>
+        Lab.Client.Try("curl", "-s", "-m", "2", $"http://{Vip}:{port}/").Output.Trim();
+}
