@@ -1,12 +1,12 @@
 namespace Ha.Agent.Linux.Netlink;
 
-/// <summary>The purpose of a frame. Its value is the part of the limit that it may fill, in elevenths.</summary>
+/// <summary>The purpose of a frame. Its value is the part of the limit that it may fill, in ninths.</summary>
 internal enum ArpPriority
 {
     /// <summary>It only hastens what the kernel does anyway.</summary>
-    Background = 5,
-    Repeat = 7,
-    Probe = 9,
+    Background = 3,
+    Repeat = 5,
+    Probe = 7,
 
     /// <summary>Clients wait for it.</summary>
     Urgent = ArpBudget.PerAddress,
@@ -19,7 +19,7 @@ internal enum ArpPriority
 internal sealed class ArpBudget
 {
     /// <summary>The default limit for each virtual IP. It leaves room for the kernel's own frames.</summary>
-    public const int PerAddress = 11;
+    public const int PerAddress = 9;
 
     /// <summary>A frame that must not be lost is offered again after this time.</summary>
     public static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
@@ -28,7 +28,8 @@ internal sealed class ArpBudget
     private static readonly TimeSpan Window = TimeSpan.FromMilliseconds(1020);
 
     // After a boot, the kernel resolves all its neighbours at once, and needs more room.
-    private static readonly TimeSpan StartPhase = TimeSpan.FromSeconds(2);
+    private const int StartReserve = 1;
+    private static readonly TimeSpan StartPhase = TimeSpan.FromSeconds(3);
 
     private readonly Lock gate = new();
     private readonly Queue<TimeSpan> sent = new(PerAddress);
@@ -41,8 +42,8 @@ internal sealed class ArpBudget
         lock (gate)
         {
             while (sent.TryPeek(out var oldest) && now - oldest >= Window) sent.Dequeue();
-            var share = now - (firstAt ??= now) >= StartPhase || priority >= ArpPriority.Probe ? (int)priority
-                : priority == ArpPriority.Repeat ? (int)ArpPriority.Background : 0;
+            var share = now - (firstAt ??= now) >= StartPhase ? (int)priority
+                : priority == ArpPriority.Background ? 0 : (int)priority - StartReserve;
             if (sent.Count >= Limit * share / PerAddress) return false;
             sent.Enqueue(now);
             return true;

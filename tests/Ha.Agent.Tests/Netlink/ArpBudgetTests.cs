@@ -34,13 +34,13 @@ public sealed class ArpBudgetTests
     }
 
     [Fact]
-    public void AfterAStart_OnlyNecessaryFramesHaveTheirWholeShare()
+    public void AfterAStart_TheKernelHasMoreRoom()
     {
         var budget = new ArpBudget();
         int Taken(ArpPriority priority, int second) =>
             Enumerable.Range(0, 20).Count(_ => budget.TryTake(priority, TimeSpan.FromSeconds(second)));
 
-        Assert.Equal((0, 5), (Taken(ArpPriority.Background, 0), Taken(ArpPriority.Repeat, 0)));
-        Assert.Equal((5, 2), (Taken(ArpPriority.Background, 2), Taken(ArpPriority.Repeat, 2)));
+        Assert.Equal((0, 8), (Taken(ArpPriority.Background, 0), Taken(ArpPriority.Urgent, 0)));
+        Assert.Equal((3, 6), (Taken(ArpPriority.Background, 3), Taken(ArpPriority.Urgent, 3)));
     }
 }
