@@ -113,7 +113,10 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
             else if (nodes.IsCoordinator)
             {
                 commands.Forwarded.Remove(command);
-                Begin(command.OperationId, command.Message.Command, command.Message.RequestedAt);
+                // The former coordinator may still apply it, whatever a second rollout here would report.
+                if (Command.Of(command.Message.Command) is Command.Reconfigure && configuration.Active.HasServices)
+                    commands.End(command.OperationId, CommandState.Failed, ChangeMessages.ChangeOutcomeUnknown());
+                else Begin(command.OperationId, command.Message.Command, command.Message.RequestedAt);
             }
             else
             {

@@ -36,7 +36,8 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
     {
         var original = Started();
         new WholeChange(original, WholeChange.Flaw.None).Run(disturb: null);
-        ForEachSeed([150, .. Enumerable.Range(1, 40)], original, static (cluster, _) =>
+        // The first two lose the coordinator during an undo, and before it has confirmed the command.
+        ForEachSeed([150, 102_725, .. Enumerable.Range(1, 40)], original, static (cluster, _) =>
         {
             cluster.Heal();
             cluster.Converge();
