@@ -106,7 +106,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
         or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded
         or EventKind.ClientsTold or EventKind.ClientsDrained or EventKind.NetworkChanged
-        or EventKind.TransitionAborted or EventKind.ConditionAwaited;
+        or EventKind.TransitionAborted or EventKind.ConditionAwaited or EventKind.NodeRestarted;
 
     /// <summary>Takes an event of any node.</summary>
     /// <param name="now">When it arrived.</param>
