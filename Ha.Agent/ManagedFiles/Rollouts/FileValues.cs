@@ -71,6 +71,9 @@ internal sealed class FileValues
             written.Select(path => new FileValue(path, writer, version, files.GetValueOrDefault(path)))));
     }
 
+    /// <summary>Keeps values that a version has not seen, so that they count as concurrent with its own.</summary>
+    public FileValues Including(IEnumerable<FileValue> unseen) => new(All.Union(unseen));
+
     /// <summary>Like <see cref="With"/>, but a value that wins stays the same change, which a later one replaces.
     /// </summary>
     public FileValues Choose(IEnumerable<string> paths, FileSetContent content, string writer, long version)

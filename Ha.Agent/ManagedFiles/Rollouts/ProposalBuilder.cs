@@ -106,7 +106,7 @@ internal sealed class ProposalBuilder(
         }
 
         var next = decision.IsAutomatic ? values.Choose(decision.Paths, after, context.Writer, revision.Version + 1)
-            : values.With(decision.Paths, after, context.Writer, revision.Version + 1);
+            : values.With(decision.Paths, after, context.Writer, revision.Version + 1).Including(Unmerged());
         // Having no unused values is not enough: a conflict that an older release has recorded never has any.
         var isResolved = (change.EndsConflict || decision.EndsMerge) && revision.IsMerging != true
             && !next.Unused(after).Exists(value => FileEdits.IsOfUser(after, value));
@@ -116,6 +116,10 @@ internal sealed class ProposalBuilder(
     }
 
     private static Proposal Without(params ImmutableArray<FileError> errors) => new(null, "", errors);
+
+    // No operator has seen the other side's certificates while their merge waits for a retry.
+    private IEnumerable<FileValue> Unmerged() => head is not { IsMerging: true } ? []
+        : values.Unused(committed).Where(value => value.File is not null && !FileEdits.IsOfUser(committed!, value));
 
     private List<FileEdit> Certificates(ConfigurationDocument? configuration) =>
         [.. context.Effects.MergeCertificates(new(committed!, values,

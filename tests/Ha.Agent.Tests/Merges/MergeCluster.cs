@@ -86,7 +86,10 @@ internal sealed class MergeCluster
 
     public void Converge()
     {
-        for (var second = 0; second < 300 && (second == 0 || !HasConverged); second++) Run(1000);
+        // A merge that a fault has rejected looks like a conflict until its retry, 30 s later.
+        bool IsMerging() => Hosts.Exists(static host => host.Agent!.Set.Head?.IsMerging == true);
+        for (var second = 0; second < 300 && (second == 0 || !HasConverged || (second < 35 && IsMerging())); second++)
+            Run(1000);
         Assert.True(HasConverged, $"the nodes do not converge: {string.Join("; ", Hosts.Select(one => one.Agent))}");
     }
 
