@@ -64,6 +64,8 @@ internal sealed class RunningServices : IDisposable
 
     public TestHost Host { get; } = new();
 
+    public bool AllowsWarnings { get; init; }
+
     private static string Echo => "hdr port %[dst_port] hdr client %[src] hdr for %[req.fhdr(x-forwarded-for,1)] "
         + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)] hdr sni %[ssl_fc_sni] "
         + "hdr cookies %[req.fhdr(cookie)] hdr target %[pathq] hdr version %[req.ver] "
@@ -73,6 +75,13 @@ internal sealed class RunningServices : IDisposable
     /// <summary>Starts a node's HAProxy, or restarts it with the current services.</summary>
     public void Start(string node = "s1")
     {
+        Assert.Empty(cluster.Generate().Errors);
+        StartCommitted(node);
+    }
+
+    /// <summary>The same with the committed files, whichever release has generated them.</summary>
+    public void StartCommitted(string node = "s1")
+    {
         if (processes.ContainsKey(node)) Kill(node);
         Install();
         if (processes.Count == 0) Launch("servers", cluster.Folder.File("servers.cfg"));
@@ -81,6 +90,7 @@ internal sealed class RunningServices : IDisposable
 
     public void Reload()
     {
+        Assert.Empty(cluster.Generate().Errors);
         Install();
         string? Worker() => Ask("show info").Split('\n').FirstOrDefault(static line => line.StartsWith("Pid:"));
         var old = Worker();
@@ -132,7 +142,6 @@ internal sealed class RunningServices : IDisposable
 
     private void Install()
     {
-        Assert.Empty(cluster.Generate().Errors);
         foreach (var file in cluster.Content.Files)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file.Path)!);
@@ -146,7 +155,10 @@ internal sealed class RunningServices : IDisposable
     private void Launch(string node, string config)
     {
         var process = processes[node] = Run(Binary,
-            ["-W", "-dW", "-L", node, "-S", cluster.Folder.File(node), "-f", cluster.MainFile, "-f", config]);
+        [
+            "-W", .. AllowsWarnings ? [] : (string[])["-dW"], "-L", node, "-S", cluster.Folder.File(node),
+            "-f", cluster.MainFile, "-f", config,
+        ]);
         Wait.Until(() => process.HasExited || Ask("show info", node).Contains("Pid:"), "HAProxy's start", 60);
         if (process.HasExited) Assert.Fail(process.StandardError.ReadToEnd());
     }

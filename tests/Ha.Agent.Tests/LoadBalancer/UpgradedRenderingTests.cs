@@ -9,24 +9,34 @@ using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 namespace Ha.Agent.Tests.LoadBalancer;
 
 /// <summary>
-/// Generated sets of services get the same HAProxy configuration from their release and from the upgraded state.
+/// Generated sets of services get the same HAProxy configuration from their release and from the upgraded state, and
+/// their clients and servers see the same traffic.
 /// </summary>
 [Trait(Category.Name, Category.Extended)]
 public sealed class UpgradedRenderingTests
 {
-    private const int Sets = 500;
+    private const int Sets = 500, AtOnce = 4;
 
     private static readonly string[] Certificates = ["a.x.test", "b.x.test", "wild"];
 
     [Theory]
     [InlineData("0ed38202")]
     [InlineData("ec1721ea")]
-    public void StoredServices_RenderAsInTheirRelease(string commit)
+    public async Task StoredServices_BehaveAsInTheirRelease(string commit)
     {
         var release = new ReleasedRenderer(commit);
+        // The sets mostly wait for HAProxy, and the servers need the thread pool.
+        await Task.WhenAll(Enumerable.Range(1, Sets).Chunk(Sets / AtOnce).Select(seeds => Task.Factory.StartNew(
+            () => Compare(commit, release, seeds), default, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
+    }
+
+    private static void Compare(string commit, ReleasedRenderer release, int[] seeds)
+    {
         using var cluster = new ServiceCluster();
+        using var traffic = new ObservedTraffic(cluster);
+        var served = 0;
         foreach (var name in Certificates) cluster.AddCertificate(name, [name == "wild" ? "*.x.test" : name]);
-        for (var seed = 1; seed <= Sets; seed++)
+        foreach (var seed in seeds)
         {
             var random = new SplitMix64((ulong)seed);
             cluster.Adopt(cluster.Document with { Services = [] });
@@ -43,6 +53,8 @@ public sealed class UpgradedRenderingTests
             cluster.Adopt(document);
             var (text, files) = release.Render(cluster.Document.Services, cluster.Context);
             cluster.AddFile(cluster.Layout.ServicesFile, text, FileOrigin.Services);
+            foreach (var (path, content) in files) cluster.AddFile(path, content, FileOrigin.Services);
+            var before = traffic.Observe(document.Services);
 
             // The second time stands for a renewal: the release's own file is gone.
             for (var round = 0; round < 2; round++)
@@ -52,7 +64,14 @@ public sealed class UpgradedRenderingTests
                 Assert.Equal(text, commit == "0ed38202" ? WithoutKnownChanges(upgraded, cluster) : upgraded);
                 Assert.All(files, file => Assert.Equal(file.Value, cluster.TextOf(file.Key)));
             }
+
+            var after = traffic.Observe(document.Services);
+            Assert.True(before.SequenceEqual(after), $"Seed {seed}, before:\n{string.Join('\n', before.Except(after))}"
+                + $"\nafter:\n{string.Join('\n', after.Except(before))}\n{text}");
+            served += after.Count(static seen => seen.Contains("200 OK"));
         }
+
+        Assert.True(served >= seeds.Length, $"only {served} requests reached a server");
     }
 
     // The security fix for the dashboard's cookies, the cluster's own probes, and two other spellings.
@@ -77,14 +96,17 @@ public sealed class UpgradedRenderingTests
         var mode = Either<ServiceMode>();
         var isHttp = mode is null or ServiceMode.Http;
         var certificates = mode == ServiceMode.Passthrough ? [] : Some(Certificates);
+        var balance = Either<BalanceMethod>();
+        // Two runs would choose different servers.
+        var others = balance == BalanceMethod.Random ? [] : Some("127.0.0.12", "app.x.test");
         return Site(id, Pick(443, 443, 8080, random.Next(1000, 2000))) with
         {
-            Mode = mode, Certificates = certificates, Balance = Either<BalanceMethod>(),
+            Mode = mode, Certificates = certificates, Balance = balance,
             Hosts = mode == ServiceMode.Tcp && certificates.IsEmpty ? [] : Some("a.x.test", "c.x.test", "*.x.test"),
             Paths = isHttp ? Some("/api", "/files/") : [], Persistence = Either<SessionPersistence>(),
             RedirectToHttps = isHttp && !certificates.IsEmpty ? Maybe(true) : null,
             AcceptProxy = Maybe(true), SendProxy = Maybe(ProxyProtocol.V2), Maintenance = Maybe(random.Chance(1, 3)),
-            Allow = Some("10.0.0.0/8"), Deny = Some("fd00::/64"), BackendLines = Some("retries 5"),
+            Allow = Some("10.0.0.0/8"), Deny = Some("fd00::/64"), BackendLines = Some("retries 0"),
             RateLimit = random.Chance(1, 3) ? new() { Limit = 5 } : null,
             RequestHeaders = isHttp ? Some(new ServiceHeader { Name = "Host", Value = "inner.test" }) : [],
             Check = Pick<ServerCheck?>(null, new() { Type = Pick(Enum.GetValues<ServerCheckType>()) },
@@ -92,9 +114,10 @@ public sealed class UpgradedRenderingTests
                 new()
                 {
                     Type = ServerCheckType.Http, Host = Pick(null, null, "check.test", "check.test:81"),
-                    Port = Maybe(8008), Tls = Maybe(true), Interval = Pick(null, "1s"), Status = Pick(null, "200"),
+                    Port = Maybe(ObservedTraffic.CheckPort), Tls = Maybe(true), Interval = Pick(null, "3s"),
+                    Status = Pick(null, "200"),
                 }),
-            Servers = [.. Some("192.0.2.12:80", "app.x.test:80").Add("192.0.2.11:80").Select(Server)],
+            Servers = [.. others.Add("127.0.0.11").Select(Server)],
         };
 
         ServiceServer Server(string address)
@@ -102,7 +125,7 @@ public sealed class UpgradedRenderingTests
             var tls = mode == ServiceMode.Passthrough ? null : Either<ServerTls>();
             return new()
             {
-                Address = address, Backup = Maybe(true), Weight = Maybe(7), Tls = tls,
+                Address = $"{address}:{ObservedTraffic.ServerPort}", Backup = Maybe(true), Weight = Maybe(7), Tls = tls,
                 TlsName = tls == ServerTls.Verified ? "server.test" : null,
             };
         }
