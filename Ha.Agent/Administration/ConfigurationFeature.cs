@@ -1,5 +1,6 @@
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.LoadBalancing;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.Features;
@@ -8,6 +9,7 @@ using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety;
 using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 
@@ -46,7 +48,9 @@ internal sealed class ConfigurationFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnRequestAsync(ControlMethod.Command, commands.RespondAsync);
+        routes.OnRequestAsync(ControlMethod.Command, call =>
+            ServerGuard.Refuse(call.Request.Command, agent.Cluster, FindService) is { } outage
+                ? Task.FromResult(call.Refuse(outage)) : commands.RespondAsync(call));
         routes.OnRequestAsync(ControlMethod.CheckConfiguration,
             call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));
         routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
@@ -75,6 +79,10 @@ internal sealed class ConfigurationFeature : Feature
     }
 
     private ConfigurationDocument? Current() => agent.Store.Current.Current?.Document;
+
+    private ServiceDefinition? FindService(string id) =>
+        Current() is { } document && document.Services.FirstOrDefault(service => service.Id == id) is { } found
+            ? EarlierDefaults.Apply([found], balancer.Generator.WithEarlierDefaults(document))[0] : null;
 
     private async Task<ControlReply> DescribeAsync(ControlCall call)
     {

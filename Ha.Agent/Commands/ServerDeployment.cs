@@ -1,6 +1,6 @@
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Control;
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -29,63 +29,52 @@ internal sealed class ServerDeployment(
 
     public int Drain(bool force)
     {
-        if (ServiceRenderer.UsesOneServer(Service) && status.HasEarlierDefaults != true)
-        {
-            throw new CommandException(
-                $"{Service.Id} uses one server at a time, so a drain would not move its clients; "
-                + $"'ha-agent haproxy maint {status.Backend}/{server}' closes their connections", ExitCode.Refused);
-        }
-
+        if (wait is null) return Set(HaproxyServerAdmin.Drain, force);
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        if (!force && Service.Maintenance != true && Read(agent).Values.OfType<ServerStateResponse>().ToList()
-            is [_, ..] reports && !reports.Exists(static report => report.HasOthersUp))
-        {
-            throw new CommandException($"no other server of {Service.Id} is up, so its clients would get errors; "
-                + "enable another server first, or pass --force", ExitCode.Refused);
-        }
-
-        if (wait is null) return Set(HaproxyServerAdmin.Drain);
         // A draining server still gets its persistent clients. Disabling it lets HTTP requests finish, but closes TCP
         // connections.
         var isHttp = Service.Mode is null or ServiceMode.Http;
         var first = isHttp ? HaproxyServerAdmin.Maintenance : HaproxyServerAdmin.Drain;
-        if (Set(first) is not ExitCode.Done and var code) return code;
+        if (Set(first, force) is not ExitCode.Done and var code) return code;
         Await(agent, "is still in use", (_, state) => state.Admin != first ? "the change has not arrived"
             : state.Traffic.Sessions + state.Queued is > 0 and var open ? $"{open} open" : null);
-        if (!isHttp && Set(HaproxyServerAdmin.Maintenance) is not ExitCode.Done and var failure) return failure;
+        if (!isHttp && Set(HaproxyServerAdmin.Maintenance, force: true) is not ExitCode.Done and var failure)
+            return failure;
         Console.Out.WriteLine($"{Service.Id}: {server} is idle and disabled");
         return ExitCode.Done;
     }
 
     public int Enable()
     {
-        if (wait is null) return Set(HaproxyServerAdmin.Ready);
+        if (Set(HaproxyServerAdmin.Ready) is var code && (code != ExitCode.Done || wait is null)) return code;
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        // HAProxy takes a server that leaves maintenance for healthy. While it drains, only its checks run.
-        if (Read(agent).Values.Any(static report => report?.Server?.Admin == HaproxyServerAdmin.Maintenance)
-            && Set(HaproxyServerAdmin.Drain) is not ExitCode.Done and var code) return code;
         var checkedAfter = clock.Elapsed + DurationText.TryParse(Service.Check?.Interval ?? "2s");
-        Await(agent, "is not healthy, and gets no new clients", (node, state) =>
-            node != (status.Health?.Node ?? node) ? null
+        Await(agent, "is not healthy", (node, state) =>
+            state.Admin != HaproxyServerAdmin.Ready ? "the change has not arrived"
+            : node != (status.Health?.Node ?? node) ? null
             : Unhealthy(state) ?? (state.Check is null || clock.Elapsed >= checkedAfter ? null : "no check yet"));
-        if (Set(HaproxyServerAdmin.Ready) is not ExitCode.Done and var failure) return failure;
-        Await(agent, "is not enabled", static (_, state) =>
-            state.Admin == HaproxyServerAdmin.Ready ? null : "the change has not arrived");
+        // The guard of the next drain relies on the cluster's list.
+        Await(agent, "is still listed as down", (node, _) => node == (status.Health?.Node ?? node)
+            && agent.ReadSnapshot().DownServers.Contains(new(node, status.Resource, status.Backend, server))
+                ? "the report is pending" : null);
         Console.Out.WriteLine($"{Service.Id}: {server} is healthy and gets traffic");
         return ExitCode.Done;
     }
 
-    // HAProxy appends a count, as in "DRAIN 1/3", until enough checks in a row have passed.
+    // HAProxy appends a count, as in "UP 1/3", until enough checks in a row have passed.
     private static string? Unhealthy(HaproxyServer state) =>
         state.State is HaproxyServerState.Up or HaproxyServerState.Drain or HaproxyServerState.Unchecked
-        && !state.Status.Contains('/', StringComparison.Ordinal) ? null
+        && state.Status != ReturningServers.Waiting && !state.Status.Contains('/', StringComparison.Ordinal) ? null
             : $"{HaproxyText.StateOf(state)}, {state.Check?.Summarize() ?? "no check"}";
 
-    private int Set(HaproxyServerAdmin state) => OperatorCommands.Run(paths,
+    private int Set(HaproxyServerAdmin state, bool force = false) => OperatorCommands.Run(paths,
         OperatorCommands.New(CommandKind.SetServer) with
         {
-            Reason = reason,
-            Server = new() { Resource = status.Resource, Backend = status.Backend, Server = server, State = state },
+            Reason = reason, Force = force,
+            Server = new()
+            {
+                Resource = status.Resource, Backend = status.Backend, Server = server, State = state, Guarded = true,
+            },
         }, wait);
 
     /// <param name="findObstacle">What is still missing on a node; null if nothing is.</param>

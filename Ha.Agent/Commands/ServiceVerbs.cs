@@ -75,7 +75,7 @@ internal static class ServiceVerbs
         yield return Verb("drain", "Stop new traffic to a server; --wait disables it and returns when it is idle",
             (paths, line) => Deployment(paths, line).Drain(line.GetValue(force)),
             force, Reason, Wait, WaitTimeout, name, server);
-        yield return Verb("enable", "Return a server to service; --wait does so only after its health checks pass",
+        yield return Verb("enable", "Return a server to service once its health check passes",
             (paths, line) => Deployment(paths, line).Enable(), Reason, Wait, WaitTimeout, name, server);
 
         ServerDeployment Deployment(AgentPaths paths, ParseResult line) => new(paths,

@@ -31,7 +31,7 @@ internal static class Verbs
     };
 
     public static readonly Option<bool> DryRun =
-        Flag("--dry-run", "Validate on this node and print the effect; change nothing");
+        Flag("--dry-run", "Validate on all nodes and print the effect; change nothing");
 
     // Draining ends only when the last client has disconnected.
     private static readonly Option<int> DrainTimeout =

@@ -29,4 +29,10 @@ public static class ChangeMessages
 
     public static Message ChangeNeedsAllNodes(string node) => Message.Of(
         $"{node} is not online, and may hold the arbiter's grant; start it, or force the change if it is off");
+
+    public static Message ChangeLeavesNoServer(string service) => Message.Of(
+        $"no other server of {service} is up, so its clients would get errors; enable one first, or force the change");
+
+    public static Message ChangeMovesNoClient(string service, string server) => Message.Of(
+        $"{service} uses one server at a time, so a drain moves no client; run 'ha-agent haproxy maint {server}'");
 }

@@ -83,6 +83,12 @@ public sealed record ServerStateChange
     /// <summary>True restores the weight from haproxy.cfg. Cannot be combined with <see cref="Weight"/>.</summary>
     public bool? ConfiguredWeight { get; init; }
 
+    /// <summary>
+    /// True rejects a drain or a disabling with 409 if no other server of the service is up, and a drain if the service
+    /// uses one server at a time. Default: false.
+    /// </summary>
+    public bool? Guarded { get; init; }
+
     /// <summary>When the override ends automatically, UTC. Default: no end time.</summary>
     public DateTimeOffset? Until { get; init; }
 

@@ -64,6 +64,9 @@ public sealed record ServerChange
     /// <summary>True restores the weight from haproxy.cfg. Cannot be combined with <see cref="Weight"/>.</summary>
     public bool ConfiguredWeight { get; init; }
 
+    /// <summary>True rejects a drain or a disabling that would fail the clients of a service.</summary>
+    public bool? Guarded { get; init; }
+
     /// <summary>When the requested state and weight expire, UTC; null for no end time.</summary>
     public DateTimeOffset? Until { get; init; }
 }

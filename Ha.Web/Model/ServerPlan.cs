@@ -49,8 +49,11 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
         var consequences = remaining.Select(backend => backend.Left.Count == 0
             ? $"No other server in {backend.Name} is up. Clients will get errors."
             : $"{List(backend.Left)} {(backend.Left.Count == 1 ? "continues" : "continue")} to serve {backend.Name}.");
-        return Plan($"{verb} {Name}", [effect, .. consequences, Persists], $"{done} {Name}.", new() { State = state })
-            with { CanEnd = true, IsDisruptive = remaining.Exists(backend => backend.Left.Count == 0) };
+        // The agent rejects an outage that the user has not confirmed, as when another server has failed meanwhile.
+        var isDisruptive = remaining.Exists(backend => backend.Left.Count == 0);
+        var change = new ServerStateChange { State = state, Guarded = isDisruptive ? null : true };
+        return Plan($"{verb} {Name}", [effect, .. consequences, Persists], $"{done} {Name}.", change)
+            with { CanEnd = true, IsDisruptive = isDisruptive };
     }
 
     /// <summary>For each affected backend, the other servers that get sessions.</summary>

@@ -7,6 +7,7 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 internal sealed class ServerIntents
 {
     private readonly HashSet<(string Command, string Response)> reported = [];
+    private readonly ReturningServers returning = new();
     private ImmutableArray<ServerIntent> applied = [];
 
     public ImmutableArray<ServerIntent> Wanted { get; set; } = [];
@@ -29,8 +30,8 @@ internal sealed class ServerIntents
             disabled = StatusText.Disabled(shown.Text);
         }
 
-        foreach (var command in applied.SelectMany(old => Undo(old, wanted, disabled))
-            .Concat(wanted.SelectMany(intent => Do(intent, disabled))))
+        foreach (var command in applied.SelectMany(old => Undo(old, disabled, query))
+            .Concat(returning.Release(wanted, query)).Concat(wanted.SelectMany(intent => Do(intent, disabled))))
         {
             var reply = query(command);
             if (reply.Problem is not null) return null;
@@ -55,11 +56,17 @@ internal sealed class ServerIntents
             yield return string.Create(CultureInfo.InvariantCulture, $"set server {name} weight {weight}");
     }
 
-    private static IEnumerable<string> Undo(
-        ServerIntent old, ImmutableArray<ServerIntent> wanted, IReadOnlySet<(string, string)> disabled)
+    private IEnumerable<string> Undo(
+        ServerIntent old, IReadOnlySet<(string, string)> disabled, Func<string, SocketResponse> query)
     {
         var name = $"{old.Backend}/{old.Server}";
-        var next = wanted.FirstOrDefault(intent => intent.Backend == old.Backend && intent.Server == old.Server);
+        var next = Wanted.FirstOrDefault(intent => intent.Backend == old.Backend && intent.Server == old.Server);
+        if (old.State == HaproxyServerAdmin.Maintenance && next?.State is null
+            && !disabled.Contains((old.Backend, old.Server)))
+        {
+            foreach (var command in returning.Hold(old, query)) yield return command;
+        }
+
         if (old.State is not null && next?.State is null)
             yield return $"set server {name} state {Word(HaproxyServerAdmin.Ready, old, disabled)}";
         if (old.Weight is not null && next?.Weight is null) yield return $"set server {name} weight 100%";

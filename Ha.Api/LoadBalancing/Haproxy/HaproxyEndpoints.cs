@@ -62,7 +62,7 @@ internal static class HaproxyEndpoints
             .WithMetadata(TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.UnknownResource, ProblemType.WrongResourceType, ProblemType.TooManyIntents,
-                ProblemType.KeyReused);
+                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
     }
 
     private static async Task<Results<Ok<HaproxyOverview>, ProblemResult>> All(
@@ -149,6 +149,7 @@ internal static class HaproxyEndpoints
             {
                 Resource = change.Resource, Backend = backend, Server = server, State = change.State,
                 Weight = change.Weight, ConfiguredWeight = change.ConfiguredWeight == true, Until = change.Until,
+                Guarded = change.Guarded,
             },
         };
         var fingerprint = $"server {backend}/{server} "

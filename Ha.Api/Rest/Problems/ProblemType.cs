@@ -98,9 +98,10 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "is already off.");
 
     public static readonly ProblemType ServiceWouldStop = new("service-would-stop", 409,
-        "Configuration omits running groups",
-        "'detail' names the groups. The request replaces the whole configuration, so GET /api/v1/configuration, edit " +
-        "it and send it back. To stop the groups, retry with ?force=true (for a rollback: \"force\": true).");
+        "A service would stop",
+        "'detail' names the service and the remedy. A configuration replaces the whole configuration, so GET " +
+        "/api/v1/configuration, edit it and send it back. To stop its omitted groups, retry with ?force=true (for a " +
+        "rollback: \"force\": true).");
 
     public static readonly ProblemType UnknownVersion = new("unknown-version", 404,
         "Unknown configuration version",
