@@ -49,6 +49,7 @@ internal static class WebApplicationRun
         {
             CreatePrivateFolder(options.StateDirectory);
             CreatePrivateFolder(KeyFolder(options));
+            SessionKeys.SetDamagedAside(KeyFolder(options), Console.Error);
             CreatePrivateFolder(SignOutFolder(options));
             pins = CertificatePins.Load(options.StateDirectory, options.Fingerprints);
         }

@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Daemon;
 using Ha.Agent.Linux.Hosting;
@@ -18,6 +19,9 @@ internal static class RunCommand
     public static int Run(AgentPaths paths, bool foreground)
     {
         var errors = new LenientWriter(Console.Error);
+        var copies = SetupFileCopies.Of(paths);
+        var problems = copies.Repair();
+        problems.ForEach(errors.WriteLine);
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
         CheckConfig.WriteFindings(reading.Findings, errors);
         if (reading.Configuration is not { } configuration)
@@ -29,7 +33,8 @@ internal static class RunCommand
         try
         {
             // Read before anything is created, so that an error changes nothing.
-            var start = ConfigurationFiles.Read(paths.StateDirectory, configuration, TimeProvider.System);
+            var start = ConfigurationFiles.Read(
+                paths.StateDirectory, configuration, TimeProvider.System, copies.NeedsConfiguration);
             CheckConfig.WriteFindings(start.Findings, errors);
             if (start.Active is null)
             {
@@ -40,7 +45,6 @@ internal static class RunCommand
 
             // Serving needs neither directory, so their errors are only reported.
             var access = ControlAccess.OfThisMachine();
-            var problems = new List<string>();
             if (Problem(paths.StateDirectory, access) is { } noState) problems.Add(noState);
             if (Problem(paths.RuntimeDirectory, access) is { } noRuntime) problems.Add(noRuntime);
             using var runtimeLock = AgentLock.Take(paths.RuntimeDirectory, sign: true, out var holder);

@@ -39,4 +39,10 @@ public static class HostMessages
 
     public static Message HostStartAgent(string node) =>
         Message.Of($"Run 'journalctl -u ha-agent' on {node} for the cause, and then 'systemctl start ha-agent'");
+
+    public static Message HostWithoutConfiguration(string node) =>
+        Message.Of($"Node {node} has lost the cluster configuration, and runs no service");
+
+    public static Message HostFetchConfiguration() =>
+        Message.Of($"Start another node, or restore a backup with 'ha-agent restore FILE --force'");
 }

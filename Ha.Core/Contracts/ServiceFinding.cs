@@ -70,6 +70,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>The agent would not find its node's name at its next start.</summary>
     public const string HostRenamed = "hostRenamed";
 
+    /// <summary>The node has no intact cluster configuration, and no peer has supplied one.</summary>
+    public const string ConfigurationLost = "configurationLost";
+
     /// <summary>Real servers of a layer-4 service fail their health checks.</summary>
     public const string RealServersDown = "realServersDown";
 

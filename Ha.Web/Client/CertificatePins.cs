@@ -30,7 +30,7 @@ internal sealed class CertificatePins
     public static CertificatePins Load(string stateDirectory, ImmutableArray<string> fingerprints)
     {
         var path = Path.Combine(stateDirectory, FileName);
-        if (!File.Exists(path))
+        if (!fingerprints.IsEmpty || !File.Exists(path))
             return new CertificatePins(fingerprints, path, ImmutableSortedDictionary<string, string>.Empty);
         try
         {

@@ -39,4 +39,13 @@ internal static class ServerState
             journalctl --no-pager -n 20 -u haproxy
             journalctl --no-pager -n 30 -u ha-api -u ha-web
             """).Output;
+
+    /// <summary>Sends a request to the node's API with its token; the status is 0 without a response.</summary>
+    public static (int Status, string Body) Rest(this Server server, string method, string route, params string[] more)
+    {
+        var output = server.Try(["curl", "-sk", "-m", "60", "-w", "%{http_code}", "-X", method, "--oauth2-bearer",
+            server.Run("cat", "/etc/ha-appliance/api-token").Trim(), .. more,
+            $"https://127.0.0.1:8443/api/v1/{route}"]).Output;
+        return (int.Parse(output[^3..]), output[..^3]);
+    }
 }

@@ -60,6 +60,9 @@ internal sealed class NodeFiles(AgentPaths paths)
             var reading = BootstrapFiles.Read(staging, Node, HostFactsReader.Read(paths.ConfigDirectory));
             reading = reading with { Findings = [.. reading.Findings.Select(finding => InPlace(finding, staging))] };
             if (reading.Configuration is not { } bootstrap) throw Refusal(reading.Findings);
+            // They are those of an earlier cluster on this host.
+            if (Path.Join(paths.StateDirectory, SetupFileCopies.DirectoryName) is var old && Directory.Exists(old))
+                Directory.Delete(old, recursive: true);
             if (cluster is not null) WriteCluster(cluster, bootstrap);
             foreach (var (name, _) in Files)
                 File.Move(Path.Combine(staging, name), Path.Combine(paths.ConfigDirectory, name), overwrite: false);

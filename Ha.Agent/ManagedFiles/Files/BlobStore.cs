@@ -67,8 +67,7 @@ internal sealed class BlobStore(string directory, TimeProvider? clock = null)
             if (!Contains(hash)) throw new FileNotFoundException($"a file's content is missing from {directory}");
             var content = File.ReadAllBytes(PathOf(hash));
             if (HashOf(content) == hash) return content;
-            File.Delete(PathOf(hash));
-            _unflushed.Remove(hash);
+            DeleteDamaged();
             throw new FileNotFoundException($"a file's content in {directory} was damaged; check the disk (dmesg)");
         }
     }
@@ -109,6 +108,18 @@ internal sealed class BlobStore(string directory, TimeProvider? clock = null)
                 File.Delete(path);
                 _unflushed.Remove(hash);
             }
+        }
+    }
+
+    // A fault seldom hits one file, and finding each by a failed installation would take minutes.
+    private void DeleteDamaged()
+    {
+        foreach (var path in Directory.GetFiles(directory))
+        {
+            var hash = Path.GetFileNameWithoutExtension(path);
+            if (path != PathOf(hash) || HashOf(File.ReadAllBytes(path)) == hash) continue;
+            File.Delete(path);
+            _unflushed.Remove(hash);
         }
     }
 

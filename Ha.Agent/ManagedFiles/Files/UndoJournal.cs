@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Node.State;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Files;
 
@@ -80,8 +81,9 @@ internal sealed class UndoJournal(string directory)
         copies.Write([.. record.Originals.Where(write => write.File is null || !copies.Has(write.File))]);
     }
 
+    // A damaged record must not block every later installation. Files that it would have undone show as drift.
     private UndoRecord? Read() => !File.Exists(RecordPath) ? null
-        : JsonSerializer.Deserialize(File.ReadAllBytes(RecordPath), UndoJson.Default.UndoRecord);
+        : UndoJson.Default.UndoRecord.ParseOrDefault(File.ReadAllBytes(RecordPath));
 
     private void Save(UndoRecord record) => StateFile.Replace(
         RecordPath, JsonSerializer.SerializeToUtf8Bytes(record, UndoJson.Default.UndoRecord), PrivateFile.Mode);

@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Configuration;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Monitoring.Probes;
@@ -25,6 +26,12 @@ internal sealed class InstallationFindings(AgentPaths paths, TimeProvider clock)
         {
             yield return new(node, node, ServiceFinding.ApiDown, HostMessages.HostApiDown(node).Text,
                 HostMessages.HostStartApi(node).Text);
+        }
+
+        if (cluster.Groups.IsEmpty && cluster.ConfigurationVersion == $"{ConfigurationVersion.None}")
+        {
+            yield return new(node, node, ServiceFinding.ConfigurationLost,
+                HostMessages.HostWithoutConfiguration(node).Text, HostMessages.HostFetchConfiguration().Text);
         }
 
         if (BootstrapFiles.LocalNode(paths.ConfigDirectory, paths.Node).Name is var next && next != node)

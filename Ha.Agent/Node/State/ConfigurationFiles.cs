@@ -38,8 +38,10 @@ internal static class ConfigurationFiles
     /// <summary>Read-only. Without <c>cluster.json</c>, haresources becomes version 1.0.</summary>
     /// <param name="directory">State directory; need not exist.</param>
     /// <param name="clock">Timestamps the import of haresources.</param>
+    /// <param name="isRequired">Whether a lost configuration becomes version 0.0, which any peer's replaces.</param>
     /// <exception cref="StateException">A file exists but cannot be read.</exception>
-    public static ConfigurationStart Read(string directory, BootstrapConfiguration bootstrap, TimeProvider clock)
+    public static ConfigurationStart Read(
+        string directory, BootstrapConfiguration bootstrap, TimeProvider clock, bool isRequired = false)
     {
         var findings = ImmutableArray.CreateBuilder<ConfigurationFinding>();
         var intents = ReadIntents(directory, findings);
@@ -52,6 +54,12 @@ internal static class ConfigurationFiles
             content = ConfigurationText.Write(newest);
             findings.Add(new(FindingSeverity.Warning, path, 0, "", "the file is missing or damaged, so the agent "
                 + $"restores version {newest.Version} from its history", "check the disk (dmesg)"));
+        }
+        else if (isRequired && (content is null || !IsJson(content)))
+        {
+            content = ConfigurationText.Write(bootstrap.Import() with { Version = ConfigurationVersion.None });
+            findings.Add(new(FindingSeverity.Warning, path, 0, "", "the file and its history are missing or damaged, "
+                + "so the agent fetches the configuration from another node", "check the disk (dmesg)"));
         }
 
         var damage = findings.ToImmutable();
@@ -75,7 +83,7 @@ internal static class ConfigurationFiles
         findings.AddRange(ofDocument);
         if (reading.Document is not { } document)
             return new(null, ConfigurationHistory.Empty, intents, findings.ToImmutable());
-        var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(path));
+        var edited = File.Exists(path) ? new DateTimeOffset(File.GetLastWriteTimeUtc(path)) : clock.GetUtcNow();
         return new(reading.Active, HistoryOf(versions, document, edited), intents, findings.ToImmutable())
         {
             Damage = damage,

@@ -135,6 +135,27 @@ public sealed class ConfigurationFilesTests : IDisposable
         ConfigurationStart ReadAgain() => ConfigurationFiles.Read(state.Path, files, new FixedClock(Noon));
     }
 
+    [Theory]
+    [InlineData("deleted")]
+    [InlineData("zeroed")]
+    public void DocumentAndHistoryAreLost_TheNodeStartsWithAVersionThatAnyPeerReplaces(string damage)
+    {
+        var peer = Read().History;
+        etc.Write("haresources", "");
+        var files = BootstrapFiles.Read(etc.Root, "s1").Configuration!;
+        ConfigurationFiles.Write(state.Path, peer);
+        foreach (var path in Directory.GetFiles(state.Path, "*", SearchOption.AllDirectories))
+            Damage.Apply(damage, path);
+
+        for (var boot = 0; boot < 2; boot++)
+        {
+            var start = ConfigurationFiles.Repair(
+                state.Path, ConfigurationFiles.Read(state.Path, files, new FixedClock(Noon), isRequired: true));
+            Assert.Empty(start.Active!.Groups);
+            Assert.Equal(ConfigurationRelation.Newer, start.History.Compare(peer.Offer()!));
+        }
+    }
+
     [Fact]
     public void DocumentIsChangedByHand_HistorySaysSo()
     {
