@@ -28,6 +28,10 @@ internal sealed class FileInstaller(BackupLayout layout, Staging staging, string
         .Where(static entry => BackupLayout.IsIn(entry.Key, BackupLayout.Files))
         .OrderBy(static entry => entry.Key == BackupLayout.HaCf);
 
+    /// <summary>The paths that <see cref="Install"/> may change outside the product's own directories.</summary>
+    public IEnumerable<string> Targets => Entries.Select(entry => layout.HostPath(entry.Key))
+        .Where(static path => !Directory.Exists(path)).Concat(layout.Generated.Select(layout.HostPath));
+
     /// <summary>Checks that each file can take its place. Changes nothing.</summary>
     /// <returns>Warnings.</returns>
     public IEnumerable<string> Check()

@@ -13,9 +13,6 @@ namespace Ha.Agent.Commands.Backups;
 /// <summary>The command <c>restore</c>: from a blank host and a backup to a running node.</summary>
 internal static class RestoreCommand
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
-
     /// <summary>Validates the backup, then writes its files and starts the services.</summary>
     /// <param name="addresses">The changed addresses of nodes, each as <c>OLD=NEW</c>.</param>
     public static void Run(
@@ -63,13 +60,21 @@ internal static class RestoreCommand
             Warn($"the backup has no files of {node}: its ha.cf is derived from {manifest.Node}'s, and its audit log "
                 + "starts empty");
 
-        StopServices(paths);
-        Install(installer, previous);
+        using var host = new HostChange();
+        StopServices(host, paths);
+        host.KeepOwnFiles(paths);
+        host.KeepFiles(installer.Targets.Append(previous));
+        installer.Install();
+        var isStarted = Start(host, paths with { Node = node }, active);
+        host.Commit();
         Console.Out.WriteLine($"Restored the files of {node}."
             + (Directory.Exists(previous) ? $" The files that they replaced are in {previous}." : ""));
         Console.Out.WriteLine("Unless another node still runs, users and tokens that were revoked after the backup can "
             + "be valid again.");
-        Start(paths with { Node = node }, active);
+        if (!isStarted) return;
+        Console.Out.WriteLine("Started. Restore each other blank node from the same file now.");
+        NodeStart.ShowMeeting(paths);
+        NodeStart.Verify();
     }
 
     private static Dictionary<string, string> ReadChanges(string[] addresses)
@@ -116,10 +121,10 @@ internal static class RestoreCommand
         static bool HasProgram(ResourceDefinition resource) => resource.Class is "builtin" or "systemd";
     }
 
-    private static void StopServices(AgentPaths paths)
+    private static void StopServices(HostChange host, AgentPaths paths)
     {
         foreach (var unit in Enumerable.Reverse(HostServices.Own).Where(HostServices.IsActive))
-            HostServices.Control("stop", unit);
+            host.Control("stop", unit);
         if (ControlClient.IsAgentRunning(paths))
         {
             throw new BackupException("nothing was restored, because an agent runs here that systemd does not "
@@ -127,45 +132,22 @@ internal static class RestoreCommand
         }
     }
 
-    private static void Install(FileInstaller installer, string previous)
+    private static bool Start(HostChange host, AgentPaths paths, ActiveConfiguration active)
     {
-        try
-        {
-            installer.Install();
-        }
-        catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
-        {
-            throw new BackupException($"the restore is incomplete, and no service was started: {e.Message}. Remove "
-                + $"the cause and restore again with --force. Replaced files are in {previous}.");
-        }
-    }
-
-    private static void Start(AgentPaths paths, ActiveConfiguration active)
-    {
+        var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
+        BackupCommand.Validate(reading, paths.StateDirectory, static text => text, "the agent would not start");
+        foreach (var finding in reading.Findings) Console.Out.WriteLine($"  {finding}");
+        NodeStart.StartDashboard(host);
         if (HostServices.HasSystemd && ServiceFiles.Haproxies(active).Any()
             && HostServices.Exists(HaproxyParameters.DistributionUnit))
         {
             // The unit may have a restored drop-in. Its process has the blank host's configuration and holds its ports.
             HostServices.Control("daemon-reload");
-            HostServices.Control("stop", HaproxyParameters.DistributionUnit);
+            host.Control("stop", HaproxyParameters.DistributionUnit);
         }
 
-        var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
-        BackupCommand.Validate(reading, paths.StateDirectory, static text => text,
-            "the files are restored, but the agent would not start");
-        foreach (var finding in reading.Findings) Console.Out.WriteLine($"  {finding}");
-        NodeStart.HandOver(reading, paths, runsOn: false);
-        if (!NodeStart.Start(paths)) return;
-        for (var clock = Stopwatch.StartNew(); !ControlClient.IsAgentRunning(paths); Thread.Sleep(PollInterval))
-        {
-            if (clock.Elapsed > StartTimeout)
-                throw new BackupException("the files are restored, but ha-agent does not run: journalctl -u ha-agent");
-        }
-
-        Console.Out.WriteLine("Started. Restore each other blank node from the same file now.");
-        NodeStart.ShowMeeting(paths);
-        if (NodeStart.FindFailed() is { } failed)
-            throw new BackupException($"the files are restored, but {failed} does not run: journalctl -u {failed}");
+        NodeStart.HandOver(host, reading, paths, runsOn: false);
+        return NodeStart.StartAgent(host, paths);
     }
 
     private static bool IsOwn(string host) => RestorePlan.Resolve(host) is { } address && HostNetwork.IsOwn(address);

@@ -53,10 +53,11 @@ internal static class BgpSetup
     }
 
     /// <summary>Configures and starts an unused BIRD, or prints what an existing configuration needs.</summary>
-    public static void PrepareHost(ActiveConfiguration? configuration, string node)
+    public static void PrepareHost(HostChange host, ActiveConfiguration? configuration, string node)
     {
         if (configuration is null || NodeRouting.Of(configuration, node) is not { } routing) return;
         var (daemon, files) = (SessionReading.DaemonOfHost(), new BirdFiles());
+        if (files.MainPath is { } main) host.KeepFiles(main, BirdText.GeneratedPath);
         if (daemon is BirdDaemon) files.Update(routing, node);
         if (BgpCommand.Advice(SessionReading.Of(daemon, routing), node) is { } advice)
         {
@@ -65,9 +66,7 @@ internal static class BgpSetup
         }
 
         Console.Out.WriteLine($"BIRD announces the addresses from {BirdText.GeneratedPath}; see `ha-agent bgp`");
-        if (!HostServices.Exists(BirdUnit)) return;
-        HostServices.Control("enable", "--quiet", BirdUnit);
-        HostServices.Control("reload-or-restart", BirdUnit);
+        if (HostServices.Exists(BirdUnit)) host.Reload(BirdUnit);
     }
 
     private static (string? Node, string Address) ReadNeighbor(string text) =>

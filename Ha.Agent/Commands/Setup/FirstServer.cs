@@ -1,6 +1,8 @@
 using System.Net.NetworkInformation;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Sockets;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Configuration;
 using Ha.Core.Compatibility.Keepalived;
 using Ha.Core.Configuration.Documents;
@@ -26,13 +28,18 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         ImmutableArray<string> nodes = [files.Node, .. peers.Select(static peer => peer.Name)];
         BgpSetup.Verify(document, nodes);
         CloudSetup.Verify(document, nodes);
-        Inspect(document, request.Ports);
+        Inspect(document, request);
+        using var host = new HostChange();
+        host.KeepOwnFiles(paths);
         var reading = Write(document, peers, request);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
-        NodeStart.HandOver(reading, paths, runsOn: true);
-        BgpSetup.PrepareHost(NodeStart.Configuration(reading, paths), files.Node);
+        NodeStart.StartDashboard(host);
+        NodeStart.HandOver(host, reading, paths, runsOn: true);
+        BgpSetup.PrepareHost(host, NodeStart.Configuration(reading, paths), files.Node);
         NodeStart.MarkAsNew(paths);
-        if (NodeStart.Start(paths))
+        var isStarted = NodeStart.StartAgent(host, paths);
+        host.Commit();
+        if (isStarted)
         {
             var served = string.Join(", ", addresses);
             Console.Out.WriteLine($"Started. {files.Node} serves {served} in about "
@@ -56,17 +63,28 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var document = plan.MergeInto(KeepalivedImport.For([files.Node, peer.Name])) with { Version = new(1, 0) };
         peer = peer with { Addresses = [.. peer.Addresses, .. plan.FindClientLink(peer.Name, peer.Addresses)] };
         plan.Compare(request.Fast, peer.Addresses);
-        Inspect(document, request.Ports);
+        Inspect(document, request);
         if (!plan.Confirm(request.DryRun)) return ExitCode.Done;
+        using var host = new HostChange();
+        host.KeepOwnFiles(paths);
         Write(document, [peer], request, plan);
+        // The switch has its own way back.
+        host.Commit();
         new KeepalivedSwitch(paths, files).TakeOver(document, plan.Mail);
         if (plan.Mail is { } mail && new DashboardFiles().Read() is { } keys) MailReceivers.Create(mail, keys);
         return new Inviting(paths, files).Run(request.Port);
     }
 
-    private static void Inspect(ConfigurationDocument document, DashboardPorts ports)
+    private static void Inspect(ConfigurationDocument document, SetupRequest request)
     {
-        var haproxies = HostInspection.Haproxies(document).ToList();
+        if (Listeners.All().Any(listener => listener.EndPoint.Port == request.Port
+            && BindProbe.IsWildcard(listener.EndPoint.Address)))
+        {
+            throw new SetupException($"nothing was changed: another process uses port {request.Port}, which the join "
+                + "needs. Choose a free port with --port N");
+        }
+
+        var (haproxies, ports) = (HostInspection.Haproxies(document).ToList(), request.Ports);
         if (HostInspection.FindTakenPort(ports, haproxies.SelectMany(static haproxy => haproxy.Binds())) is { } taken)
         {
             throw new SetupException(

@@ -1,5 +1,6 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
@@ -15,12 +16,12 @@ namespace Ha.Agent.Commands.Setup;
 /// <summary>Starts a node whose files have been written.</summary>
 internal static class NodeStart
 {
-    private static readonly TimeSpan MeetingLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan MeetingLimit = TimeSpan.FromSeconds(20), ListenLimit = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Stops the host from starting the cluster's services at boot, and reports it.</summary>
     /// <param name="runsOn">Leaves running services up, because this node will serve.</param>
-    public static void HandOver(BootstrapReading reading, AgentPaths paths, bool runsOn)
+    public static void HandOver(HostChange host, BootstrapReading reading, AgentPaths paths, bool runsOn)
     {
         if (!HostServices.HasSystemd) return;
         var resources = Resources(reading, paths);
@@ -31,12 +32,12 @@ internal static class NodeStart
             var (enabled, active) = (HostServices.IsEnabled(unit), HostServices.IsActive(unit));
             if (enabled)
             {
-                HostServices.Control("disable", "--quiet", unit);
+                host.Control("disable", unit);
                 ControlAccess.OfThisMachine().CreateDirectory(paths.StateDirectory);
                 File.AppendAllText(Path.Combine(paths.StateDirectory, AgentPaths.HandedOverFile), unit + "\n");
             }
 
-            if (active && !runsOn) HostServices.Control("stop", unit);
+            if (active && !runsOn) host.Control("stop", unit);
             var stopped = active && !runsOn;
             if (!enabled && !stopped) continue;
             var changed = (enabled, stopped) switch
@@ -79,29 +80,51 @@ internal static class NodeStart
         }
     }
 
-    /// <summary>Starts the product's services, now and at each boot.</summary>
-    /// <returns>False when there are none: the programs were not installed by the package.</returns>
-    public static bool Start(AgentPaths paths)
+    /// <summary>
+    /// Starts the API and the dashboard, now and at each boot. They come first, because their failure can be undone
+    /// without disturbing a service.
+    /// </summary>
+    /// <exception cref="SetupException">One of them has exited.</exception>
+    public static void StartDashboard(HostChange host)
     {
-        var installed = HostServices.Own.Where(HostServices.Exists).ToArray();
-        if (installed.Length == 0)
+        if (HostServices.Own.Skip(1).Where(HostServices.Exists).ToArray() is not [_, ..] installed) return;
+        host.Control("enable", installed);
+        host.Control("restart", installed);
+        foreach (var unit in installed)
+        {
+            for (var left = ListenLimit; left > TimeSpan.Zero && !Listens(unit); left -= PollInterval)
+                Thread.Sleep(PollInterval);
+        }
+
+        static bool Listens(string unit) => HostServices.MainProcess(unit) is { } process
+            ? Listeners.HasAny(process)
+            : throw new SetupException($"{unit} does not start. Remove the cause that `journalctl -u {unit}` shows, "
+                + $"or do without it (`systemctl mask {unit}`), and retry");
+    }
+
+    /// <summary>Starts the agent, now and at each boot. systemd waits until it is ready.</summary>
+    /// <returns>False if it has no unit: the programs were not installed by the package.</returns>
+    public static bool StartAgent(HostChange host, AgentPaths paths)
+    {
+        var agent = HostServices.Own[0];
+        if (!HostServices.Exists(agent))
         {
             Console.Out.WriteLine("No systemd units are installed. Start the agent manually: ha-agent run "
                 + $"--config-dir {paths.ConfigDirectory}");
             return false;
         }
 
-        HostServices.Control(["enable", "--quiet", .. installed]);
-        HostServices.Control(["restart", .. installed]);
+        host.Control("enable", agent);
+        host.Control("restart", agent);
         return true;
     }
 
     /// <summary>A service of the product that is installed, but does not run; null if there is none.</summary>
-    public static string? FindFailed() => HostServices.Own.FirstOrDefault(static unit => HostServices.Exists(unit)
+    private static string? FindFailed() => HostServices.Own.FirstOrDefault(static unit => HostServices.Exists(unit)
         // A unit that fails and is restarted again and again is "activating".
         && HostServices.Run("/usr/bin/systemctl", ["is-active", "--quiet", unit]).Code != 0);
 
-    /// <summary>Call it some time after <see cref="Start"/>.</summary>
+    /// <summary>Call it some time after <see cref="StartAgent"/>.</summary>
     public static void Verify()
     {
         if (FindFailed() is { } unit)

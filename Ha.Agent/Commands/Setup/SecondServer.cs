@@ -29,6 +29,9 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         cluster = WithKeepalived(cluster, plan);
         if (plan is not null) haCf = ClusterTexts.WithOwnBroadcasts(haCf, cluster!.Current!.Document, files.Node);
         Inspect(access, cluster?.Current?.Document, request.KeepFiles);
+        using var change = new HostChange();
+        change.KeepOwnFiles(paths);
+        change.KeepFiles(ServiceFileCopy.Targets(access.Files));
         var reading = files.Write(haCf, access.AuthKeys, access.HaResources, cluster);
         Console.Out.WriteLine($"Wrote the cluster's configuration to {paths.ConfigDirectory} on {files.Node}");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
@@ -36,11 +39,13 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         CopyServiceFiles(access, host, request.KeepFiles);
         if (access.Dashboard is { } dashboard && HostServices.Exists("ha-api.service"))
             WriteDashboard(dashboard, access);
-        NodeStart.HandOver(reading, paths, runsOn: false);
-        BgpSetup.PrepareHost(NodeStart.Configuration(reading, paths), files.Node);
+        if (plan is null) NodeStart.StartDashboard(change);
+        NodeStart.HandOver(change, reading, paths, runsOn: false);
+        BgpSetup.PrepareHost(change, NodeStart.Configuration(reading, paths), files.Node);
         NodeStart.MarkAsNew(paths);
+        var isStarted = plan is not null || NodeStart.StartAgent(change, paths);
+        change.Commit();
         if (plan is not null) new KeepalivedSwitch(paths, files).TakeOver(cluster!.Current!.Document, plan.Mail);
-        var isStarted = plan is not null || NodeStart.Start(paths);
         var hasMet = isStarted && NodeStart.ShowMeeting(paths);
         if (plan is not null && !hasMet)
         {

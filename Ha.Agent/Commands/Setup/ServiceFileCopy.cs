@@ -25,6 +25,11 @@ internal sealed class ServiceFileCopy(string backupDirectory, bool keepFiles, st
 
     public List<DifferingFile> Differing { get; } = [];
 
+    /// <summary>The paths that <see cref="Apply"/> may change, without directories that others share.</summary>
+    public static IEnumerable<string> Targets(IEnumerable<ServiceFile> files) => files.Select(static file => file.Path)
+        .Where(static path => IsPlainPath(path) && IsWritable(path)
+            && (!Directory.Exists(path) || Confinement.IsWithin(path, HaproxyDirectory)));
+
     /// <summary>Applies the received files in their order. A failure is recorded, and the rest is still copied.
     /// </summary>
     public void Apply(IEnumerable<ServiceFile> files)

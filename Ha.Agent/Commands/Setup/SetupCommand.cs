@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Backups;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
@@ -31,7 +32,8 @@ internal static class SetupCommand
             if (request.FromKeepalived) return new FirstServer(paths, files).Migrate(request);
             return new FirstServer(paths, files).Run(SetupQuestions.Complete(request, files.Node));
         }
-        catch (Exception e) when (e is SetupException or StateException or IOException)
+        catch (Exception e) when (e is SetupException or StateException or BackupException or IOException
+            or UnauthorizedAccessException)
         {
             Console.Error.WriteLine($"ha-agent: {e.Message}");
             return ExitCode.Failed;

@@ -19,6 +19,10 @@ internal static class Listeners
         ];
     }
 
+    /// <summary>False also if the process has exited, or if its descriptors cannot be read.</summary>
+    public static bool HasAny(int process) =>
+        Sockets(process) is { } sockets && All().Any(listener => sockets.Contains($"socket:[{listener.Inode}]"));
+
     /// <summary>All listeners of this network. The kernel lists them before the connections.</summary>
     public static IEnumerable<(IPEndPoint EndPoint, string Inode)> All() => Tables.Where(File.Exists)
         .SelectMany(static table => File.ReadLines(table).Skip(1)
