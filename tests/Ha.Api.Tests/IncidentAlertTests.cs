@@ -17,7 +17,7 @@ namespace Ha.Api.Tests;
 public sealed class IncidentAlertTests
 {
     [Fact]
-    public async Task ApiWithoutItsAgent_AlertsByItself()
+    public async Task ApiWithoutItsAgent_AlertsByItself_UntilTheAgentReturns()
     {
         await using var pair = await StartAsync("--Webhooks:AgentAbsenceSeconds=1");
         await pair.AddAsync(WebhookFormat.Signed, WebhookContent.Incidents);
@@ -27,6 +27,10 @@ public sealed class IncidentAlertTests
 
         var body = pair.Bodies[0];
         Assert.Equal(("ha.incident.opened", "s1"), ((string)body["type"]!, (string)body["data"]!["nodes"]![0]!));
+
+        pair.S1.StartAgent();
+        await pair.ReceivesAsync(2);
+        Assert.Equal($"{body["data"]!["id"]}/resolved", pair.Ids.Last());
     }
 
     [Fact]

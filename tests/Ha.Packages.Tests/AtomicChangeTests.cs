@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Lab.LoadBalancing;
 using Ha.Tests;
+using Microsoft.Playwright;
 
 namespace Ha.Packages.Tests;
 
@@ -109,6 +111,107 @@ public sealed class AtomicChangeTests : PackageScenario
         AssertExit(0, S2, "restore /var/backup --force --new-address 192.168.1.203=192.168.1.213");
         WaitUntilReadyForFailover(S2);
         Assert.Contains("https://192.168.1.213:9443", S2.Host.Read("/etc/ha-appliance/ha-web.env"));
+    }
+
+    [Fact]
+    public void SetupJoinAndRestore_ThatFailHalfway_LeaveTheHostAsItWas()
+    {
+        const string Setup = $"setup --address {Vip}/24 --service haproxy --peer s2";
+        Parallel.ForEach(Both, server =>
+        {
+            BootBlank(server);
+            server.Shell($"echo '# of {server.Host.Name}' >>/etc/haproxy/haproxy.cfg");
+            StartWebsite(server);
+        });
+        AssertUndone(S1, "ha-web", () => AssertExit(1, S1, Setup));
+        AssertUndone(S1, "ha-agent", () => AssertExit(1, S1, Setup));
+        using (var setup = S1.Start(["ha-agent", .. Setup.Split(' ')]))
+            AssertUndone(S2, "ha-agent", () => Assert.NotNull(Record.Exception(() => S2.Join(setup))));
+
+        S2.Host.Write("/run/backup.txt", S1.Shell("ha-agent backup /run/backup >&2 && base64 /run/backup"));
+        S2.Shell("base64 -d /run/backup.txt >/run/backup");
+        AssertUndone(S2, "ha-api", () => AssertExit(1, S2, "restore /run/backup"));
+        AssertUndone(S2, "ha-agent", () => AssertExit(1, S2, "restore /run/backup"));
+        AssertExit(0, S2, "restore /run/backup");
+        WaitUntilReadyForFailover(S2);
+
+        static void AssertUndone(Server server, string failing, Action step)
+        {
+            const string State = """
+                find /etc/ha* /var/lib/ha-* /var/tmp/ha-* -printf '%p %m %u %g\n' -type f -exec cksum {} + | sort
+                systemctl is-enabled haproxy ha-agent ha-api ha-web; pgrep -c '^ha-'; curl -s http://127.0.0.1/
+                """;
+            var (before, folder) = (server.Shell(State), $"/run/systemd/system/{failing}.service.d");
+            server.Shell($"mkdir {folder}; printf '[Service]\\nExecStart=\\nExecStart=/bin/false\\n' >{folder}/a.conf; "
+                + "systemctl daemon-reload");
+            step();
+            Assert.Equal(before.Split('\n'), server.Shell(State).Split('\n'));
+            server.Shell($"rm -r {folder}; systemctl daemon-reload");
+        }
+    }
+
+    [Fact]
+    public void FileThatFailsTheChecksOfAService_IsUndone_WhileTheSecondNodeServes()
+    {
+        const string Own = "/etc/haproxy/haproxy.cfg";
+        BootWithShop();
+        S1.Shell($"ha-agent files add {Own} --wait && ha-agent switchover --to s2");
+        var original = S1.Host.Read(Own);
+        S1.Host.Write(Edited, $"{original}frontend inner\n bind 127.0.0.1:90\n http-request return status 200\n");
+        AssertExit(0, S1, $"files put {Own} {Edited} --wait");
+        AssertExit(0, S1, $"service add inner --mode tcp --listen {Vip}:82 --server 127.0.0.1:90 --wait");
+        Eventually(() => S1.Run("ha-agent", "haproxy", "--json") is var live && !live.Contains("\"INI\""),
+            S1.StatusText);
+
+        S1.Host.Write(Edited, original);
+        AssertExit(1, S1, $"files put {Own} {Edited} --wait");
+
+        Assert.Equal(200, SiteResponse.Get(Lab, $"http://{Vip}:82/").Status);
+        Assert.All(Both, static server => Assert.Contains("frontend inner", server.Host.Read(Own)));
+    }
+
+    [Fact]
+    public async Task LastServer_IsGuardedInEveryInterface()
+    {
+        BootWithShop();
+        WaitForDashboards();
+        AssertExit(0, S1, "service set shop --server 192.168.1.2:80,name=a --server 192.168.1.202:80,name=b --wait");
+        await using var browser = await ClientBrowser.StartAsync(Lab);
+        var page = await browser.SignInAsync(S2, S2.Host.Address);
+        await page.ClickAsync("nav.pages a[href=haproxy]");
+        await page.GetByRole(AriaRole.Button, new() { Name = "shop/a" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Disable" }).Last.ClickAsync();
+        var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Disable shop/a?" });
+        await Assertions.Expect(dialog).ToBeVisibleAsync();
+
+        AssertExit(0, S2, "service drain shop b --wait");
+
+        AssertExit(4, S2, "service drain shop a --wait");
+        Assert.Equal(409, S2.Rest("PUT", "haproxy/servers/ha.shop/a/state",
+            "--json", """{"state":"drain","guarded":true}""").Status);
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Disable shop/a" }).ClickAsync();
+        await Assertions.Expect(dialog).ToContainTextAsync(ChangeMessages.ChangeLeavesNoServer("shop").Text[1..]);
+        await ClientBrowser.PictureAsync(page, "last-server");
+        Assert.Equal("hello", Shop());
+    }
+
+    [Fact]
+    public async Task NodeWithANewAddress_HasADashboardWithoutItsPeer()
+    {
+        BootCluster();
+        S2.Shell("systemctl stop ha-agent; ip address del 192.168.1.203/24 dev eth0; "
+            + "ip address add 192.168.1.213/24 dev eth0");
+        AssertExit(0, S1, "node replace s2 192.168.1.213");
+        S2.Shell("systemctl restart ha-agent ha-api ha-web");
+        WaitUntilReadyForFailover(S2);
+        S1.Host.Die();
+        SiteResponse.WaitFor(Lab, $"https://{Vip}:8443/health/ready", static _ => true, "--insecure");
+        SiteResponse.WaitFor(Lab, $"https://{Vip}:8080/sign-in", static _ => true, "--insecure");
+
+        await using var browser = await ClientBrowser.StartAsync(Lab);
+        var page = await browser.SignInAsync(S2, Vip);
+
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync(Vip);
     }
 
     private static void AssertExit(int code, Server server, string command)

@@ -17,7 +17,31 @@ public sealed class UpgradeTests : PackageScenario
         AssertUpgradesFrom(Release.Previous);
 
     [Fact]
-    public void EarlierRelease_IsUpgradedInTheSameWay() => AssertUpgradesFrom(Release.FirstWithServices);
+    public async Task EarlierRelease_IsUpgradedInTheSameWay_AndEveryInterfaceAcceptsTheNewDefaults()
+    {
+        AssertUpgradesFrom(Release.FirstWithServices);
+        Assert.Equal(["p8001", "p8002", "shop"], WithEarlierDefaults());
+
+        S2.Run("ha-agent", "service", "upgrade", "p8001", "--wait");
+        Assert.Equal(200, S2.Rest("POST", "services/p8002/upgrade?preview=true").Status);
+        Assert.Equal(["p8002", "shop"], WithEarlierDefaults());
+        Assert.Equal(200, S2.Rest("POST", "services/p8002/upgrade?wait=true").Status);
+        await using var browser = await ClientBrowser.StartAsync(Lab);
+        var page = await browser.SignInAsync(S2, S2.Host.Address);
+        await page.GotoAsync($"https://{S2.Host.Address}:8080/services/edit?id=shop");
+        await page.ClickAsync("#service-upgrade");
+        await page.WaitForSelectorAsync("#change-apply");
+        await ClientBrowser.PictureAsync(page, "service-upgrade");
+        await page.ClickAsync("#change-apply");
+        await page.WaitForSelectorAsync("#change-rollout[data-state=succeeded]");
+
+        Assert.Empty(WithEarlierDefaults());
+        Assert.Equal("hello", SiteResponse.Get(Lab, Site, "--insecure").Body);
+
+        IEnumerable<string?> WithEarlierDefaults() => JsonNode.Parse(S2.Run("ha-agent", "service", "list", "--json"))!
+            .AsArray().Where(static status => (bool?)status!["hasEarlierDefaults"] == true)
+            .Select(static status => (string?)status!["service"]!["id"]).Order();
+    }
 
     [Fact]
     public void BothNodesAreUpgradedDuringADrain_NoConnectionIsCut()

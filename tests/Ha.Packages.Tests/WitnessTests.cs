@@ -111,6 +111,36 @@ public sealed class WitnessTests : PackageScenario
     }
 
     [Fact]
+    public async Task PeerIsAbsent_NoInterfaceRemovesTheWitness()
+    {
+        BootCluster();
+        s3.Boot();
+        s3.Install();
+        WaitUntilReadyForFailover(S2);
+        var without = S1.Run("ha-agent", "config", "show");
+        Follow("Add a witness");
+        AwaitHolder("s1");
+        await using var browser = await ClientBrowser.StartAsync(Lab);
+        var page = await browser.SignInAsync(S1, S1.Host.Address);
+        await page.ClickAsync("nav.pages a[href=configuration]");
+        await page.ClickAsync("[data-item=witness] a.button");
+        await page.ClickAsync("#item-remove");
+        await Expect(page.Locator("#change-apply")).ToBeEnabledAsync();
+
+        Lab.Switch.Cut(S2.Host);
+        Eventually(() => S1.Snapshot() is { View.Members.Length: 1 }, S1.StatusText);
+
+        var version = S1.Snapshot()!.ConfigurationVersion;
+        Assert.Equal(4, S1.Try("ha-agent", "witness", "remove").ExitCode);
+        Assert.Equal(4, S1.Try("ha-agent", "config", "rollback", "1.0").ExitCode);
+        Assert.Contains("node-not-online",
+            S1.Rest("PUT", "configuration", "-H", $"If-Match: \"{version}\"", "--json", without).Body);
+        await page.ClickAsync("#change-apply");
+        await Expect(page.Locator("#change-fault")).ToContainTextAsync("s2");
+        Assert.Equal(version, S1.Snapshot()!.ConfigurationVersion);
+    }
+
+    [Fact]
     public void ThirdNode_ReplacesTheWitnessByQuorum()
     {
         BootCluster();

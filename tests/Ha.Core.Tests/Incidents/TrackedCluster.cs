@@ -82,7 +82,10 @@ internal sealed class TrackedCluster
         {
             if (!SkipsSnapshots && agents.TryGetValue(name, out var agent) && agent.Version != version) Publish(name);
         };
-        node.Appended = happened => tracker.Observe(happened, node.Clock.Wall);
+        node.Appended = happened =>
+        {
+            if (IncidentTracker.Uses(happened.Kind)) tracker.Observe(happened, node.Clock.Wall);
+        };
         node.Start();
     }
 
