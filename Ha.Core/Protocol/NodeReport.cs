@@ -130,6 +130,18 @@ internal sealed record NodeReport
 
         return false;
     }
+
+    /// <summary>Like <see cref="Runs"/>, but an early claim or a start in progress counts too.</summary>
+    public bool MayServe(string resource)
+    {
+        foreach (var one in Resources)
+        {
+            if (one.Id == resource)
+                return one.IsTakenEarly || one.State is ResourceState.Started or ResourceState.Starting;
+        }
+
+        return false;
+    }
 }
 
 /// <summary>The configuration that is active during a conflict, and the node that has it.</summary>

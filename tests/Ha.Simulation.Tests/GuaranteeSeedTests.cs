@@ -21,6 +21,8 @@ public sealed class GuaranteeSeedTests
     [InlineData(701_368, FaultKind.Isolate, "a neighbour's response just before an isolation proves nothing")]
     [InlineData(701_651, FaultKind.Deaf, "nor does one just before the standby stops receiving")]
     [InlineData(804_721, FaultKind.OneWay, "an evicted owner stays the one that was cut off")]
+    [InlineData(2_002_051, FaultKind.OneWay, "an owner that has yielded to an early claim does not start again")]
+    [InlineData(2_002_697, FaultKind.OneWay, "an owner that can just send again does not blame its peer")]
     public void KnownCase_SparesTheClients(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, Options);

@@ -143,7 +143,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
     private ImmutableArray<string> OnlyOn(Peer peer) =>
     [
         .. running.Active.Groups.Where(group => !group.IsClone
-                && (peer.Report ?? peer.Past.Report)?.Runs(group.Resources[0].Id) == true
+                && (peer.Report ?? peer.Past.Report)?.MayServe(group.Resources[0].Id) == true
                 && executor.Resources.Find(group.Resources[0].Id) is { MayRun: false })
             .Select(static group => group.Id),
     ];

@@ -37,10 +37,11 @@ internal sealed class HostProber(EngineStep step, RunningConfiguration running)
     /// <summary>Whether the peer had a virtual IP of any kind at its last report.</summary>
     public bool HoldsAddress(Peer peer)
     {
-        foreach (var resource in (peer.Report ?? peer.Past.Report)?.Resources ?? [])
+        if ((peer.Report ?? peer.Past.Report) is not { } report) return false;
+        foreach (var resource in report.Resources)
         {
-            if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Id)
-                && running.Active.Find(resource.Id) is { IsVip: true }) return true;
+            if (running.BelongsToOne(resource.Id) && running.Active.Find(resource.Id) is { IsVip: true }
+                && report.MayServe(resource.Id)) return true;
         }
 
         return FindAddress(peer) is not null;

@@ -21,9 +21,13 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     private TimeSpan testPause = FirstTestPause;
     private int missedTests = MaxMissedTests;
     private bool isTrusted;
+    private bool wasIsolated;
 
-    /// <summary>Whether this node is isolated, and nothing else protects the pair.</summary>
-    public bool IsCutOff => IsDecisive && IsIsolated;
+    /// <summary>
+    /// Whether this node is isolated, and nothing else protects the pair. It holds a little longer than the isolation,
+    /// because the peer's next heartbeats still describe that.
+    /// </summary>
+    public bool IsCutOff => IsDecisive && (IsIsolated || (IsInDoubt && wasIsolated));
 
     /// <summary>The lost owner of a virtual IP, while it may be this node that is lost; otherwise null.</summary>
     public Peer? PossiblyServing => IsDecisive && IsInDoubt && Watched is { } peer
@@ -85,8 +89,9 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         else if (trustedAt == MonotonicTime.Never)
         {
             ReportReturn();
+            wasIsolated = IsIsolated;
             // After an isolation, the peer's own switch port may return later.
-            trustedAt = step.At + (IsIsolated ? work.MaxDeadtime : ResponseTime);
+            trustedAt = step.At + (wasIsolated ? work.MaxDeadtime : ResponseTime);
         }
 
         missedTests = 0;
@@ -107,7 +112,7 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     private void EndDoubt()
     {
         ReportReturn();
-        (doubtedAt, trustedAt, isTrusted) = (MonotonicTime.Never, MonotonicTime.Never, false);
+        (doubtedAt, trustedAt, isTrusted, wasIsolated) = (MonotonicTime.Never, MonotonicTime.Never, false, false);
     }
 
     // The isolation began between the last heartbeat and the first missing one.
