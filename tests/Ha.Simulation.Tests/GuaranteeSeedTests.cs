@@ -23,6 +23,7 @@ public sealed class GuaranteeSeedTests
     [InlineData(804_721, FaultKind.OneWay, "an evicted owner stays the one that was cut off")]
     [InlineData(2_002_051, FaultKind.OneWay, "an owner that has yielded to an early claim does not start again")]
     [InlineData(2_002_697, FaultKind.OneWay, "an owner that can just send again does not blame its peer")]
+    [InlineData(3_004_515, FaultKind.OneWay, "packets that reach an owner which cannot send are no served clients")]
     public void KnownCase_SparesTheClients(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, Options);

@@ -131,7 +131,8 @@ internal sealed class ClusterFencing
                 Connectivity.Receive(ping);
                 break;
             case ClientTrafficSeen traffic:
-                Connectivity.Split.Note(traffic);
+                // A node that cannot send still receives its clients' packets.
+                if (!membership.Network.IsCutOff) Connectivity.Split.Note(traffic);
                 break;
             case LoopStalled stall:
                 fencer.DiscountStall(stall.Gap);
