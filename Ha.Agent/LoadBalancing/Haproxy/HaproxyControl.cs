@@ -203,7 +203,8 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         try
         {
             if (unit is null && Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
-            ServerStates.SaveUnchecked(settings.Generated);
+            if (ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.SaveUnchecked(settings.Generated);
+            else ServerStates.Clear(settings.Generated);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

@@ -89,7 +89,8 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
                 where server.State == HaproxyServerState.Down
                 select $"{backend.Name}/{server.Name}");
             if (saved == (worker, failed)) return;
-            if (failed.Length == 0) FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
+            if (failed.Length == 0 || !ServerStates.CanBeLoadedBy(of.Config))
+                FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
             else if (host.Control(of).Query("show servers state") is not { Problem: null } states) return;
             else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text));
             saved = (worker, failed);
@@ -133,7 +134,8 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             }
 
             if (check.Hash == state.Current.LoadedHash) definitions ??= ServerStates.ReadDefinitions(now.Generated);
-            if (definitions is { Count: > 0 } && control.Query("show servers state") is { Problem: null } states)
+            if (definitions is { Count: > 0 } && ServerStates.CanBeLoadedBy(now.Config)
+                && control.Query("show servers state") is { Problem: null } states)
                 FileErrors.Ignore(() => ServerStates.Save(now.Generated, definitions, states.Text));
             var probe = control.Reload(host.OwnCall(MaxReload), check);
             if (!probe.IsHealthy) return probe;

@@ -7,7 +7,6 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 internal sealed class ServerIntents
 {
     private readonly HashSet<(string Command, string Response)> reported = [];
-    private readonly ReturningServers returning = new();
     private ImmutableArray<ServerIntent> applied = [];
 
     public ImmutableArray<ServerIntent> Wanted { get; set; } = [];
@@ -31,7 +30,8 @@ internal sealed class ServerIntents
         }
 
         foreach (var command in applied.SelectMany(old => Undo(old, disabled, query))
-            .Concat(returning.Release(wanted, query)).Concat(wanted.SelectMany(intent => Do(intent, disabled))))
+            .Concat(ReturningServers.Release(wanted.Except(applied), query))
+            .Concat(wanted.SelectMany(intent => Do(intent, disabled))))
         {
             var reply = query(command);
             if (reply.Problem is not null) return null;
@@ -64,7 +64,7 @@ internal sealed class ServerIntents
         if (old.State == HaproxyServerAdmin.Maintenance && next?.State is null
             && !disabled.Contains((old.Backend, old.Server)))
         {
-            foreach (var command in returning.Hold(old, query)) yield return command;
+            foreach (var command in ReturningServers.Hold(old, query)) yield return command;
         }
 
         if (old.State is not null && next?.State is null)

@@ -12,8 +12,12 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 internal static class ServerStates
 {
     // The format version, and the columns of "show servers state".
-    private const string Empty = "1\n", Stopped = "0", Running = "2";
-    private const int Backend = 1, Server = 3, Operational = 5, Administrative = 6, DnsName = 17;
+    private const string Empty = "1\n", Stopped = "0", Running = "2", Stopping = "3";
+    private const int Backend = 1, Server = 3, Operational = 5, Administrative = 6, Weight = 7, DnsName = 17;
+
+    /// <summary>HAProxy warns of each state that it loads, so with <c>zero-warning</c> it would not start.</summary>
+    public static bool CanBeLoadedBy(string config) => !HaproxyFiles.Lines(HaproxyFiles.Parsed(config))
+        .Any(static line => line.AsSpan().TrimStart().StartsWith("zero-warning", StringComparison.Ordinal));
 
     /// <summary>The lines that define each generated server, by backend and name.</summary>
     public static Dictionary<(string, string), string> ReadDefinitions(GeneratedLayout layout)
@@ -33,19 +37,32 @@ internal static class ServerStates
 
     /// <remarks>
     /// A saved state overrides the configured port, so changed servers are omitted. So are those that are simply up,
-    /// because HAProxy reads the file once for each backend.
+    /// because HAProxy reads the file once for each backend. A new server gets no client before a passed check, unless
+    /// no other serves.
     /// </remarks>
     public static void Save(GeneratedLayout layout, Dictionary<(string, string), string> before, string states)
     {
         var after = ReadDefinitions(layout);
-        File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(
-            from line in states.Split('\n')
-            let columns = line.Split(' ')
-            where columns.Length > DnsName
-                && (columns[Operational], columns[Administrative], columns[DnsName]) != (Running, "0", "-")
-            let key = (columns[Backend], columns[Server])
-            where before.TryGetValue(key, out var definition) && definition == after.GetValueOrDefault(key)
-            select line + "\n"));
+        var kept = states.Split('\n').Select(static line => line.Split(' ')).Where(columns => columns.Length > DnsName
+            && before.TryGetValue(KeyOf(columns), out var definition)
+            && definition == after.GetValueOrDefault(KeyOf(columns))).ToList();
+        var served = kept.Where(columns => IsUp(columns) && columns[Weight] != "0"
+                && !after[KeyOf(columns)].Split(' ').Contains("backup"))
+            .Select(static columns => columns[Backend]).ToHashSet();
+        var carried = from columns in kept
+            where columns[Operational] == Stopping && columns[Administrative] == "0" ? served.Contains(columns[Backend])
+                : !IsUp(columns) || columns[DnsName] != "-"
+            select string.Join(' ', columns) + "\n";
+        var added = from entry in after
+            where !before.ContainsKey(entry.Key) && served.Contains(entry.Key.Item1)
+            let words = entry.Value.Split(' ')
+            where words.Contains("check") && !words.Contains("no-check")
+            select Line(entry.Key, words, Stopping);
+        File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(carried.Concat(added)));
+
+        static (string, string) KeyOf(string[] columns) => (columns[Backend], columns[Server]);
+
+        static bool IsUp(string[] columns) => (columns[Operational], columns[Administrative]) == (Running, "0");
     }
 
     /// <summary>
@@ -69,10 +86,7 @@ internal static class ServerStates
         var lines = string.Concat(
             from entry in definitions
             where definitions.ContainsKey((entry.Key.Item1 + ProxyNames.PortCheckSuffix, entry.Key.Item2))
-            let words = entry.Value.Split(' ')
-            let rise = Unsigned.Parse<int>(words[Array.LastIndexOf(words, "rise") + 1]) ?? 1
-            select $"0 {entry.Key.Item1} 0 {entry.Key.Item2} - {Stopped} 0 1 1 0 1 0 {rise - 1} 6 0 0 0 - "
-                + $"{words[Array.LastIndexOf(words, "server") + 2].Split(':')[^1]} -\n");
+            select Line(entry.Key, entry.Value.Split(' '), Stopped));
         if (lines.Length > 0) File.WriteAllText(layout.ServerStateFile, Empty + lines);
         else Clear(layout);
     }
@@ -82,5 +96,14 @@ internal static class ServerStates
     {
         if (File.Exists(layout.ServicesFile) && FileStatus.Of(layout.ServerStateFile)?.Length != Empty.Length)
             File.WriteAllText(layout.ServerStateFile, Empty);
+    }
+
+    // The state of a server that its first check decides.
+    private static string Line((string Backend, string Server) key, string[] definition, string state)
+    {
+        var rise = Unsigned.Parse<int>(definition[Array.LastIndexOf(definition, "rise") + 1]) ?? 1;
+        var port = definition[Array.IndexOf(definition, "server") + 2].Split(':')[^1].TrimStart('+');
+        var health = state == Stopped ? rise - 1 : rise;
+        return $"0 {key.Backend} 0 {key.Server} - {state} 0 1 1 0 1 0 {health} 6 0 0 0 - {port} -\n";
     }
 }

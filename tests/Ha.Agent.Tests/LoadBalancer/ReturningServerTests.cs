@@ -5,14 +5,14 @@ using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 
 namespace Ha.Agent.Tests.LoadBalancer;
 
-/// <summary>Servers that leave maintenance, in a real HAProxy.</summary>
+/// <summary>Servers that are added or leave maintenance, in a real HAProxy.</summary>
 public sealed class ReturningServerTests : IDisposable
 {
     private readonly ServiceCluster cluster = new();
     private readonly ServerIntents intents = new();
     private readonly RunningServices haproxy;
 
-    public ReturningServerTests() => haproxy = new(cluster);
+    public ReturningServerTests() => haproxy = new(cluster) { AllowsWarnings = true };
 
     public void Dispose()
     {
@@ -44,6 +44,45 @@ public sealed class ReturningServerTests : IDisposable
         StartAndEnable(new() { Type = ServerCheckType.None });
 
         Assert.Equal(["9001", "9002"], Ports());
+    }
+
+    [Theory]
+    [InlineData("disabled")]
+    [InlineData("removed")]
+    public void AddedServer_GetsClientsBeforeItsFirstCheck_OnlyWhenTheOtherIs(string gone)
+    {
+        // HAProxy spreads the first checks over the interval.
+        var check = new ServerCheck { Type = ServerCheckType.Tcp, Interval = "5min" };
+        cluster.Put(Site("app", 80, 9001) with { Check = check });
+        haproxy.Start();
+        cluster.Put(Site("app", 80, 9001, 9002) with { Check = check });
+        haproxy.Reload(keepsStates: true);
+        Assert.Equal(["9001"], Ports());
+
+        if (gone == "disabled") Disable("127.0.0.1:9001");
+        else cluster.Put(Site("app", 80, 9002) with { Check = check });
+        haproxy.Reload(keepsStates: true);
+
+        Assert.Equal(["9002"], Ports());
+    }
+
+    [Fact]
+    public void AddedServers_GetClientsIfTheirCheckPasses()
+    {
+        // The server on port 9001 fails this check.
+        var check = new ServerCheck { Type = ServerCheckType.Http, Path = "/health" };
+        cluster.Put(Site("app", 80, 9002) with { Check = check });
+        haproxy.Start();
+        cluster.Put(Site("app", 80, 9002, 9003, 9001) with { Check = check });
+        haproxy.Reload(keepsStates: true);
+
+        HashSet<string?> seen = [];
+        Wait.Until(() =>
+        {
+            seen.UnionWith(Ports());
+            return seen.Contains("9003");
+        }, "clients on the new server");
+        Assert.DoesNotContain("9001", seen);
     }
 
     private void StartAndEnable(ServerCheck check)

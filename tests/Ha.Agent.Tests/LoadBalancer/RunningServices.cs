@@ -88,10 +88,12 @@ internal sealed class RunningServices : IDisposable
         Launch(node, cluster.Layout.Directory);
     }
 
-    public void Reload()
+    public void Reload(bool keepsStates = false)
     {
+        var definitions = ServerStates.ReadDefinitions(cluster.Layout);
         Assert.Empty(cluster.Generate().Errors);
         Install();
+        if (keepsStates) ServerStates.Save(cluster.Layout, definitions, Ask("show servers state"));
         string? Worker() => Ask("show info").Split('\n').FirstOrDefault(static line => line.StartsWith("Pid:"));
         var old = Worker();
         RuntimeSocket.QueryMaster(cluster.Folder.File("s1"), TimeSpan.FromSeconds(30), "reload");
