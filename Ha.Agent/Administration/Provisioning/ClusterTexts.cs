@@ -101,6 +101,8 @@ internal static class ClusterTexts
         deadtime {timers.Deadtime.TotalMilliseconds:0}ms
         """;
 
+    public static string NodeInfo(string node) => $"{node}\n{Mark}. The first line names this node.\n";
+
     public static string AuthKeys() => $"""
         {Mark}. Keep this file secret, and identical on all nodes.
         auth 1

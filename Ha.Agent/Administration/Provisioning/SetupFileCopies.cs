@@ -60,6 +60,15 @@ internal sealed class SetupFileCopies(AgentPaths paths, params string[] dashboar
                 files[path] = file;
         }
 
+        // Earlier releases wrote no nodeinfo, without which a renamed host would not start.
+        if (isSetUp && !hasSaved && !Path.Exists(PathOf("nodeinfo")))
+        {
+            var name = Encoding.Latin1.GetBytes(
+                ClusterTexts.NodeInfo(BootstrapFiles.LocalNode(paths.ConfigDirectory, paths.Node).Name));
+            files[PathOf("nodeinfo")] =
+                new() { Path = PathOf("nodeinfo"), Hash = blobs.Add(name), Size = name.Length, Mode = "0644" };
+        }
+
         blobs.Flush();
         if (!files.Values.ToHashSet().SetEquals(before))
         {
@@ -79,15 +88,18 @@ internal sealed class SetupFileCopies(AgentPaths paths, params string[] dashboar
         if (!File.Exists(PathOf("ha.cf")) && !File.Exists(PathOf("authkeys"))) return [];
         var files = Read().ToLookup(Inspect);
         var reports = files[Condition.Damaged].Select(Restore).ToList();
-        if (files.Contains(Condition.Shortened)
-            && BootstrapFiles.Read(paths.ConfigDirectory, paths.Node).Configuration is null)
+        foreach (var file in files[Condition.Shortened].ExceptBy(dashboardFiles, static file => file.Path))
         {
-            reports.AddRange(
-                files[Condition.Shortened].ExceptBy(dashboardFiles, static file => file.Path).Select(Restore));
+            if (StartsAs(paths.Node)) break;
+            if (file.Path != PathOf("nodeinfo")) reports.Add(Restore(file));
+            else if (Encoding.Latin1.GetString(blobs.Read(file.Hash)).Split('\n')[0] is var name && StartsAs(name))
+                reports.Add(Restore(file, $"The host has another name, so {file.Path} keeps this node's name {name}."));
         }
 
         return reports;
     }
+
+    private bool StartsAs(string? node) => BootstrapFiles.Read(paths.ConfigDirectory, node).Configuration is not null;
 
     private string PathOf(string name) => Path.GetFullPath(Path.Join(paths.ConfigDirectory, name));
 
@@ -133,11 +145,13 @@ internal sealed class SetupFileCopies(AgentPaths paths, params string[] dashboar
         return isText && (rest[^1] == '\n' || original[rest.Length] == '\n') ? Condition.Shortened : Condition.Damaged;
     });
 
-    private string Restore(ManagedFile file) => FileErrors.Catch(() =>
+    private string Restore(ManagedFile file) => Restore(
+        file, $"{file.Path} was missing or damaged, so the agent has restored its last copy; check the disk (dmesg)");
+
+    private string Restore(ManagedFile file, string report) => FileErrors.Catch(() =>
     {
         if (ReadRegular(file.Path) is var (found, _))
             DurableFile.Replace($"{file.Path}.damaged", PrivateFile.Mode, stream => stream.Write(found));
         new DiskFiles(blobs).Write([new(file.Path, file)]);
-    }) is { } error ? $"{file.Path} is missing or damaged, and cannot be restored: {error.Message}"
-        : $"{file.Path} was missing or damaged, so the agent has restored its last copy; check the disk (dmesg)";
+    }) is { } error ? $"{file.Path} is missing or damaged, and cannot be restored: {error.Message}" : report;
 }

@@ -68,7 +68,7 @@ internal sealed class NodeFiles(AgentPaths paths)
                 File.Move(Path.Combine(staging, name), Path.Combine(paths.ConfigDirectory, name), overwrite: false);
             // The node keeps its name when the host gets another one.
             StateFile.Replace(Path.Combine(paths.ConfigDirectory, "nodeinfo"),
-                Encoding.Latin1.GetBytes($"{Node}\n{ClusterTexts.Mark}. The first line names this node.\n"), Public);
+                Encoding.Latin1.GetBytes(ClusterTexts.NodeInfo(Node)), Public);
             return reading;
         }
         catch (Exception e) when (e is StateException or IOException or UnauthorizedAccessException)

@@ -65,8 +65,8 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             .Select(static file => file.Path),
     ];
 
-    public ImmutableArray<ManagedFile> FindDamage(FileSetContent installed) =>
-        [.. installed.Files.Where(file => FileErrors.OrDefault(() => disk.IsDamaged(file)))];
+    public ImmutableArray<ManagedFile> FindDamage(FileSetContent installed, bool isStart = false) =>
+        [.. installed.Files.Where(file => FileErrors.OrDefault(() => disk.IsDamaged(file, isStart)))];
 
     public ImmutableArray<FileError> Rewrite(FileSetContent files, bool reloads) => Guarded(() =>
     {

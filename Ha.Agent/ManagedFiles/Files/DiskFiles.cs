@@ -47,16 +47,18 @@ internal sealed class DiskFiles(BlobStore blobs)
 
     /// <summary>
     /// Whether a file looks as a crash or a failing disk leaves it: missing, truncated or zeroed. A user may delete or
-    /// shorten an own file on purpose, so for those only zeros count.
+    /// shorten an own file on purpose, so for those only zeros count, and at a start also anything but whole lines.
     /// </summary>
-    public bool IsDamaged(ManagedFile file)
+    public bool IsDamaged(ManagedFile file, bool isStart)
     {
         var isOwn = file.Origin == FileOrigin.User;
-        if (FileStatus.Of(file.Path) is not { } status) return !isOwn;
+        if (FileStatus.Of(file.Path) is not { } status) return !isOwn || isStart;
         if (!status.IsFile || status.Length > file.Size || HasContent(file)) return false;
         var found = File.ReadAllBytes(file.Path);
-        return isOwn ? found.Length > 0 && !found.AsSpan().ContainsAnyExcept((byte)0)
-            : found.Length == 0 || found.Contains((byte)0) || blobs.Read(file.Hash).AsSpan().StartsWith(found);
+        if (!found.AsSpan().ContainsAnyExcept((byte)0)) return found.Length > 0 || !isOwn || isStart;
+        if (!isOwn) return found.Contains((byte)0) || blobs.Read(file.Hash).AsSpan().StartsWith(found);
+        return isStart && blobs.Read(file.Hash) is var whole && whole.Length > found.Length
+            && whole.AsSpan().StartsWith(found) && found[^1] != '\n' && whole[found.Length] != '\n';
     }
 
     /// <summary>Stores a regular file as a blob; null if there is none.</summary>

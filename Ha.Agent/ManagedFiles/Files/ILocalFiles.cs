@@ -36,7 +36,7 @@ internal interface ILocalFiles
     ImmutableArray<FileError> Recover();
 
     /// <summary>The files that are damaged on disk, as opposed to edited.</summary>
-    ImmutableArray<ManagedFile> FindDamage(FileSetContent installed);
+    ImmutableArray<ManagedFile> FindDamage(FileSetContent installed, bool isStart = false);
 
     /// <summary>Writes some files of the installed version again.</summary>
     /// <param name="reloads">Whether a running service loads them.</param>

@@ -22,7 +22,7 @@ internal sealed class SetInstaller(string name, RolloutContext context)
     public ImmutableArray<FileError> Repair(bool reloads)
     {
         if (_state.Attempt is not null || Store.FindContent(_state.Manifest) is not { } installed
-            || context.Local.FindDamage(installed) is not [_, ..] damaged) return [];
+            || context.Local.FindDamage(installed, isStart: !reloads) is not [_, ..] damaged) return [];
         foreach (var file in damaged.Where(file => Store.Disk.Exists(file.Path))) Store.Disk.Preserve(file.Path);
         var errors = context.Local.Rewrite(installed with { Files = damaged }, reloads);
         if (!errors.IsEmpty) return errors;

@@ -216,6 +216,19 @@ public sealed class LocalFilesTests : IDisposable
         Assert.Equal("one\ntwo\n", File.ReadAllText(bench.File("list")));
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("one\nt", true)]
+    [InlineData("one\n", false)]
+    [InlineData("one\ntwo", false)]
+    public void OwnFile_IsDamagedAtAStart_IfItIsEmptyOrCutWithinALine(string found, bool isDamaged)
+    {
+        var own = Set(("list", "one\ntwo\n"));
+        File.WriteAllText(bench.File("list"), found);
+
+        Assert.Equal(isDamaged, local.FindDamage(own, isStart: true).Length == 1);
+    }
+
     [Fact]
     public void WarningThatZeroWarningMakesFatal_IsReportedAtItsLine()
     {

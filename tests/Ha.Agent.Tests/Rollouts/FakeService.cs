@@ -79,7 +79,7 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
         [.. installed.Files.Where(file => !Files.TryGetValue(file.Path, out var text)
             || BlobStore.HashOf(Encoding.UTF8.GetBytes(text)) != file.Hash).Select(static file => file.Path)];
 
-    public ImmutableArray<ManagedFile> FindDamage(FileSetContent installed) =>
+    public ImmutableArray<ManagedFile> FindDamage(FileSetContent installed, bool isStart = false) =>
         [.. installed.Files.Where(file => file.Size > 0 && Files.GetValueOrDefault(file.Path) == "\0")];
 
     public ImmutableArray<FileError> Rewrite(FileSetContent files, bool reloads)

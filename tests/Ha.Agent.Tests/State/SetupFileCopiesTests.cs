@@ -61,6 +61,19 @@ public sealed class SetupFileCopiesTests : IDisposable
     }
 
     [Fact]
+    public void NodeOfAnEarlierRelease_KeepsItsName_WhenTheHostGetsAnother()
+    {
+        File.Delete(PathOf("nodeinfo"));
+        var asBefore = new SetupFileCopies(new(etc.Root, state.Path, "", "s2"));
+        asBefore.Save();
+        Assert.Empty(asBefore.Repair());
+
+        Assert.Single(Copies().Repair());
+
+        Assert.Equal("s2", File.ReadLines(PathOf("nodeinfo")).First());
+    }
+
+    [Fact]
     public void UnconfiguredHost_StaysUnconfigured()
     {
         File.Delete(PathOf("ha.cf"));
