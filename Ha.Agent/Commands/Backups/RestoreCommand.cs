@@ -137,6 +137,7 @@ internal static class RestoreCommand
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
         BackupCommand.Validate(reading, paths.StateDirectory, static text => text, "the agent would not start");
         foreach (var finding in reading.Findings) Console.Out.WriteLine($"  {finding}");
+        HostInspection.RequireHeartbeatPorts(reading.Configuration!.HaCf);
         NodeStart.StartDashboard(host);
         if (HostServices.HasSystemd && ServiceFiles.Haproxies(active).Any()
             && HostServices.Exists(HaproxyParameters.DistributionUnit))

@@ -124,6 +124,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         };
         var reading = files.Write(ClusterTexts.HaCf(cluster), ClusterTexts.AuthKeys(), ClusterTexts.HaResources,
             ConfigurationHistory.Empty.Adopt(document, "setup", DateTimeOffset.UtcNow, "written by ha-agent setup"));
+        HostInspection.RequireHeartbeatPorts(reading.Configuration!.HaCf);
         Console.Out.WriteLine($"Wrote and validated ha.cf and authkeys in {paths.ConfigDirectory}, and the cluster "
             + "configuration (`ha-agent config show`)");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");

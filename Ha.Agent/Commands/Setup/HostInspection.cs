@@ -2,6 +2,7 @@ using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Model;
 
@@ -29,6 +30,27 @@ internal static class HostInspection
         }
 
         return null;
+    }
+
+    /// <exception cref="SetupException">Another process would keep the agent from receiving heartbeats.</exception>
+    public static void RequireHeartbeatPorts(HaCf settings)
+    {
+        foreach (var port in settings.Media
+            .Select(static medium => (medium as UnicastMedium)?.Port ?? (medium as BroadcastMedium)?.Port)
+            .OfType<int>().Distinct())
+        {
+            using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+            probe.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, optionValue: true);
+            try
+            {
+                probe.Bind(new IPEndPoint(IPAddress.Any, port));
+            }
+            catch (SocketException e)
+            {
+                throw new SetupException($"UDP port {port}, which the heartbeats need, cannot be opened: {e.Message}. "
+                    + $"Stop the process that `ss -ulpn sport = {port}` names, and retry");
+            }
+        }
     }
 
     /// <summary>The bind lines of the inviting node's files.</summary>

@@ -33,6 +33,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         change.KeepOwnFiles(paths);
         change.KeepFiles(ServiceFileCopy.Targets(access.Files));
         var reading = files.Write(haCf, access.AuthKeys, access.HaResources, cluster);
+        HostInspection.RequireHeartbeatPorts(reading.Configuration!.HaCf);
         Console.Out.WriteLine($"Wrote the cluster's configuration to {paths.ConfigDirectory} on {files.Node}");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
         WarnOfMissing(reading);
