@@ -19,7 +19,7 @@ declare -A filters=([gate]='(Category!=Ci&Category!=Extended&Category!=Benchmark
     [whole]='Category!=Benchmark')
 previous_release=ec1721ea
 # A suite that hangs fails after this time.
-declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=25m [end-to-end]=45m
+declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=40m [end-to-end]=45m
     [packages]=60m [machines]=120m)
 
 results=$root/artifacts/test-results

@@ -8,8 +8,11 @@ using Ha.Agent.Node.State;
 using Ha.Agent.Resources.Agents;
 using Ha.Agent.Safety;
 using Ha.Agent.Safety.Arbiter;
+using Ha.Core.Catalog;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 
@@ -40,7 +43,7 @@ internal sealed class ConfigurationFeature : Feature
             Node = agent.Node, Arbiter = new(safety.Identity, ArbiterProgram.Own),
             Services = balancer.Generator.CheckIfReadable,
         };
-        commands = new(agent.Commands, reader, new(agent.Publication, () => agent.Store.Current), documents.FindAsync,
+        commands = new(agent.Commands, reader, new(agent.Publication, () => agent.Store.Current), ValidateAsync,
             balancer.Merger.Restrict, agent.Reports.OfDocument);
         agents = new(inventory, safety.Fences.Agents, safety.Fences.Tester, Current);
         stored = new(agent.Store);
@@ -73,12 +76,25 @@ internal sealed class ConfigurationFeature : Feature
             ? snapshot with { Warnings = [.. snapshot.Warnings, .. found.Select(static finding => $"{finding}")] }
             : snapshot);
 
+    public override IEnumerable<ServiceFinding> FindProblems() => agent.Store.IsStored != false ? [] :
+    [
+        new(agent.Node, agent.Node, ServiceFinding.ConfigurationUnsaved,
+            HostMessages.HostConfigurationUnsaved(agent.Node).Text, HostMessages.HostCheckDisk(agent.Node).Text),
+    ];
+
     public override void Dispose()
     {
         // The store outlives all features.
     }
 
     private ConfigurationDocument? Current() => agent.Store.Current.Current?.Document;
+
+    private async Task<ImmutableArray<DocumentFinding>> ValidateAsync(ConfigurationDocument document)
+    {
+        var ofAddresses = Task.Run(() => new NodeAddresses(agent.Settings.Media, agent.View.Cluster).CheckChanged(
+            document, DocumentCompiler.Compile(document, agent.Facts.Nodes), agent.Configuration, agent.Node));
+        return [.. await documents.FindAsync(document), .. await ofAddresses];
+    }
 
     private ServiceDefinition? FindService(string id) =>
         Current() is { } document && document.Services.FirstOrDefault(service => service.Id == id) is { } found

@@ -78,7 +78,9 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     }
 
     public static ControlReply Accepted(ControlReply reply) =>
-        reply.Rejection is not { } rejection ? reply : throw new CommandException(
+        reply.Rejection is not { } rejection ? reply
+        : rejection.IsActive == true ? throw new CommandException(rejection.Detail, ExitCode.Failed)
+        : throw new CommandException(
             $"rejected ({ValueText.Of(rejection.Kind)}): {rejection.Detail}"
                 + string.Concat(rejection.Errors.Select(static error =>
                     $"\nerror: {(error.Pointer.Length > 0 ? $"{error.Pointer}: " : "")}{error.Detail}")),
@@ -121,6 +123,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
                 $"version {rollout.Version} is live on all online nodes; its files needed no change"),
             RolloutState.Succeeded => (ExitCode.Done,
                 $"version {rollout.Version} is live on all online nodes ({ValueText.Duration(elapsed)})"),
+            RolloutState.Rejected when rollout.Changed == true => (ExitCode.Failed, "the change is live, but unsaved"),
             RolloutState.Rejected => (FailedValidation(rollout) ? ExitCode.Configuration : ExitCode.Failed,
                 "the change was rejected, and no node was changed"),
             RolloutState.RolledBack => (ExitCode.Failed, "the change failed and was rolled back"),

@@ -56,7 +56,7 @@ internal sealed class LoadBalancerFeature : Feature
             UnusedServices = () => OpenConflicts.Services(editor.Current),
             Warn = agent.Reports.Warn, Scripts = agent.Scripts,
         });
-        addresses = new NodeAddresses(agent.Settings.Media);
+        addresses = new NodeAddresses(agent.Settings.Media, local.Cluster);
         var host = new ServiceHost
         {
             Node = agent.Node, Blobs = blobs, Haproxy = FindHaproxy, Committed = Files.Committed,
@@ -65,8 +65,7 @@ internal sealed class LoadBalancerFeature : Feature
             FindRollout = Files.Find, Submit = Files.Submit, Check = Files.Check, CheckFiles = Files.Check,
             CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
             States = () => local.Cluster() is { } cluster ? ServiceStates.Of(cluster) : [],
-            NodeAddresses = () =>
-                addresses.FindAll([.. (local.Cluster()?.Nodes ?? []).SelectMany(static node => node.Hardware)]),
+            NodeAddresses = addresses.FindAll,
         };
         Peers =
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));

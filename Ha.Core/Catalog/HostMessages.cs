@@ -24,13 +24,13 @@ public static class HostMessages
         Message.Of($"ha-api on {node} is not running, so that node has no REST API and sends no alerts");
 
     public static Message HostStartApi(string node) =>
-        Message.Of($"Run 'journalctl -u ha-api' on {node} for the cause, and then 'systemctl restart ha-api'");
+        Message.Of($"run 'journalctl -u ha-api' on {node} for the cause, and then 'systemctl restart ha-api'");
 
     public static Message HostRenamed(string node, string name) =>
-        Message.Of($"The host of node {node} is named {name}, so its agent will not rejoin after a restart");
+        Message.Of($"the host of node {node} is named {name}, so its agent may not rejoin after a restart");
 
     public static Message HostKeepName(string node, string path) =>
-        Message.Of($"Write the name {node} to {path} on that host");
+        Message.Of($"write the name {node} to {path} on that host");
 
     public static Message HostWithoutAgent(string node) => Message.Of($"ha-agent on {node} is not running");
 
@@ -41,8 +41,11 @@ public static class HostMessages
         Message.Of($"Run 'journalctl -u ha-agent' on {node} for the cause, and then 'systemctl start ha-agent'");
 
     public static Message HostWithoutConfiguration(string node) =>
-        Message.Of($"Node {node} has lost the cluster configuration, and runs no service");
+        Message.Of($"{node} has lost the cluster configuration, and runs no service");
 
     public static Message HostFetchConfiguration() =>
-        Message.Of($"Start another node, or restore a backup with 'ha-agent restore FILE --force'");
+        Message.Of($"start another node, or restore a backup with 'ha-agent restore FILE --force'");
+
+    public static Message HostConfigurationUnsaved(string node) =>
+        Message.Of($"{node} cannot save the active configuration, so a restart may lose it");
 }

@@ -96,6 +96,9 @@ public sealed record ChangeRejection
 
     /// <summary>The invalid fields, with JSON pointers into the submitted object.</summary>
     public ImmutableArray<ProblemError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>True if the change has taken effect, but could not be saved.</summary>
+    public bool? IsActive { get; init; }
 }
 
 /// <summary>The kinds of <see cref="ChangeRejection"/>.</summary>

@@ -73,6 +73,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>The node has no intact cluster configuration, and no peer has supplied one.</summary>
     public const string ConfigurationLost = "configurationLost";
 
+    /// <summary>The node cannot write the active cluster configuration to its disk.</summary>
+    public const string ConfigurationUnsaved = "configurationUnsaved";
+
     /// <summary>Real servers of a layer-4 service fail their health checks.</summary>
     public const string RealServersDown = "realServersDown";
 

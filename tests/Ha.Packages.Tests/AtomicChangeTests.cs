@@ -50,6 +50,9 @@ public sealed class AtomicChangeTests : PackageScenario
         document["resources"]!.AsArray().Single(static one => (string?)one!["id"] == "vip")!["parameters"]!
             ["interface"] = "eth9";
         S2.Host.Write(Edited, document.ToJsonString());
+        AssertExit(6, S2, $"config check {Edited}");
+        // The interface exists, but is down.
+        foreach (var server in Both) server.Shell("ip link add eth9 type veth");
         AssertExit(1, S2, $"config set {Edited} --wait");
         Assert.Equal("hello", Shop());
 
@@ -58,6 +61,30 @@ public sealed class AtomicChangeTests : PackageScenario
             S1.StatusText);
         var listed = JsonNode.Parse(S1.Run("ha-agent", "service", "list", "--json"))!;
         Assert.Equal("down", (string?)listed[0]!["health"]!["state"]);
+    }
+
+    [Fact]
+    public void ForeignAddresses_AreRejected_AndAnUnsavedChangeIsReportedAsActive()
+    {
+        BootWithShop();
+        AssertExit(0, S1, "switchover --to s2");
+        var before = S1.Run("ha-agent", "config", "show");
+        Lab.Gateway.Run("ip", "address", "add", "192.168.1.77/24", "dev", "eth0");
+        foreach (var (server, address) in new[] { (S1, "10.71.0.100"), (S2, "10.71.0.100"), (S1, "192.168.1.77") })
+        {
+            server.Host.Write(Edited, before.Replace(Vip, address, StringComparison.Ordinal));
+            AssertExit(6, server, $"config check {Edited}");
+            AssertExit(6, server, $"config set {Edited} --wait");
+        }
+
+        AssertExit(6, S1, "service add other --listen 192.168.1.77:82 --server 192.168.1.2:80 --wait");
+        Assert.Equal(("s2", before), (ServedBy(), S1.Run("ha-agent", "config", "show")));
+
+        S1.Shell("mount -t tmpfs -o ro none /var/lib/ha-appliance/cluster-history");
+        AssertExit(1, S1, $"service add other --listen {Vip}:82 --server 192.168.1.2:80 --wait");
+        Assert.Equal("hello", Shop(82));
+        Eventually(() => S2.Try("ha-agent", "status", "--json").Output.Contains(ServiceFinding.ConfigurationUnsaved),
+            S2.StatusText);
     }
 
     [Fact]
@@ -77,6 +104,12 @@ public sealed class AtomicChangeTests : PackageScenario
         Assert.Equal("down", FirstServer(S2));
         S1.Host.Die();
         Eventually(() => Shop(82) == "hello", S2.StatusText);
+
+        // HAProxy would take a saved state for a fatal warning.
+        S2.Shell("systemctl stop ha-agent; printf 'global\\n zero-warning\\n' >>/etc/haproxy/haproxy.cfg; "
+            + "systemctl start ha-agent");
+        Eventually(() => Shop(82) == "hello", S2.StatusText);
+        AssertExit(0, S2, "service add-server shop 192.168.1.2:81 --wait");
 
         static string? FirstServer(Server server) =>
             (string?)JsonNode.Parse(server.Run("ha-agent", "haproxy", "--json"))!["live"]![0]!["backends"]!.AsArray()
@@ -123,6 +156,10 @@ public sealed class AtomicChangeTests : PackageScenario
             server.Shell($"echo '# of {server.Host.Name}' >>/etc/haproxy/haproxy.cfg");
             StartWebsite(server);
         });
+        S1.Shell("systemd-run -u other socat -u UDP4-RECV:694 /dev/null");
+        Eventually(() => S1.Run("ss", "-Huln").Contains(":694"), S1.StatusText);
+        AssertExit(1, S1, Setup);
+        S1.Shell("systemctl stop other && test ! -e /etc/ha.d/ha.cf");
         AssertUndone(S1, "ha-web", () => AssertExit(1, S1, Setup));
         AssertUndone(S1, "ha-agent", () => AssertExit(1, S1, Setup));
         using (var setup = S1.Start(["ha-agent", .. Setup.Split(' ')]))
@@ -179,8 +216,8 @@ public sealed class AtomicChangeTests : PackageScenario
         await using var browser = await ClientBrowser.StartAsync(Lab);
         var page = await browser.SignInAsync(S2, S2.Host.Address);
         await page.ClickAsync("nav.pages a[href=haproxy]");
-        await page.GetByRole(AriaRole.Button, new() { Name = "shop/a" }).ClickAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Disable" }).Last.ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Edit ha.shop/a" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Disable shop/a" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Disable shop/a?" });
         await Assertions.Expect(dialog).ToBeVisibleAsync();
 

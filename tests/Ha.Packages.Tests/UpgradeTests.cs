@@ -22,7 +22,7 @@ public sealed class UpgradeTests : PackageScenario
         AssertUpgradesFrom(Release.FirstWithServices);
         Assert.Equal(["p8001", "p8002", "shop"], WithEarlierDefaults());
 
-        S2.Run("ha-agent", "service", "upgrade", "p8001", "--wait");
+        S2.Run("ha-agent", "service", "upgrade", "--service", "p8001", "--wait");
         Assert.Equal(200, S2.Rest("POST", "services/p8002/upgrade?preview=true").Status);
         Assert.Equal(["p8002", "shop"], WithEarlierDefaults());
         Assert.Equal(200, S2.Rest("POST", "services/p8002/upgrade?wait=true").Status);

@@ -63,7 +63,7 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
     {
         var (turn, began) = (new TaskCompletionSource(), clock.GetTimestamp());
         await Interlocked.Exchange(ref last, turn.Task);
-        var (obstacle, progress) = ("other changes are in progress", clock.GetTimestamp());
+        var (obstacle, progress, isAdopted) = ("other changes are in progress", clock.GetTimestamp(), false);
         try
         {
             while (true)
@@ -85,6 +85,14 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
                 if (FindAdopted(basis.Version, proposed) is { } adopted) return await ConfirmAsync(adopted);
                 await PauseAsync(TimeSpan.Zero);
             }
+        }
+        catch (TimeoutException) when (isAdopted)
+        {
+            return new(default, new()
+            {
+                Kind = ChangeRejectionKind.Unavailable, IsActive = true,
+                Detail = StorageMessages.StorageVersionUnsaved(cluster()?.Node ?? "this node").Text,
+            });
         }
         catch (TimeoutException)
         {
@@ -129,7 +137,7 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
 
         async Task<EditResult> ConfirmAsync(ConfigurationDocument adopted)
         {
-            obstacle = "this node cannot write it to its disk";
+            isAdopted = true;
             while (!store().HasWritten(adopted.Version)) await PauseAsync(PollInterval);
             return new(adopted.Version);
         }

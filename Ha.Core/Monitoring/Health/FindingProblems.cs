@@ -5,9 +5,9 @@ internal static class FindingProblems
 {
     /// <summary>One problem for each finding. A second instance comes first, because it takes clients now.</summary>
     public static IEnumerable<VerdictProblem> Of(ClusterSnapshot cluster) => cluster.ServiceFindings
+        .Where(finding => finding.Kind != ServiceFinding.EarlierDefaults || IsFirstOfItsKind(cluster, finding))
         .OrderBy(static finding => finding.Kind != ServiceFinding.SecondInstance)
-        .Select(finding => finding.HasExpired && HasClients(cluster, finding.Node)
-            ? Of(finding) with { Level = VerdictLevel.Down } : Of(finding));
+        .Select(finding => IsOutage(cluster, finding) ? Of(finding) with { Level = VerdictLevel.Down } : Of(finding));
 
     /// <summary>The full conntrack table of a group's node, as the cause of an outage; null if it is not full.
     /// </summary>
@@ -17,6 +17,15 @@ internal static class FindingProblems
 
     public static ServiceFinding? FindFullConntrack(ClusterSnapshot cluster, string node) => cluster.ServiceFindings
         .FirstOrDefault(finding => finding.Kind == ServiceFinding.ConntrackFull && finding.Node == node);
+
+    private static bool IsFirstOfItsKind(ClusterSnapshot cluster, ServiceFinding finding) => finding.Node
+        == cluster.ServiceFindings.Where(other => other.Kind == finding.Kind)
+            .Select(static other => other.Node).Min(StringComparer.Ordinal);
+
+    // With a peer, a lost configuration is about to be replaced.
+    private static bool IsOutage(ClusterSnapshot cluster, ServiceFinding finding) =>
+        finding.Kind == ServiceFinding.ConfigurationLost ? cluster is { Groups.IsEmpty: true, View.Members.Length: 1 }
+            : finding.HasExpired && HasClients(cluster, finding.Node);
 
     private static bool HasClients(ClusterSnapshot cluster, string node) =>
         Redundancy.Movable(cluster).Exists(group => group.ActiveOn.Contains(node));

@@ -87,6 +87,26 @@ public sealed class ServiceStateTests
         }).Level);
 
     [Fact]
+    public void EarlierDefaults_AreOneProblem_AfterAllOthers()
+    {
+        var notice = new ServiceFinding("s1", "services", ServiceFinding.EarlierDefaults, "", "");
+        var problems = Of(Healthy with
+        {
+            ServiceFindings = [notice, notice with { Node = "s2" }],
+            DownServers = [new("s1", "haproxy", "ha.shop", "a")],
+        }).Problems;
+
+        Assert.Equal([false, true], problems.Select(problem => problem.RemedyCode == notice.Kind));
+    }
+
+    [Fact]
+    public void LoneNodeHasLostItsConfiguration_IsCritical() => Assert.Equal(VerdictLevel.Down, Of(Healthy with
+    {
+        Groups = [], Services = [], View = Healthy.View! with { Members = ["s1"] },
+        ServiceFindings = [new("s1", "s1", ServiceFinding.ConfigurationLost, "", "")],
+    }).Level);
+
+    [Fact]
     public void ServiceInMaintenanceHasNoServer_IsNoProblem()
     {
         var cluster = Healthy with
