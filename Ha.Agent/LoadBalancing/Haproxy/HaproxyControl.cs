@@ -118,8 +118,15 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         return AwaitResponse(call, before.Worker, "HAProxy was reloaded");
     }
 
-    public HaproxyFilesCheck Check(ProgramCall call) =>
-        HaproxyFilesCheck.Run(settings, programs, environment, call);
+    public HaproxyFilesCheck Check(ProgramCall call)
+    {
+        // The states may have been saved before zero-warning was added.
+        FileErrors.Ignore(() =>
+        {
+            if (!ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.Clear(settings.Generated);
+        });
+        return HaproxyFilesCheck.Run(settings, programs, environment, call);
+    }
 
     public SocketResponse Query(params IEnumerable<string> commands) =>
         line.Query(settings.Socket, settings.CheckTimeout, commands);

@@ -230,6 +230,19 @@ public sealed class LocalFilesTests : IDisposable
     }
 
     [Fact]
+    public void SavedServerStates_DoNotFailAConfigurationWithZeroWarning()
+    {
+        var layout = bench.Settings.Generated;
+        Directory.CreateDirectory(layout.Directory);
+        File.WriteAllText(layout.ServicesFile, "backend ha.db\n load-server-state-from-file local\n"
+            + $" server-state-file-name {layout.ServerStateFile}\n server a 127.0.0.1:9 check\n");
+        File.WriteAllText(layout.ServerStateFile, "1\n0 ha.db 0 a - 0 0 1 1 0 1 0 1 6 0 0 0 - 9 -\n");
+
+        Assert.Empty(local.Validate(null,
+            Set(("haproxy.cfg", $"global\n zero-warning\n{Defaults}frontend web\n bind 127.0.0.1:81\n"))));
+    }
+
+    [Fact]
     public void WarningThatZeroWarningMakesFatal_IsReportedAtItsLine()
     {
         var set = Set(("haproxy.cfg", "global\n zero-warning\n pidfile /run/a\n pidfile /run/b\n" + Defaults
