@@ -141,6 +141,9 @@ internal sealed class SetupFileCopies(AgentPaths paths, params string[] dashboar
         if (ReadRegular(file.Path) is not var (found, _) || found.AsSpan().StartsWith(original)) return Condition.Kept;
         var rest = found.AsSpan().TrimEnd((byte)0);
         if (!original.AsSpan().StartsWith(rest)) return Condition.Kept;
+        // This is the last line that setup writes to the settings of the API and the dashboard.
+        if (original.AsSpan(rest.Length).IndexOf("Kestrel__Certificates__Default__Path="u8) >= 0)
+            return Condition.Damaged;
         var isText = !rest.IsEmpty && rest.Length == found.Length && !original.Contains((byte)0);
         return isText && (rest[^1] == '\n' || original[rest.Length] == '\n') ? Condition.Shortened : Condition.Damaged;
     });

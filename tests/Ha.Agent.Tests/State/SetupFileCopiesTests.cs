@@ -73,6 +73,20 @@ public sealed class SetupFileCopiesTests : IDisposable
         Assert.Equal("s2", File.ReadLines(PathOf("nodeinfo")).First());
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void Settings_AreDamagedIfTheyLoseALineOfSetup(int kept, bool isDamaged)
+    {
+        string[] lines = ["ASPNETCORE_URLS=a", "Kestrel__Certificates__Default__Path=b", "Webhooks__MailServer=c"];
+        File.WriteAllLines(PathOf("token"), lines);
+        running.Save();
+
+        File.WriteAllLines(PathOf("token"), lines[..kept]);
+
+        Assert.Equal(isDamaged, Copies().Repair().Count == 1);
+    }
+
     [Fact]
     public void UnconfiguredHost_StaysUnconfigured()
     {
