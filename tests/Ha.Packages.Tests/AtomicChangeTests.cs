@@ -217,7 +217,7 @@ public sealed class AtomicChangeTests : PackageScenario
         var page = await browser.SignInAsync(S2, S2.Host.Address);
         await page.ClickAsync("nav.pages a[href=haproxy]");
         await page.GetByRole(AriaRole.Button, new() { Name = "Edit ha.shop/a" }).ClickAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Disable shop/a" }).ClickAsync();
+        await page.Locator(".server-actions").GetByRole(AriaRole.Button, new() { Name = "Disable" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog, new() { Name = "Disable shop/a?" });
         await Assertions.Expect(dialog).ToBeVisibleAsync();
 

@@ -60,7 +60,8 @@ public abstract class PackageScenario : IDisposable
         foreach (var server in (Server[])[S1, S2])
         {
             server.Host.Write("/etc/haproxy/haproxy.cfg", ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg"));
-            server.Run("systemctl", "enable", "--now", "--quiet", "haproxy");
+            server.Run("systemctl", "enable", "--quiet", "haproxy");
+            server.Run("systemctl", "restart", "haproxy");
         }
     }
 
