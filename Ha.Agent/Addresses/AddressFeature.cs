@@ -86,7 +86,8 @@ internal sealed class AddressFeature : Feature
         if (happened.Kind == EventKind.PartitionHealed) Keeper.NoteHeal();
     }
 
-    public override IEnumerable<ServiceFinding> FindProblems() => bridge.Findings.Concat(routing.Findings);
+    public override IEnumerable<ServiceFinding> FindProblems() =>
+        bridge.Findings.Concat(routing.Findings).Concat(clients.FindProblems(agent.Node));
 
     // Addresses that were deliberately left up outlive the agent.
     public override void Leave()

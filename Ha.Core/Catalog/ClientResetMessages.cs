@@ -17,6 +17,12 @@ public static class ClientResetMessages
     public static Message ConnectionsUnreadable(string error) =>
         Message.Of($"Waiting clients will not be reset if this node fails: {error:text}.");
 
+    public static Message ConnectionsOverLimit(string node, int limit) =>
+        Message.Of($"{node} has more than {limit} client connections, so some would not be reset if it failed");
+
+    public static Message ConnectionsOverLimitRemedy() =>
+        Message.Of($"Shorten the services' idle timeouts, or divide the clients among virtual IPs on different nodes");
+
     private static string Connections(int count) => count == 1 ? "connection" : "connections";
 
     private static string Others(bool hasMore) => hasMore ? " and other addresses" : "";

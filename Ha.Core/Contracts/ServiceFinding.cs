@@ -10,7 +10,8 @@ namespace Ha.Core.Contracts;
 /// <c>virtualServerDown</c>, <c>ipvsFailed</c>, <c>vrrpFailed</c>, <c>configurationConflict</c>,
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
-/// <c>cloudAddressMisdirected</c> or <c>cloudAddressContested</c>. Later versions may add kinds.
+/// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c> or <c>tooManyConnections</c>. Later versions may add
+/// kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -96,6 +97,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>The kernel's table of tracked connections is at its limit, or close to it.</summary>
     public const string ConntrackFull = "conntrackFull";
+
+    /// <summary>A node has more client connections than its peers could reset after its failure.</summary>
+    public const string TooManyConnections = "tooManyConnections";
 
     /// <summary>The owner of a routed virtual IP announces no route for it.</summary>
     public const string RouteNotAnnounced = "routeNotAnnounced";

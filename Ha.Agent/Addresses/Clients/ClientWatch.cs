@@ -15,27 +15,13 @@ namespace Ha.Agent.Addresses.Clients;
 /// takeover tickles the previous owner's clients. Runs on its own thread, so it delays neither heartbeats nor
 /// takeovers.
 /// </summary>
-/// <param name="post">Posts an input to the engine; false if it must be retried.</param>
-internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bool> post) : IDisposable
+internal sealed class ClientWatch : IDisposable
 {
-    private const int MaxWaiting = 1024;
+    private const int MaxWaiting = 4096;
 
     // Followed by an address: the sender cannot forward its packets. Older versions ignore the message.
     private const string Abandoned = "abandoned ";
-    private static readonly TimeSpan ScanInterval = TimeSpan.FromSeconds(1);
-
-    // A new connection is reported at its second listing: within 250 ms, including the pause between messages.
-    private static readonly TimeSpan QuickScanInterval = TimeSpan.FromMilliseconds(70);
-
-    // Quick scans continue this long after a SYN, to catch the handshake.
-    private static readonly TimeSpan HandshakeTime = TimeSpan.FromMilliseconds(300);
-
-    // A handshake behind DNAT changes no counter when it completes, so listings continue for so long after its SYN.
-    private static readonly TimeSpan SlowHandshakeTime = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan MaxSleep = TimeSpan.FromMinutes(1);
-
-    // Paces the messages, so that no heartbeat queues behind a burst.
-    private static readonly TimeSpan SendInterval = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1), MaxSleep = TimeSpan.FromMinutes(1);
 
     // The node failure that moved an address here appears in the next snapshot.
     private static readonly TimeSpan UpdateInterval = TimeSpan.FromMilliseconds(20);
@@ -45,11 +31,12 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private readonly ConcurrentQueue<(UInt128 Address, int InterfaceIndex)> expected = new();
     private readonly ConcurrentQueue<(string Peer, IPAddress Address)> abandoned = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
-    private readonly ConnectionPublisher own = new();
+    private readonly Publication publication;
+    private readonly Func<ClusterInput, bool> post;
+    private readonly ConnectionChannel channel;
+    private readonly ConnectionPublisher own;
+    private readonly ConnectionFinder finder;
     private readonly PeersClients peers = new();
-    private readonly NewConnectionDetector arrivals = new();
-    private readonly Queue<string> outgoing = new();
-    private readonly HashSet<ClientConnection> open = [];
     private Dictionary<UInt128, HeldAddress> held = [];
 
     // Addresses with clients connected here, even if another node has taken the address.
@@ -59,23 +46,31 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private readonly HashSet<UInt128> departed = [];
     private Func<IReadOnlyList<ManagedAddress>> addresses = static () => [];
 
-    // Addresses without connections at the last scan; empty if it found any connection.
-    private HashSet<UInt128> unused = [];
     private ConnectionTable? table;
     private TickleSender? tickling;
     private Thread? thread;
     private string publishedIn = "";
     private string problem = "";
     private uint series;
-    private MonotonicTime scanAt = MonotonicTime.Never;
-    private MonotonicTime quickScanAt = MonotonicTime.Never;
-    private MonotonicTime quickScansUntil;
-    private MonotonicTime readUntil;
-    private SynAlarm? alarm;
-    private bool anyArrived;
-    private MonotonicTime sendAt;
+    private MonotonicTime takeAt;
     private MonotonicTime updatesUntil;
     private volatile bool closed;
+
+    /// <param name="post">Posts an input to the engine; false if it must be retried.</param>
+    public ClientWatch(Publication publication, Func<ClusterInput, bool> post)
+    {
+        (this.publication, this.post, channel) = (publication, post, new(SendIfHeard));
+        own = new(channel);
+        finder = new(own);
+    }
+
+    /// <summary>Any thread.</summary>
+    public IEnumerable<ServiceFinding> FindProblems(string node) => !own.IsOverLimit ? [] :
+    [
+        new(node, "clients", ServiceFinding.TooManyConnections,
+            ClientResetMessages.ConnectionsOverLimit(node, ClientConnection.MaxPerNode).Text,
+            ClientResetMessages.ConnectionsOverLimitRemedy().Text),
+    ];
 
     /// <summary>Starts in the calling thread's network namespace.</summary>
     public void Start(Func<IReadOnlyList<ManagedAddress>> managed)
@@ -119,62 +114,45 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         thread?.Join();
         tickling?.Dispose();
         table?.Dispose();
-        arrivals.Dispose();
-        alarm?.Dispose();
+        finder.Dispose();
         wake.Dispose();
     }
 
     private void Work()
     {
-        Span<PollEntry> waits = stackalloc PollEntry[3];
+        Span<PollEntry> waits = stackalloc PollEntry[2];
         while (!closed)
         {
             var now = LoopClocks.Monotonic;
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
-            var isAsleep = quickScanAt == MonotonicTime.Never && served.Count > 0;
-            waits[1] = new PollEntry { Descriptor = isAsleep ? alarm!.Four : -1, Events = Libc.PollIn };
-            waits[2] = new PollEntry { Descriptor = isAsleep ? alarm!.Six : -1, Events = Libc.PollIn };
-            var due = MonotonicTime.Min(Next(now), now + MaxSleep);
-            LoopCalls.Poll(waits, MonotonicTime.Min(due, quickScanAt) - now);
+            waits[1] = new PollEntry { Descriptor = finder.Descriptor, Events = Libc.PollIn };
+            LoopCalls.Poll(waits, Next(now) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
-            now = LoopClocks.Monotonic;
-            if (waits[1].Returned != 0 || waits[2].Returned != 0) quickScanAt = now + QuickScanInterval;
-            var isQuickProbe = IsQuickScanDue(now);
-            if (!closed && (isQuickProbe || waits[0].Returned != 0 || now >= due)) Turn(now, isQuickProbe);
+            if (!closed) Turn(LoopClocks.Monotonic);
         }
-    }
-
-    // Without new clients this reads two counters and allocates nothing.
-    private bool IsQuickScanDue(MonotonicTime now)
-    {
-        if (now < quickScanAt) return false;
-        if (alarm!.Reset()) quickScansUntil = now + HandshakeTime;
-        var isDue = (anyArrived |= arrivals.AnyNew()) || own.HasUnpublished;
-        quickScanAt = served.Count > 0 && (isDue || now < quickScansUntil) ? now + QuickScanInterval
-            : MonotonicTime.Never;
-        return isDue;
     }
 
     private MonotonicTime Next(MonotonicTime now)
     {
-        var next = scanAt;
-        if (outgoing.Count > 0) next = MonotonicTime.Min(next, sendAt);
-        if (tickling is not null) next = MonotonicTime.Min(next, tickling.Next);
-        return now < updatesUntil ? MonotonicTime.Min(next, now + UpdateInterval) : next;
+        var poll = now + (now < updatesUntil || now < takeAt || !abandoned.IsEmpty ? UpdateInterval
+            : served.Count + departed.Count > 0 ? LoopClocks.UntilPoll(PollInterval) : MaxSleep);
+        return MonotonicTime.Min(
+            MonotonicTime.Min(poll, tickling?.Next ?? poll), MonotonicTime.Min(finder.Next, channel.Next));
     }
 
-    private void Turn(MonotonicTime now, bool isQuickProbe)
+    private void Turn(MonotonicTime now)
     {
         while (received.TryDequeue(out var incoming))
         {
-            if (ConnectionUpdate.Read(incoming.Text) is { } updates) peers.Receive(incoming.Peer, updates, now);
+            if (channel.Receive(incoming) is { } updates) peers.Receive(incoming.Peer, updates, now);
             else if (incoming.Text.StartsWith(Abandoned, StringComparison.Ordinal)) EndDrain(incoming);
         }
 
-        while (abandoned.TryDequeue(out var drain))
+        while (abandoned.TryPeek(out var drain)
+            && post(new SendSideMessage(peer: null, PeerTopics.Clients, Abandoned + drain.Address)))
         {
             peers.Abandon(drain.Peer, RawSocketAddress.AddressOf(drain.Address), now);
-            outgoing.Enqueue(Abandoned + drain.Address);
+            abandoned.TryDequeue(out _);
         }
 
         while (expected.TryDequeue(out var next))
@@ -182,28 +160,26 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
                 next.InterfaceIndex);
 
         UpdateAddresses(now);
-        if (publication.Current?.Snapshot is { View: { } view } cluster)
-        {
-            foreach (var (peer, connections) in peers.Take(held.ContainsKey, peer => IsGone(cluster, view, peer), now))
-            {
-                TryQuery(kernel => kernel.ForgetPredecessors(connections));
-                tickling ??= new TickleSender();
-                if (peer == cluster.Node) tickling.AddLocal(connections, now);
-                else tickling.Add(peer, connections, now);
-            }
-
-            Tickle(now);
-            if (now >= scanAt || isQuickProbe) Scan(cluster, view, now, isQuick: now < scanAt);
-        }
-        else
-        {
-            Tickle(now);
-            // There is no view yet, but peers will need updates once there is one.
-            if (now >= scanAt) scanAt = now + ScanInterval;
-        }
-
-        SendQueued(now);
+        var cluster = publication.Current?.Snapshot;
+        if (cluster is { View: { } view } && now >= takeAt) TakeClients(cluster, view, now);
+        Tickle(now);
         ForgetEarlyAttempts();
+        if (cluster is not null) Publish(cluster, now);
+        channel.Send(now);
+        ForgetDeparted();
+    }
+
+    private void TakeClients(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now)
+    {
+        foreach (var (peer, connections) in peers.Take(held.ContainsKey, peer => IsGone(cluster, view, peer), now))
+        {
+            TryQuery(kernel => kernel.ForgetPredecessors(connections));
+            tickling ??= new TickleSender();
+            if (peer == cluster.Node) tickling.AddLocal(connections, now);
+            else tickling.Add(peer, connections, now);
+            // That query lists this node's connections, so it must not run for each message of a long series.
+            takeAt = now + ((LoopClocks.Monotonic - now) * 4);
+        }
     }
 
     private void ForgetEarlyAttempts()
@@ -231,19 +207,15 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         held = Held();
         served = [.. held.Keys, .. addresses().Where(static vip => vip.Phase == AddressPhase.Draining)
             .Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))];
-        if (served.Count > 0) alarm ??= new SynAlarm();
         servedBefore.ExceptWith(served);
         departed.UnionWith(servedBefore);
         departed.ExceptWith(served);
-        if (servedBefore.Count > 0 || heldBefore.Keys.Any(address => !held.ContainsKey(address))) scanAt = now;
         HashSet<UInt128> arrived = [.. held.Keys.Where(address => !heldBefore.ContainsKey(address))];
         if (arrived.Count == 0) return;
         updatesUntil = now + UpdateTimeout;
-        scanAt = MonotonicTime.Min(scanAt, now + ScanInterval);
-        quickScanAt = MonotonicTime.Min(quickScanAt, now + QuickScanInterval);
         // For programs on this node the address is local from here on: the former owner's packets are dropped.
         var local = new HashSet<ClientConnection>();
-        if (TryQuery(connections => connections.AbortLocalClients(arrived, local, ConnectionPublisher.MaxConnections))
+        if (TryQuery(connections => connections.AbortLocalClients(arrived, local, ClientConnection.MaxPerNode))
             && local.Count > 0) (tickling ??= new TickleSender()).AddLocal(local, now);
     }
 
@@ -262,43 +234,22 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         return found;
     }
 
-    private void Scan(ClusterSnapshot cluster, ViewSnapshot view, MonotonicTime now, bool isQuick)
+    private void Publish(ClusterSnapshot cluster, MonotonicTime now)
     {
-        if (!isQuick) scanAt = now + SendInterval;
-        // The updates from the last scan are still being sent.
-        if (outgoing.Count > 0) return;
-        var others = addresses().Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))
-            .Where(one => !served.Contains(one));
-        var wanted = own.Wanted(served, others);
-        open.Clear();
-        var (isListened, cpuBefore) = (AnyListens(cluster), LoopCalls.ThreadCpuTime());
-        if (!isListened) own.Forget();
-        else if (TryRead(wanted, now))
+        if (cluster.View is { } view && (view.Id != publishedIn || channel.NeedsSeries))
         {
-            if (view.Id != publishedIn) own.StartSeries(((ulong)cluster.Generation << 32) | ++series);
+            own.StartSeries(((ulong)cluster.Generation << 32) | ++series);
             publishedIn = view.Id;
-            Send(cluster.Node, own.CollectUpdates(open, isQuick), now);
-            // Listing very many connections takes long; it gets a fifth of one CPU at most.
-            quickScanAt = MonotonicTime.Max(quickScanAt, now + ((LoopCalls.ThreadCpuTime() - cpuBefore) * 5));
-            if (own.HasUnpublished && quickScanAt == MonotonicTime.Never) quickScanAt = now + QuickScanInterval;
-            if (own.IsLeaving) return;
         }
 
-        anyArrived = false;
-        if (!isListened) unused = [];
-        if (isQuick) return;
-        ForgetDeparted();
-        scanAt = served.Count + departed.Count > 0 ? now + ScanInterval : MonotonicTime.Never;
-    }
-
-    // This node remembers the clients that it has cut off too: the address may return before another node resets them.
-    private void Send(string node, IEnumerable<ConnectionUpdate> changes, MonotonicTime now)
-    {
-        foreach (var updates in changes)
+        if (publishedIn is "") return;
+        finder.Watch(served, addresses().Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address)));
+        TryQuery(kernel =>
         {
-            outgoing.Enqueue(updates.ToText());
-            if (updates.Change == ClientChange.Cut) peers.Receive(node, updates, now);
-        }
+            // This node remembers them too: the address may return before another node resets them.
+            if (finder.Advance(kernel, now) is [_, ..] cut)
+                peers.Receive(cluster.Node, new(ClientChange.Cut, channel.Series, cut), now);
+        });
     }
 
     // Only when another node has the address: if it came back here instead, the connections would go on.
@@ -314,21 +265,11 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         if (taken.Count > 0) TryQuery(connections => connections.Forget(taken, PeersClients.MaxConnections));
     }
 
-    private bool TryRead(IReadOnlySet<UInt128> wanted, MonotonicTime now)
-    {
-        if (anyArrived |= arrivals.AnyNew()) readUntil = now + SlowHandshakeTime;
-        if (now >= readUntil && unused.SetEquals(wanted)) return true;
-        var isRead = TryQuery(connections => connections.Read(wanted, open, 2 * ConnectionPublisher.MaxConnections));
-        unused = isRead && open.Count == 0 ? [.. wanted] : [];
-        return isRead;
-    }
-
     private bool TryQuery(Action<ConnectionTable> query)
     {
         try
         {
             query(table ??= new ConnectionTable());
-            problem = "";
             return true;
         }
         catch (NetlinkException refused)
@@ -340,16 +281,11 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
         }
     }
 
-    private static bool AnyListens(ClusterSnapshot cluster) => cluster.Nodes.Any(static node =>
+    // A serial line is too slow for these messages. A peer that returns finds the gap, and requests a new series.
+    private bool SendIfHeard(ClusterInput message) => publication.Current?.Snapshot.Nodes.Any(static node =>
         node is { IsLocal: false, Product: NodeProduct.HaAppliance }
-        && node.Links.Any(static link => link.State is LinkState.Up or LinkState.Late && !link.IsSerial()));
-
-    private void SendQueued(MonotonicTime now)
-    {
-        if (now < sendAt || !outgoing.TryPeek(out var text)) return;
-        if (post(new SendSideMessage(peer: null, PeerTopics.Clients, text))) outgoing.Dequeue();
-        sendAt = now + SendInterval;
-    }
+        && node.Links.Any(static link => link.State is LinkState.Up or LinkState.Late && !link.IsSerial())) != true
+        || post(message);
 
     // A node that shut down gracefully has already reported the connections that it could not close.
     // While packets are forwarded to it, the replies to tickles would be too, and no reset would follow.
@@ -360,7 +296,7 @@ internal sealed class ClientWatch(Publication publication, Func<ClusterInput, bo
     private void Tickle(MonotonicTime now)
     {
         if (tickling is null) return;
-        foreach (var updates in own.Cut(tickling.Advance(held, now))) outgoing.Enqueue(updates.ToText());
+        channel.Publish(ClientChange.Cut, tickling.Advance(held, now));
         if (!tickling.IsOver(now)) return;
         foreach (var (peer, isBlocked, message) in tickling.Result())
             Report(isBlocked ? EventSeverity.Warning : EventSeverity.Info, peer, message);

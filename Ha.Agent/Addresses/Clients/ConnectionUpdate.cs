@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Buffers.Text;
-using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Clients;
 
@@ -17,8 +17,8 @@ internal enum ClientChange
 }
 
 /// <summary>
-/// A message about connections to the sender's virtual IPs: <c>opened 1f 4 …</c>. The fields are the change, the series
-/// in hex, the IP version and the connections in base64url. Further fields are for later versions.
+/// A message about connections to the sender's virtual IPs: <c>opened 1f 4 … 7</c>. The fields are the change, the
+/// series in hex, the IP version, the connections in base64url and the number. Further fields are for later versions.
 /// </summary>
 /// <param name="Series">A greater series invalidates the sender's earlier updates.</param>
 /// <param name="Connections">The connections, all of one IP version.</param>
@@ -28,6 +28,9 @@ internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IRead
     private const int MaxBytes = 480;
     private const int FourBytes = 12;
     private const int SixBytes = 36;
+
+    /// <summary>Its position in the series, from 1. Releases before 0.4.0 send none.</summary>
+    public long Number { get; init; }
 
     /// <summary>The maximum number of connections in one message.</summary>
     public static int MaxConnections(bool isFour) => MaxBytes / (isFour ? FourBytes : SixBytes);
@@ -45,7 +48,8 @@ internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IRead
             ClientChange.Cut => "cut",
             _ => throw new InvalidOperationException($"there is no word for {Change}"),
         };
-        return $"{change} {Series:x} {(isFour ? 4 : 6)} {Base64Url.EncodeToString(bytes)}";
+        return $"{change} {Series:x} {(isFour ? 4 : 6)} {Base64Url.EncodeToString(bytes)}"
+            + (Number == 0 ? "" : $" {Number}");
     }
 
     public static ConnectionUpdate? Read(string text)
@@ -68,7 +72,7 @@ internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IRead
             || length % size != 0) return null;
         var connections = new ClientConnection[length / size];
         for (var i = 0; i < connections.Length; i++) connections[i] = Read(bytes.Slice(i * size, size));
-        return new ConnectionUpdate(known, series, connections);
+        return new(known, series, connections) { Number = Unsigned.Parse<long>(words.ElementAtOrDefault(4)) ?? 0 };
     }
 
     private static void Write(Span<byte> into, ClientConnection one)
@@ -86,11 +90,7 @@ internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IRead
     private static ClientConnection Read(ReadOnlySpan<byte> from)
     {
         var address = (from.Length - 4) / 2;
-        return new ClientConnection(Address(from[..address]), BinaryPrimitives.ReadUInt16BigEndian(from[^4..]),
-            Address(from.Slice(address, address)), BinaryPrimitives.ReadUInt16BigEndian(from[^2..]));
+        return new(ClientConnection.ReadAddress(from[..address]), BinaryPrimitives.ReadUInt16BigEndian(from[^4..]),
+            ClientConnection.ReadAddress(from[address..^4]), BinaryPrimitives.ReadUInt16BigEndian(from[^2..]));
     }
-
-    private static UInt128 Address(ReadOnlySpan<byte> bytes) => bytes.Length == 4
-        ? RawSocketAddress.Mapped(BinaryPrimitives.ReadUInt32BigEndian(bytes))
-        : BinaryPrimitives.ReadUInt128BigEndian(bytes);
 }

@@ -9,35 +9,27 @@ namespace Ha.Agent.Addresses.Clients;
 internal sealed class PeersClients
 {
     /// <summary>The total for all peers; further connections are ignored.</summary>
-    public const int MaxConnections = 2 * ConnectionPublisher.MaxConnections;
+    public const int MaxConnections = 2 * ClientConnection.MaxPerNode;
 
     /// <summary>How long a lost node's connections and dropped ones are kept if no node takes their address.</summary>
     public static readonly TimeSpan Retention = TimeSpan.FromMinutes(10);
 
     private readonly Dictionary<string, Known> peers = new(StringComparer.Ordinal);
-    private int count;
 
     public void Receive(string peer, ConnectionUpdate updates, MonotonicTime now)
     {
-        if (!peers.TryGetValue(peer, out var known)) peers.Add(peer, known = new Known());
+        if (!peers.TryGetValue(peer, out var known) || updates.Series > known.Series)
+            peers[peer] = known = new Known(updates.Series);
         if (updates.Series < known.Series) return;
-        if (updates.Series > known.Series)
-        {
-            known.Series = updates.Series;
-            count -= known.Connections.Count;
-            known.Connections.Clear();
-        }
-
-        if (updates.Change == ClientChange.Cut) known.EndedAt = now;
+        var isCut = updates.Change == ClientChange.Cut;
+        if (isCut) known.EndedAt = now;
+        var count = peers.Values.Sum(static other => other.Sets.Values.Sum(static set => set.Count));
         foreach (var one in updates.Connections)
         {
-            if (updates.Change == ClientChange.Closed) count -= known.Connections.Remove(one) ? 1 : 0;
-            else if (known.Connections.ContainsKey(one)) known.Connections[one] = updates.Change == ClientChange.Cut;
-            else if (count < MaxConnections)
-            {
-                known.Connections.Add(one, updates.Change == ClientChange.Cut);
-                count++;
-            }
+            if (known.Remove(one, isCut: false) || known.Remove(one, isCut: true)) count--;
+            if (updates.Change == ClientChange.Closed || count >= MaxConnections) continue;
+            known.SetOf(one.Own, isCut).Add(one);
+            count++;
         }
     }
 
@@ -48,13 +40,12 @@ internal sealed class PeersClients
     {
         if (!peers.TryGetValue(peer, out var known)) return;
         known.EndedAt = now;
-        foreach (var connection in known.Connections.Keys.Where(connection => connection.Own == address).ToList())
-            known.Connections[connection] = true;
+        if (known.Sets.Remove((address, IsCut: false), out var open)) known.SetOf(address, isCut: true).UnionWith(open);
     }
 
     public IEnumerable<UInt128> ClientsOf(UInt128 address) => peers.Values
-        .SelectMany(static known => known.Connections.Keys).Where(connection => connection.Own == address)
-        .Select(static connection => connection.Client);
+        .SelectMany(static known => known.Sets).Where(set => set.Key.Address == address)
+        .SelectMany(static set => set.Value).Select(static connection => connection.Client);
 
     /// <summary>
     /// Removes and returns the connections to reset: those to a local virtual IP whose node is lost or has dropped
@@ -67,19 +58,18 @@ internal sealed class PeersClients
         var all = new List<(string, List<ClientConnection>)>();
         foreach (var (peer, known) in peers)
         {
-            if (known.Connections.Count == 0) continue;
+            if (known.Sets.Count == 0) continue;
             var gone = isGone(peer);
             if (gone && !known.IsGone) known.EndedAt = now;
             known.IsGone = gone;
             var isOld = now - known.EndedAt > Retention;
             var taken = new List<ClientConnection>();
-            foreach (var (one, isCut) in known.Connections)
+            foreach (var (key, connections) in known.Sets)
             {
-                if (!isCut && !gone) continue;
-                if (isHeld(one.Own)) taken.Add(one);
+                if (!key.IsCut && !gone) continue;
+                if (isHeld(key.Address)) taken.AddRange(connections);
                 else if (!isOld) continue;
-                known.Connections.Remove(one);
-                count--;
+                known.Sets.Remove(key);
             }
 
             if (taken.Count > 0) all.Add((peer, taken));
@@ -88,15 +78,25 @@ internal sealed class PeersClients
         return all;
     }
 
-    private sealed class Known
+    private sealed class Known(ulong series)
     {
-        public ulong Series { get; set; }
+        public ulong Series => series;
 
-        /// <summary>Whether each was cut off.</summary>
-        public Dictionary<ClientConnection, bool> Connections { get; } = [];
+        /// <summary>By address, so that no decision visits single connections. No set is empty.</summary>
+        public Dictionary<(UInt128 Address, bool IsCut), HashSet<ClientConnection>> Sets { get; } = [];
 
         public bool IsGone { get; set; }
 
         public MonotonicTime EndedAt { get; set; }
+
+        public HashSet<ClientConnection> SetOf(UInt128 address, bool isCut) =>
+            Sets.TryGetValue((address, isCut), out var set) ? set : Sets[(address, isCut)] = [];
+
+        public bool Remove(ClientConnection connection, bool isCut)
+        {
+            if (!Sets.TryGetValue((connection.Own, isCut), out var set) || !set.Remove(connection)) return false;
+            if (set.Count == 0) Sets.Remove((connection.Own, isCut));
+            return true;
+        }
     }
 }

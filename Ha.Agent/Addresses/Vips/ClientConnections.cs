@@ -7,7 +7,7 @@ namespace Ha.Agent.Addresses.Vips;
 internal sealed class ClientConnections(KeeperCallbacks callbacks,
     RouteSocket routes) : IDisposable
 {
-    private const int MaxCounted = 65_536;
+    private const int MaxCounted = ClientConnection.MaxPerNode + 1;
 
     private readonly HashSet<ClientConnection> connected = [];
     private ConnectionTable? table;

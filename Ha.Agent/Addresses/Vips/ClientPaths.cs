@@ -42,6 +42,11 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     public string? Run(string script) =>
         Record("") ?? (nft is null ? PacketFilter.Run(script, NftTimeout) : nft(script));
 
+    /// <returns>The error; null on success.</returns>
+    public string? Add(FilterSet set, IEnumerable<ClientConnection> connections) =>
+        set.Add(netfilter ??= new NetlinkSocket(NetlinkSocket.Netfilter), connections) is not Errno.None and var errno
+            ? $"the kernel rejected the open connections: {Errno.Text(errno)}" : null;
+
     /// <summary>The agent's tables that the kernel has; null if it cannot be queried. Does not run nft.</summary>
     public List<FilterTable>? ListTables()
     {

@@ -21,6 +21,9 @@ internal sealed class ConnectionDrains(
     /// those that have clients would wait longer than <see cref="TakeoverTimeout"/>.
     /// </summary>
     private const int MaxIdleDrains = 8;
+
+    /// <summary>A count lists all connections, so more of them are counted less often.</summary>
+    private const int CountedPerPause = 10_000;
     private static readonly TimeSpan CountPause = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ObstacleCheckInterval = TimeSpan.FromMilliseconds(200);
@@ -146,9 +149,9 @@ internal sealed class ConnectionDrains(
             left.NextCount = left.NextPoll = now + LastArrival;
         }
 
-        if (left.EndedBecause is null && now < left.NextCount) return;
-        left.NextCount = now + CountPause;
+        if (left.EndedBecause is null && now < left.NextCount && now < left.Until) return;
         left.Count = connections.Count(vip, left.To);
+        left.NextCount = now + (CountPause * (1 + (left.Count / CountedPerPause)));
         left.HadAny |= left.Count > 0;
         if (left.IsUnlimited && (callbacks.Peers.IsInStandby() || callbacks.Peers.IsLeaving()))
             (left.IsUnlimited, left.Until, left.Reported) = (false, now + vip.Settings.Drain, default);

@@ -54,10 +54,10 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
             || HardwareBehind(vip, from) is not { } hardware) return DrainMessages.DrainPeerInterfaceUnknown(from);
         if (!DrainRules.CanName(link)) return DrainMessages.DrainInterfaceNameUnsupported(link.Name);
         callbacks.Comes(vip.Settings.Address, link.Index);
-        var connected = vip.Left is null ? [] : connections.Read(vip);
-        var error = Track(vip, link, new DrainRules(vip.Settings.Address).Forward(link, hardware, connected));
-        if (error is null) rules = new PassedOn(from, link, hardware);
-        return DrainEvents.AsCause(error);
+        var problem = vip.Left is not null ? ForwardOthers(vip, link, hardware)
+            : DrainEvents.AsCause(Track(vip, link, new DrainRules(vip.Settings.Address).Forward(link, hardware)));
+        if (problem is null) rules = new PassedOn(from, link, hardware);
+        return problem;
     }
 
     // Of several interfaces of a node, the one that answers for the address.
@@ -106,16 +106,9 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
         callbacks.Changed();
     }
 
-    // In two steps: a connection that opened between the listing and the tracking would be forwarded, and break.
     public void RestoreForwarding(ManagedAddress vip, PassedOn passed)
     {
-        var problem = DrainEvents.AsCause(Track(vip, passed.Link));
-        var connected = connections.Read(vip);
-        problem ??= connected.Count > DrainRules.MaxKnown
-            ? DrainMessages.DrainTooManyConnections(DrainRules.MaxKnown)
-            : DrainEvents.AsCause(callbacks.Paths.Run(
-                new DrainRules(vip.Settings.Address).Forward(passed.Link, passed.Hardware, connected)));
-        if (problem is null)
+        if (ForwardOthers(vip, passed.Link, passed.Hardware) is not { } problem)
         {
             events.ReportRestoredRules(vip, wereReset: true);
             return;
@@ -123,6 +116,19 @@ internal sealed class ConnectionForwarding(KeeperCallbacks callbacks, RouteSocke
 
         EndForwarding(vip);
         AbandonClients(vip, passed.Node, DrainMessages.DrainRulesLost(problem));
+    }
+
+    // The tracking comes first: a connection that opened after the listing would otherwise be forwarded, and break.
+    private Message? ForwardOthers(ManagedAddress vip, NetworkInterface link, string hardware)
+    {
+        if (Track(vip, link) is { } error) return DrainEvents.AsCause(error);
+        var (rules, own) = (new DrainRules(vip.Settings.Address), connections.Read(vip));
+        var problem = own.Count > ClientConnection.MaxPerNode
+            ? DrainMessages.DrainTooManyConnections(ClientConnection.MaxPerNode)
+            : DrainEvents.AsCause(
+                callbacks.Paths.Add(rules.Tracked, own) ?? callbacks.Paths.Run(rules.Forward(link, hardware)));
+        if (problem is not null) callbacks.Paths.Remove(rules.Forwarding);
+        return problem;
     }
 
     private string? Track(ManagedAddress vip, NetworkInterface link, string commands = "")

@@ -23,9 +23,6 @@ internal sealed class DrainRules(IPAddress vip)
     public const string LocalPrefix = "ha_local_";
     public const string ReturningPrefix = "ha_return_";
 
-    /// <summary>nft needs a fifth of a second for so many set elements, and its timeout is one second.</summary>
-    public const int MaxKnown = 16_384;
-
     /// <summary>Two minutes of 8,000 connections a second. The kernel allocates about 100 bytes for each.</summary>
     private const int MaxNew = 1 << 20;
 
@@ -111,18 +108,13 @@ internal sealed class DrainRules(IPAddress vip)
 
     /// <summary>New node: completes <see cref="Tracking"/>, so that all other TCP packets go to the old node.</summary>
     /// <param name="hardware">The old node's hardware address, as <c>02:00:00:00:00:01</c>.</param>
-    /// <param name="known">Connections that this node had before the tracking began.</param>
-    public string Forward(NetworkInterface link, string hardware, IReadOnlyCollection<ClientConnection> known)
-    {
-        var table = $"netdev {Forwarding.Name}";
-        var elements = string.Join(", ", known.Take(MaxKnown).Select(static connection => string.Create(
-            CultureInfo.InvariantCulture,
-            $"{ClientConnection.Show(connection.Client)} . {connection.ClientPort} . {connection.OwnPort}")));
+    public string Forward(NetworkInterface link, string hardware) =>
         // After a switchover and a failback both nodes forward: a packet that neither knows must not circle.
-        return (known.Count == 0 ? "" : $"add element {table} met {{ {elements} }}\n")
-            + $"add rule {table} incoming {ToAddress} ether saddr != {hardware} ether saddr set {link.HardwareText} "
-            + $"ether daddr set {hardware} fwd to \"{link.Name}\"\n";
-    }
+        $"add rule netdev {Forwarding.Name} incoming {ToAddress} ether saddr != {hardware} "
+        + $"ether saddr set {link.HardwareText} ether daddr set {hardware} fwd to \"{link.Name}\"\n";
+
+    /// <summary>The set of <see cref="Tracking"/>.</summary>
+    public FilterSet Tracked => new(Forwarding.Name, "met");
 
     /// <summary>The table of <see cref="LocalClients"/>, without content.</summary>
     public FilterTable Local => new("netdev", LocalPrefix + Suffix);

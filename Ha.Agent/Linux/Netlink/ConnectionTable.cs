@@ -20,6 +20,9 @@ internal sealed class ConnectionTable : IDisposable
     // ESTABLISHED, FIN_WAIT1, FIN_WAIT2: a client's socket in these states can still receive.
     private const uint LocalClientWaits = (1 << 1) | (1 << 4) | (1 << 5);
 
+    // SYN_SENT and SYN_RECV.
+    private const uint Opening = (1 << 2) | (1 << 3);
+
     private const uint AllStates = 0xFFF;
     private const uint TimeWait = 1 << 6;
 
@@ -58,6 +61,27 @@ internal sealed class ConnectionTable : IDisposable
             if (connection.Client != connection.Own && found.Count < max) found.Add(connection);
         });
         translated.Read(addresses, found, max, ignoredNatClients);
+    }
+
+    /// <summary>Looks one connection up, at a cost that does not depend on the number of others.</summary>
+    /// <param name="interfaceIndex">Matters only for a socket that is bound to an interface.</param>
+    public ConnectionPhase PhaseOf(ClientConnection connection, int interfaceIndex)
+    {
+        Span<byte> request = stackalloc byte[RequestBytes];
+        request.Clear();
+        request[0] = (byte)(ClientConnection.IsIPv4(connection.Own) ? Libc.InterNetwork : Libc.InterNetwork6);
+        request[1] = Tcp;
+        BinaryPrimitives.WriteUInt16BigEndian(request[8..], connection.OwnPort);
+        BinaryPrimitives.WriteUInt16BigEndian(request[10..], connection.ClientPort);
+        ClientConnection.WriteAddress(request[12..], connection.Own);
+        ClientConnection.WriteAddress(request[28..], connection.Client);
+        MemoryMarshal.Write(request[44..], interfaceIndex);
+        // INET_DIAG_NOCOOKIE. For a connection that has ended, the kernel returns its listener.
+        request[48..].Fill(0xFF);
+        var state = 0u;
+        _ = socket.Exchange(socket.Begin(ByFamily, NetlinkSocket.Command, request), body => state = 1u << body[1]);
+        return (state & ClientWaits) != 0 ? ConnectionPhase.Open
+            : (state & Opening) != 0 ? ConnectionPhase.Handshake : translated.PhaseOf(connection);
     }
 
     /// <summary>
@@ -182,9 +206,8 @@ internal sealed class ConnectionTable : IDisposable
         if (errno != Errno.None) throw Refused(errno);
     }
 
-    private static UInt128 Address(byte family, ReadOnlySpan<byte> bytes) => family == Libc.InterNetwork
-        ? RawSocketAddress.Mapped(BinaryPrimitives.ReadUInt32BigEndian(bytes))
-        : BinaryPrimitives.ReadUInt128BigEndian(bytes);
+    private static UInt128 Address(byte family, ReadOnlySpan<byte> bytes) =>
+        ClientConnection.ReadAddress(bytes[..(family == Libc.InterNetwork ? 4 : 16)]);
 
     /// <summary>
     /// Writes a kernel filter that matches any of the addresses. Each condition is followed by a jump to the end, which

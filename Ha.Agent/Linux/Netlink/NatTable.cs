@@ -50,6 +50,30 @@ internal sealed class NatTable : IDisposable
         if (found.Count < max && ignoredClients?.Contains(connection.Client) != true) found.Add(connection);
     });
 
+    /// <summary>Looks a translated connection up by its incoming packets, which may be of either direction.</summary>
+    public ConnectionPhase PhaseOf(ClientConnection connection)
+    {
+        var phase = ConnectionPhase.Ended;
+        if (size.ReadNumber() == 0) return phase;
+        socket ??= new NetlinkSocket(NetlinkSocket.Netfilter);
+        var isFour = ClientConnection.IsIPv4(connection.Own);
+        var request = socket.Begin(
+            Get, NetlinkSocket.Command, [(byte)(isFour ? Libc.InterNetwork : Libc.InterNetwork6), 0, 0, 0]);
+        var (tuple, addresses) = (request.BeginNested(OriginalTuple), request.BeginNested(1));
+        request.Add((ushort)(isFour ? 1 : 3), ClientConnection.WriteAddress(stackalloc byte[16], connection.Client));
+        request.Add((ushort)(isFour ? 2 : 4), ClientConnection.WriteAddress(stackalloc byte[16], connection.Own));
+        request.EndNested(addresses);
+        var protocol = request.BeginNested(2);
+        request.Add(1, [Tcp]);
+        request.Add(2, [(byte)(connection.ClientPort >> 8), (byte)connection.ClientPort]);
+        request.Add(3, [(byte)(connection.OwnPort >> 8), (byte)connection.OwnPort]);
+        request.EndNested(protocol);
+        request.EndNested(tuple);
+        _ = socket.Exchange(request, entry => phase = IsOpenAndTranslated(entry[HeaderBytes..]) ? ConnectionPhase.Open
+            : TcpState(entry[HeaderBytes..]) is [1] ? ConnectionPhase.Handshake : ConnectionPhase.Ended);
+        return phase;
+    }
+
     /// <summary>Adds the connections to the addresses whose clients this host masquerades.</summary>
     public void ReadMasqueraded(IReadOnlySet<UInt128> addresses, HashSet<ClientConnection> found, int max) =>
         Visit((_, original, reply) =>

@@ -35,6 +35,15 @@ internal ref struct NetlinkMessage
         length += AttributeHeaderLength + Padded(value.Length);
     }
 
+    /// <summary>Begins an attribute that contains the following ones, up to <see cref="EndNested"/>.</summary>
+    public int BeginNested(ushort type)
+    {
+        Add((ushort)(type | 0x8000), []);
+        return length - AttributeHeaderLength;
+    }
+
+    public readonly void EndNested(int start) => MemoryMarshal.Write(buffer[start..], (ushort)(length - start));
+
     public readonly ReadOnlySpan<byte> Finish()
     {
         MemoryMarshal.Write(buffer, (uint)length);

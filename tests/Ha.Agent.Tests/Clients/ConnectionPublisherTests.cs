@@ -1,70 +1,72 @@
 using Ha.Agent.Addresses.Clients;
 using Ha.Agent.Linux.Netlink;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 using static Ha.Agent.Tests.Clients.Connections;
 
 namespace Ha.Agent.Tests.Clients;
 
-/// <summary>What a node tells of its clients, and what the others make of it.</summary>
+/// <summary>The replication of a node's connections to its peer, in virtual time.</summary>
 public sealed class ConnectionPublisherTests
 {
     private const string Other = "192.168.1.101";
-    private static readonly MonotonicTime Start = new(1_000_000_000);
-    private readonly ConnectionPublisher own = new();
+
+    private readonly List<SendSideMessage> wire = [];
+    private readonly ConnectionChannel sender, receiver;
+    private readonly ConnectionPublisher own;
     private readonly PeersClients received = new();
+    private MonotonicTime now = new(1_000_000_000);
+    private Func<bool> isLost = static () => false;
 
-    public ConnectionPublisherTests() => own.StartSeries(1);
-
-    [Fact]
-    public void OnlyChangesAreReported()
+    public ConnectionPublisherTests()
     {
-        Assert.Equal([(ClientChange.Opened, 3)], Inspect(Of(3), Vip));
-        Assert.Empty(Inspect(Of(3), Vip));
-        Assert.Equal([(ClientChange.Closed, 1), (ClientChange.Opened, 2)], Inspect(Of(4, first: 1), Vip));
-    }
-
-    [Fact]
-    public void MoreClientsThanTheLimits_AreNotifiedBitByBit_AndThoseBeyondAreLeftAlone()
-    {
-        var all = Of(ConnectionPublisher.MaxConnections + 1000);
-        var reported = 0;
-        for (var probes = 0; probes < 100; probes++)
+        sender = new(message =>
         {
-            var updates = Inspect(all, Vip);
-            Assert.InRange(updates.Count, 0, ConnectionPublisher.MaxMessages);
-            reported += updates.Sum(static one => one.Count);
-        }
-
-        Assert.Equal(ConnectionPublisher.MaxConnections, reported);
-        Assert.Equal(reported, TakenOver(Vip, gone: true).Count);
+            wire.Add((SendSideMessage)message);
+            return true;
+        });
+        receiver = new(message => isLost() || sender.Receive(new("s2", "", ((SendSideMessage)message).Text)) is null);
+        own = new(sender);
+        own.StartSeries(1);
     }
 
     [Fact]
-    public void AmongAStreamOfShortConnections_OnlyThoseThatLastAreReported()
+    public void OnlyChangesAreSent()
     {
-        var lasting = Of(500);
-        for (var second = 1; second < 10; second++) Inspect([.. lasting, .. Of(2000, first: second * 10_000)], Vip);
-
-        Assert.Equal(lasting, TakenOver(Vip, gone: true));
+        Assert.Equal([(ClientChange.Opened, 3)], List(Of(3)));
+        Assert.Empty(List(Of(3)));
+        Assert.Equal([(ClientChange.Closed, 1), (ClientChange.Opened, 2)], List(Of(4, first: 1)));
     }
 
     [Fact]
-    public void QuickProbes_ReportAConnectionAtItsSecondProbe_AndLeaveItsEndToTheNextRegularOne()
+    public void MoreClientsThanTheLimit_AreReported_AndAllOthersAreKnown()
     {
-        own.Wanted([Number(Vip)], []);
+        List(Of(ClientConnection.MaxPerNode + 1));
 
-        Assert.Empty(own.CollectUpdates(Of(200), isQuick: true));
-        Assert.True(own.HasUnpublished);
-        Assert.Equal(200, own.CollectUpdates(Of(200), isQuick: true).Sum(static updates => updates.Connections.Count));
-        Assert.False(own.HasUnpublished);
-        Assert.Empty(own.CollectUpdates(Of(0), isQuick: true));
-        Assert.Equal(200, Inspect(Of(0), Vip).Sum(static updates => updates.Count));
+        Assert.True(own.IsOverLimit);
+        Assert.Equal(ClientConnection.MaxPerNode, TakenOver(Vip, gone: true).Count);
+        List(Of(1));
+        Assert.False(own.IsOverLimit);
     }
+
+    [Fact]
+    public void AfterAnyLossOfMessages_ThePeerHasTheSameConnections() => Assert.All(Enumerable.Range(1, 50), seed =>
+    {
+        var (random, pair, open) = (new Random(seed), new ConnectionPublisherTests(), Of(0));
+        pair.isLost = () => random.Next(5) == 0;
+        for (var step = 0; step < 5; step++)
+            pair.List(open = [.. Of(random.Next(3) * 100, first: random.Next(99)), .. Of(random.Next(2), "fd77::1")]);
+
+        pair.isLost = static () => false;
+        pair.Run();
+
+        Assert.True(open.SetEquals(pair.TakenOver(Vip, gone: true).Concat(pair.TakenOver("fd77::1", gone: true))));
+    });
 
     [Fact]
     public void NodeDies_OnlyClientsOfTheAddressThatWasTakenOverAreFound_Once()
     {
-        Inspect([.. Of(5), .. Of(7, Other)], Vip, Other);
+        List([.. Of(5), .. Of(7, Other)]);
 
         Assert.Equal(Of(5), TakenOver(Vip, gone: true));
         Assert.Empty(TakenOver(Vip, gone: true));
@@ -72,38 +74,24 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
-    public void PlannedMove_OnlyWhoWasCutOffIsFound()
+    public void PlannedMove_OnlyWhoWasCutOffIsFound_AlsoIfANewSeriesBegins()
     {
-        Inspect(Of(5), Vip);
+        List(Of(5));
         Assert.Empty(TakenOver(Vip, gone: false));
 
-        // Three were closed in good order before the address left; a new one had just come.
-        Assert.Equal([(ClientChange.Closed, 3), (ClientChange.Cut, 3)], Leave(Of(3, first: 3), Vip));
-        Assert.False(own.IsLeaving);
-
-        Assert.Equal(Of(3, first: 3), TakenOver(Vip, gone: false));
-    }
-
-    [Fact]
-    public void ManyAreCutOff_AllAreNotifiedInTheEnd_AndNobodyTwice()
-    {
-        var all = Of(3000);
-        for (var probes = 0; probes < 20; probes++) Inspect(all, Vip);
-
-        var cut = Leave(all, Vip).Sum(static one => one.Count);
-        while (own.IsLeaving) cut += Inspect(all).Sum(static one => one.Count);
-
-        Assert.Equal(3000, cut);
-        Assert.Equal(all, TakenOver(Vip, gone: false));
-    }
-
-    [Fact]
-    public void NewSeries_ReplacesWhatWasReportedBefore_AndAnOldOneThatComesLateIsIgnored()
-    {
-        Inspect(Of(5), Vip);
+        own.Remove(Of(3000, first: 3), new HashSet<UInt128> { Number(Vip) });
         own.StartSeries(2);
-        Assert.Equal([(ClientChange.Opened, 2)], Inspect(Of(2), Vip));
-        received.Receive("s1", new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(9)]), Start);
+        Run();
+
+        Assert.Equal(Of(3000, first: 3), TakenOver(Vip, gone: false));
+    }
+
+    [Fact]
+    public void LateMessageOfAnOldSeries_IsIgnored()
+    {
+        own.StartSeries(2);
+        List(Of(2));
+        received.Receive("s1", new(ClientChange.Opened, 1, [.. Of(9)]), now);
 
         Assert.Equal(Of(2), TakenOver(Vip, gone: true));
     }
@@ -111,41 +99,51 @@ public sealed class ConnectionPublisherTests
     [Fact]
     public void PeersThatReportTooMuch_FindNoEndlessMemory()
     {
-        foreach (var peer in new[] { "s1", "s3", "s4" })
-        {
-            for (var i = 0; i < 10_000; i += 40)
-                received.Receive(peer, new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(40, first: i)]), Start);
-        }
+        var update = new ConnectionUpdate(ClientChange.Opened, 1, [.. Of(ClientConnection.MaxPerNode)]);
+        foreach (var peer in new[] { "s1", "s3", "s4" }) received.Receive(peer, update, now);
 
-        var found = received.Take(static _ => true, static _ => true, Start).Sum(static one => one.Connections.Count);
+        var found = received.Take(static _ => true, static _ => true, now).Sum(static one => one.Connections.Count);
         Assert.Equal(PeersClients.MaxConnections, found);
     }
 
     [Fact]
     public void NoNodeTakesTheAddressOver_ItsClientsAreForgottenInTime()
     {
-        Inspect(Of(5), Vip);
-        received.Take(static _ => false, static _ => true, Start);
-        received.Take(static _ => false, static _ => true, Start + PeersClients.Retention + TimeSpan.FromSeconds(1));
+        List(Of(5));
+        received.Take(static _ => false, static _ => true, now);
+        received.Take(static _ => false, static _ => true, now + PeersClients.Retention + TimeSpan.FromSeconds(1));
 
         Assert.Empty(TakenOver(Vip, gone: true));
     }
 
-    private List<(ClientChange Change, int Count)> Inspect(HashSet<ClientConnection> open, params string[] held) =>
-        Inspect(open, held, []);
-
-    private List<(ClientChange Change, int Count)> Leave(HashSet<ClientConnection> open, string left) =>
-        Inspect(open, [], [left]);
-
-    // Each message goes to the other node as text.
-    private List<(ClientChange Change, int Count)> Inspect(HashSet<ClientConnection> open, string[] held, string[] left)
+    private List<(ClientChange, int)> List(HashSet<ClientConnection> open)
     {
-        own.Wanted(held.Select(Number), left.Select(Number));
-        var updates = own.CollectUpdates(open);
-        foreach (var one in updates) received.Receive("s1", ConnectionUpdate.Read(one.ToText())!, Start);
-        return [.. updates.Select(static one => (one.Change, one.Connections.Count))];
+        own.Remove(open, new HashSet<UInt128>());
+        own.Add(open);
+        return Run();
+    }
+
+    private List<(ClientChange, int)> Run()
+    {
+        List<(ClientChange, int)> arrived = [];
+        for (var end = now + (ConnectionChannel.SummaryInterval * 4); sender.Next < end; wire.Clear())
+        {
+            sender.Send(now = MonotonicTime.Max(now, sender.Next));
+            Assert.InRange(wire.Count, 0, ConnectionChannel.MaxAtOnce);
+            foreach (var message in wire.Where(_ => !isLost()))
+            {
+                if (receiver.Receive(new("s1", message.Topic, message.Text)) is not { } update) continue;
+                received.Receive("s1", update, now);
+                arrived.Add((update.Change, update.Connections.Count));
+            }
+
+            receiver.Send(now);
+            if (sender.NeedsSeries) own.StartSeries(sender.Series + 1);
+        }
+
+        return arrived;
     }
 
     private HashSet<ClientConnection> TakenOver(string address, bool gone) =>
-        [.. received.Take(one => one == Number(address), _ => gone, Start).SelectMany(static one => one.Connections)];
+        [.. received.Take(one => one == Number(address), _ => gone, now).SelectMany(static one => one.Connections)];
 }

@@ -250,7 +250,7 @@ internal sealed class ServingNode : IDisposable
 
         if (input is not SendSideMessage reported || isCutOff) return true;
         Other?.watch.Receive(new SideMessageReceived(name, reported.Topic, reported.Text));
-        var updates = ConnectionUpdate.Read(reported.Text)!;
+        if (ConnectionUpdate.Read(reported.Text) is not { } updates) return true;
         if (updates.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, updates.Connections.Count);
         lock (Told)
         {
