@@ -96,6 +96,9 @@ public sealed record ClusterSnapshot
     /// <summary>Backend servers that fail HAProxy's health check, for each member that runs HAProxy.</summary>
     public ImmutableArray<DownServer> DownServers { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The members that may have more empty backends or failed servers than they can report.</summary>
+    public ImmutableArray<string> IncompleteReports { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>The layer-4 services of this node; empty from an older agent.</summary>
     public ImmutableArray<VirtualServerStatus> VirtualServers { get; init => field = value.IsDefault ? [] : value; }
         = [];

@@ -227,7 +227,7 @@ public sealed record HaproxyBackend
 public sealed record EmptyBackend(string Node, string Resource, string Backend)
 {
     /// <summary>A node reports at most this many.</summary>
-    public const int MaxPerNode = 64;
+    public const int MaxPerNode = 2048;
 
     /// <summary>
     /// Whether the virtual IP stays available: the backend is that of a service, or another backend has a server.
@@ -239,7 +239,4 @@ public sealed record EmptyBackend(string Node, string Resource, string Backend)
 
     /// <summary>The time from the last sign of a healthy server until the backend was found empty.</summary>
     public int DetectionSeconds { get; init; }
-
-    /// <summary>Whether both mean the same backend, on any node.</summary>
-    public bool IsSame(EmptyBackend other) => (Resource, Backend) == (other.Resource, other.Backend);
 }

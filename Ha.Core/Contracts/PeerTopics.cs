@@ -106,6 +106,10 @@ public static class PeerTopics
         "move-probes", Agent, "MoveProbe", State, "0.4.0",
         "A request to test ports after a planned move, or its results"));
 
+    public static PeerTopic ListPages { get; } = Declare(new(
+        "list-pages", Agent, "ListPage", State, "0.4.0",
+        "A part of a list of empty backends or failed servers that is too long for its own topic"));
+
     public static PeerTopic HaproxyFiles { get; } = Declare(new(
         "haproxy-files", Api, "FilesMessage", Secret, "0.1.0",
         "A request for HAProxy's files, or the compressed files"));

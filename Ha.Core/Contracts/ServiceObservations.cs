@@ -58,14 +58,10 @@ public sealed record ServiceProbe(string From, string Group, string? On, string 
 public sealed record DownServer(string Node, string Resource, string Backend, string Server)
 {
     /// <summary>A node reports at most this many.</summary>
-    public const int MaxPerNode = 256;
+    public const int MaxPerNode = 5120;
 
     /// <summary>Whether the server is down because its DNS name does not resolve.</summary>
     public bool IsUnresolved { get; init; }
-
-    /// <summary>Whether the server belongs to a backend of the same node.</summary>
-    public bool IsOf(EmptyBackend backend) =>
-        (Node, Resource, Backend) == (backend.Node, backend.Resource, backend.Backend);
 }
 
 /// <summary>A virtual IP that a node holds while another host also responds for it.</summary>

@@ -41,6 +41,7 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.ServerStateRequest] = HaJson.Default.ServerStateRequest,
             [PeerTopics.ServerStateResponse] = HaJson.Default.ServerStateResponse,
             [PeerTopics.MoveProbes] = MoveJson.Default.MoveProbe,
+            [PeerTopics.ListPages] = ServiceJson.Default.ListPage,
         };
 
     [Fact]

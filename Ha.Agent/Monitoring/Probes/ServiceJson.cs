@@ -16,4 +16,5 @@ internal sealed record ProbeMessage(DateTimeOffset SentAt, JsonElement Probes);
 [JsonSerializable(typeof(ImmutableArray<ServicePorts>))]
 [JsonSerializable(typeof(ImmutableArray<WildcardPort>))]
 [JsonSerializable(typeof(ImmutableArray<DownServer>))]
+[JsonSerializable(typeof(ListPage))]
 internal sealed partial class ServiceJson : JsonSerializerContext;

@@ -47,7 +47,7 @@ internal sealed class ServiceWatch : IDisposable
     private readonly TimeSpan interval;
     private readonly DefectGuard guard;
     private readonly Thread thread;
-    private volatile Observations observed = new([], [], []);
+    private volatile Observations observed = new([], [], [], []);
     private long round;
 
     /// <param name="post">Passes an event or a message to the engine.</param>
@@ -63,9 +63,9 @@ internal sealed class ServiceWatch : IDisposable
         findings = new(
             PeerTopics.ServiceFindings, HaJson.Default.ImmutableArrayServiceFinding, static found => found.Node, post);
         backends = new(PeerTopics.EmptyBackends, HaJson.Default.ImmutableArrayEmptyBackend,
-            static backend => backend.Node, post, EmptyBackend.MaxPerNode);
+            static backend => backend.Node, post) { MaxTotal = EmptyBackend.MaxPerNode };
         servers = new(PeerTopics.DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node,
-            post, DownServer.MaxPerNode);
+            post, maxItems: 256) { MaxTotal = DownServer.MaxPerNode };
         guard = new DefectGuard("Observing the services failed, so their health may be outdated", warn);
         prober = new ServiceProber(publication, post, shortages, warn);
         thread = BackgroundThread.Start("service watch", Work);
@@ -75,7 +75,7 @@ internal sealed class ServiceWatch : IDisposable
     {
         prober.Register(routes);
         foreach (var topic in (PeerTopic[])[PeerTopics.EmptyBackends, PeerTopics.DownServers,
-            PeerTopics.ServiceFindings, PeerTopics.ServicePorts, PeerTopics.WildcardPorts])
+            PeerTopics.ServiceFindings, PeerTopics.ServicePorts, PeerTopics.WildcardPorts, PeerTopics.ListPages])
         {
             routes.OnMessage(topic, message =>
             {
@@ -86,7 +86,11 @@ internal sealed class ServiceWatch : IDisposable
 
     /// <summary>Adds the observations of all members to a snapshot, on the loop thread.</summary>
     public ClusterSnapshot Complete(ClusterSnapshot snapshot) => prober.Complete(observed is { IsEmpty: false } all
-        ? snapshot with { EmptyBackends = all.Backends, DownServers = all.Servers, ServiceFindings = all.Findings }
+        ? snapshot with
+        {
+            EmptyBackends = all.Backends, DownServers = all.Servers, ServiceFindings = all.Findings,
+            IncompleteReports = all.Incomplete,
+        }
         : snapshot);
 
     public void Dispose()
@@ -110,7 +114,8 @@ internal sealed class ServiceWatch : IDisposable
             ReceiveAll();
             prober.Probe(sources.Planner.Plan(cluster, prober.Now()));
             if (round % RoundsPerStatus == 0) Inspect(cluster);
-            Publish(new Observations(backends.All(cluster), servers.All(cluster), findings.All(cluster)));
+            Publish(new Observations(backends.All(cluster), servers.All(cluster), findings.All(cluster),
+                [.. backends.Incomplete(cluster).Union(servers.Incomplete(cluster))]));
         }
         catch (Exception e) when (Shortage.Of(e) is { } lack)
         {
@@ -149,11 +154,12 @@ internal sealed class ServiceWatch : IDisposable
     }
 
     private sealed record Observations(ImmutableArray<EmptyBackend> Backends, ImmutableArray<DownServer> Servers,
-        ImmutableArray<ServiceFinding> Findings)
+        ImmutableArray<ServiceFinding> Findings, ImmutableArray<string> Incomplete)
     {
         public bool IsEmpty => Backends.IsEmpty && Servers.IsEmpty && Findings.IsEmpty;
 
         public bool IsSameAs(Observations other) => Backends.SequenceEqual(other.Backends)
-            && Servers.SequenceEqual(other.Servers) && Findings.SequenceEqual(other.Findings);
+            && Servers.SequenceEqual(other.Servers) && Findings.SequenceEqual(other.Findings)
+            && Incomplete.SequenceEqual(other.Incomplete);
     }
 }

@@ -5,21 +5,31 @@ using static Ha.Core.Catalog.RemedyMessages;
 namespace Ha.Core.Monitoring.Health;
 
 /// <summary>The problems of HAProxy's backends and their servers, on the nodes that receive their clients.</summary>
-internal static class BackendProblems
+internal sealed class BackendProblems(ClusterSnapshot cluster)
 {
     private const int MaxNamedServers = 5;
 
+    private ILookup<(string, string, string), DownServer> Down =>
+        field ??= cluster.DownServers.ToLookup(static down => (down.Node, down.Resource, down.Backend));
+
+    private ILookup<(string?, string), ServiceSnapshot> Services =>
+        field ??= cluster.Services.ToLookup(static service => ((string?)service.Id, service.Resource));
+
+    public IEnumerable<DownServer> ServersOf(EmptyBackend empty) => Down[KeyOf(empty)];
+
+    public IEnumerable<VerdictProblem> Empty() => cluster.EmptyBackends.Select(Of).OfType<VerdictProblem>();
+
     /// <summary>A backend without a server; null on a node that receives none of its clients.</summary>
-    public static VerdictProblem? Of(ClusterSnapshot cluster, EmptyBackend empty)
+    public VerdictProblem? Of(EmptyBackend empty)
     {
-        if (!HasClients(cluster, (empty.Node, empty.Resource, empty.Backend), empty.IsPartial)) return null;
+        if (!HasClients(KeyOf(empty), empty.IsPartial)) return null;
         var takenOut = cluster.Groups.SelectMany(static group => group.Resources)
             .Where(resource => resource.Id == empty.Resource)
             .SelectMany(static resource => resource.ServerIntents ?? [])
             .FirstOrDefault(intent => intent.Backend == empty.Backend
                 && intent.State is HaproxyServerAdmin.Maintenance or HaproxyServerAdmin.Drain);
         var (service, whole) = (ProxyNames.ServiceOf(empty.Backend), ProxyNames.WholeServiceOf(empty.Backend));
-        var unresolved = cluster.DownServers.Where(down => down.IsOf(empty)).ToList();
+        var unresolved = ServersOf(empty).ToList();
         if (!unresolved.TrueForAll(static down => down.IsUnresolved)) unresolved.Clear();
         var (message, remedy) =
             service is not null && empty.Backend.EndsWith(ProxyNames.AuthSuffix, StringComparison.Ordinal)
@@ -43,10 +53,9 @@ internal static class BackendProblems
             .Any(part => part.Resources.Any(resource => resource.Id == empty.Resource));
 
     /// <summary>One warning for each backend that has servers down, but is not empty.</summary>
-    public static IEnumerable<VerdictProblem> DownServers(ClusterSnapshot cluster) => cluster.DownServers
-        .GroupBy(static down => (down.Node, down.Resource, down.Backend))
-        .Where(on => HasClients(cluster, on.Key, knowsServices: !cluster.Services.IsEmpty)
-            && !cluster.EmptyBackends.Any(on.First().IsOf))
+    public IEnumerable<VerdictProblem> DownServers() => Down
+        .ExceptBy(cluster.EmptyBackends.Select(KeyOf), static on => on.Key)
+        .Where(on => HasClients(on.Key, knowsServices: !cluster.Services.IsEmpty))
         .SelectMany(static on => on).GroupBy(static down => (down.Resource, down.Backend))
         .Select(static backend => Of([.. backend]));
 
@@ -64,13 +73,14 @@ internal static class BackendProblems
         return service is null ? problem : problem.OfService(service);
     }
 
+    public static (string, string, string) KeyOf(EmptyBackend empty) => (empty.Node, empty.Resource, empty.Backend);
+
     // On a node without client traffic, a fault of a backend is only an obstacle to failover.
-    private static bool HasClients(ClusterSnapshot cluster, (string Node, string Resource, string Backend) at,
-        bool knowsServices)
+    private bool HasClients((string Node, string Resource, string Backend) at, bool knowsServices)
     {
         var (id, active) = (ProxyNames.ServiceOf(at.Backend),
             cluster.Groups.Where(on => on.ActiveOn.Contains(at.Node)));
-        if (cluster.Services.FirstOrDefault(known => known.Id == id && known.Resource == at.Resource) is { } service)
+        if (Services[(id, at.Resource)].FirstOrDefault() is { } service)
             return !service.IsInMaintenance && active.Any(group => ServiceName.Carries(group, service));
         // HAProxy has the backend of a removed service until its reload.
         return (id is null || !knowsServices) && (active.Any(HasAddress) || !cluster.Groups.Any(HasAddress));

@@ -9,7 +9,7 @@ internal static class ClientEvidence
     [
         ServiceFinding.CertificateExpiry, ServiceFinding.ManagedCertificateExpiry, ServiceFinding.CertificateOrder,
         ServiceFinding.AcmeClientMissing, ServiceFinding.OutdatedProgram, ServiceFinding.DiskFull,
-        ServiceFinding.DiskStalled, ServiceFinding.EarlierDefaults,
+        ServiceFinding.DiskStalled, ServiceFinding.EarlierDefaults, ServiceFinding.TooManyConnections,
     ];
 
     /// <summary>Whether another node reaches every virtual IP, and nothing that clients use has a fault.</summary>
@@ -21,8 +21,7 @@ internal static class ClientEvidence
             && cluster is { HasConfigurationConflict: false, Duplicates.IsEmpty: true }
             && cluster.ServiceFindings.All(static found => HarmlessFindings.Contains(found.Kind) && !found.HasExpired)
             && cluster.Checks.All(check => ClientProblems.Check(cluster, check) is null)
-            && cluster.EmptyBackends.All(empty => BackendProblems.Of(cluster, empty) is null)
-            && !BackendProblems.DownServers(cluster).Any();
+            && new BackendProblems(cluster) is var backends && !backends.Empty().Concat(backends.DownServers()).Any();
     }
 
     // A node's own probe passes neither its firewall nor the network.

@@ -140,8 +140,8 @@ public static class FailoverCandidates
 
     private static FailoverCandidate? Servers(
         ClusterSnapshot cluster, GroupSnapshot part, GroupSnapshot group, string node) => cluster.EmptyBackends
-        .Where(empty => empty.Node == node && part.Resources.Any(resource => resource.Id == empty.Resource)
-            && WouldLoseClients(cluster, group, empty))
+        .Where(empty => empty.Node == node && part.Resources.Any(resource => resource.Id == empty.Resource))
+        .Where(WouldLoseClients(cluster, group))
         .Select(empty => new FailoverCandidate(node,
             CandidateBackendEmpty(node, empty.Resource, empty.Backend, ProxyNames.ServiceOf(empty.Backend)))
         {
@@ -149,11 +149,14 @@ public static class FailoverCandidates
         }).FirstOrDefault();
 
     // One site that is down on all nodes must not keep the others from a switchover.
-    private static bool WouldLoseClients(ClusterSnapshot cluster, GroupSnapshot group, EmptyBackend empty) =>
-        !empty.IsPartial || (!empty.FailsRequests
-            && !cluster.EmptyBackends.Any(other => other.IsSame(empty) && group.ActiveOn.Contains(other.Node))
+    private static Func<EmptyBackend, bool> WouldLoseClients(ClusterSnapshot cluster, GroupSnapshot group)
+    {
+        var lost = cluster.EmptyBackends.Where(other => group.ActiveOn.Contains(other.Node))
+            .Select(static other => (other.Resource, other.Backend)).ToHashSet();
+        return empty => !empty.IsPartial || (!empty.FailsRequests && !lost.Contains((empty.Resource, empty.Backend))
             && (ProxyNames.ServiceOf(empty.Backend) is not { } id || cluster.Services.Any(service =>
                 service.Id == id && !service.IsInMaintenance && ServiceName.Carries(group, service))));
+    }
 
     private static FailoverCandidate? Checks(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         cluster.Checks

@@ -51,11 +51,10 @@ internal sealed class HiddenFaults
     /// </summary>
     public void RecordBackends(ClusterSnapshot cluster)
     {
-        backends = backends
-            .Where(entry => entry.Value.Count > 0 && entry.Value.TrueForAll(cluster.DownServers.Contains)
-                && !cluster.EmptyBackends.Any(empty => empty.Node == entry.Key.Node && empty.IsSame(entry.Key)))
+        var (down, problems) = (cluster.DownServers.ToHashSet(), new BackendProblems(cluster));
+        backends = backends.Where(entry => entry.Value.Count > 0 && entry.Value.TrueForAll(down.Contains))
+            .ExceptBy(cluster.EmptyBackends.Select(BackendProblems.KeyOf), entry => BackendProblems.KeyOf(entry.Key))
             .ToDictionary();
-        foreach (var backend in cluster.EmptyBackends)
-            backends[backend] = [.. cluster.DownServers.Where(server => server.IsOf(backend))];
+        foreach (var backend in cluster.EmptyBackends) backends[backend] = [.. problems.ServersOf(backend)];
     }
 }

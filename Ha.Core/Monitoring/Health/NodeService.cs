@@ -19,16 +19,16 @@ internal sealed record NodeService(
     /// <summary>The first backend that is empty here and has a server on another node; null if none.</summary>
     /// <remarks>Only servers that are down are reported, so both nodes must run the same HAProxy files.</remarks>
     public Message? FindBackendThatWorksOn(NodeService other) =>
-        Empty.Find(backend => other.Running.Contains(backend.Resource)
-            && !other.Empty.Exists(backend.IsSame)
-            && Down.Exists(server => server.IsOf(backend) && !other.IsDown(server))) is { } empty
+        Empty.ExceptBy(other.Empty.Select(NameOf), NameOf)
+            .IntersectBy(OnlyDownHere(other).Select(static server => (server.Resource, server.Backend)), NameOf)
+            .FirstOrDefault(backend => other.Running.Contains(backend.Resource)) is { } empty
             ? ServiceCheckBackendEmpty(empty.Backend, ProxyNames.ServiceOf(empty.Backend)) : null;
 
     /// <summary>Whether every port and server that works here also works on another node.</summary>
     /// <param name="trustsUnprobed">Whether a port without a result is assumed to work there.</param>
     public bool IsCoveredBy(NodeService other, bool trustsUnprobed) =>
         Ports.TrueForAll(port => port.Problem is not null || other.Serves(port, trustsUnprobed))
-        && other.Down.TrueForAll(IsDown);
+        && !other.OnlyDownHere(this).Any();
 
     public static bool IsSamePort(ServiceProbe first, ServiceProbe second) =>
         (first.Address, first.Port) == (second.Address, second.Port);
@@ -41,6 +41,9 @@ internal sealed record NodeService(
         && (trustsUnprobed || failed.Protocol == "tcp"
             || Ports.Exists(own => IsSamePort(own, failed) && own.Protocol == failed.Protocol));
 
-    private bool IsDown(DownServer server) => Down.Exists(own =>
-        (own.Resource, own.Backend, own.Server) == (server.Resource, server.Backend, server.Server));
+    private IEnumerable<DownServer> OnlyDownHere(NodeService other) => Down.ExceptBy(other.Down.Select(NameOf), NameOf);
+
+    private static (string, string) NameOf(EmptyBackend backend) => (backend.Resource, backend.Backend);
+
+    private static (string, string, string) NameOf(DownServer down) => (down.Resource, down.Backend, down.Server);
 }

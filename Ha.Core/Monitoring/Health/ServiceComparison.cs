@@ -83,6 +83,8 @@ public sealed class ServiceComparison
             return null;
         }
 
+        // What such a node has not reported may fail there too.
+        nodes.RemoveAll(node => cluster.IncompleteReports.Contains(node.Node) && own.Empty.Count > 0);
         var hasSameFiles = resources.TrueForAll(static resource => resource.ConfigurationDrift is null);
         return FindBetterNode(own, nodes, active, isCold, hasSameFiles);
     }

@@ -38,7 +38,7 @@ internal sealed record ServiceCondition(
         var fault = ClientProblems.Isolation(cluster)
             ?? (failures.IsEmpty ? null : FindingProblems.FullConntrack(cluster, group))
             ?? cluster.EmptyBackends.Where(empty => BackendProblems.Affects(empty, cluster, group))
-                .Select(empty => BackendProblems.Of(cluster, empty)).FirstOrDefault()
+                .Select(new BackendProblems(cluster).Of).FirstOrDefault()
             ?? cluster.Checks.Where(check => check.Group == group.Id)
                 .Select(check => ClientProblems.Check(cluster, check))
                 .FirstOrDefault(static problem => problem?.Level == VerdictLevel.Down);

@@ -23,9 +23,7 @@ public sealed class ServiceStates
     private readonly ILookup<(string Node, string Resource, string? Service), EmptyBackend> backends;
     private readonly ILookup<(string Node, string Resource, string? Service), DownServer> servers;
     private readonly ILookup<string, ServiceFinding> findings;
-
-    /// <summary>The nodes that may have more failures than they can report.</summary>
-    private readonly HashSet<string> truncated;
+    private readonly BackendProblems problems;
 
     internal ServiceStates(ClusterSnapshot cluster)
     {
@@ -42,11 +40,7 @@ public sealed class ServiceStates
             static down => (down.Node, down.Resource, ProxyNames.ServiceOf(down.Backend)));
         findings = (from finding in cluster.ServiceFindings from id in finding.Services select (id, finding))
             .ToLookup(static entry => entry.id, static entry => entry.finding);
-        truncated = [.. Full(cluster.EmptyBackends.CountBy(static empty => empty.Node), EmptyBackend.MaxPerNode),
-            .. Full(cluster.DownServers.CountBy(static down => down.Node), DownServer.MaxPerNode)];
-
-        static IEnumerable<string> Full(IEnumerable<KeyValuePair<string, int>> counts, int limit) =>
-            counts.Where(count => count.Value >= limit).Select(static count => count.Key);
+        problems = new(cluster);
     }
 
     /// <summary>The state of each service, in configuration order.</summary>
@@ -76,7 +70,7 @@ public sealed class ServiceStates
                 >= Math.Max(1, service.Servers)
                 ? (ServiceState.Down, HealthBackendEmpty(down[0].Backend, service.Id).Text)
             : down.Count > 0 ? (ServiceState.Degraded, BackendProblems.Of(down).Sentence)
-            : truncated.Contains(node) ? (ServiceState.Unknown, HealthTooManyFailures(node).Text)
+            : cluster.IncompleteReports.Contains(node) ? (ServiceState.Unknown, HealthTooManyFailures(node).Text)
             : (ServiceState.Online, (string?)null);
         return new(service.Id, state) { Node = node, Cause = cause, ServersDown = down.Count };
     }
@@ -109,7 +103,7 @@ public sealed class ServiceStates
         }
 
         if (backends[(node, service.Resource, service.Id)].FirstOrDefault() is { } empty
-            && BackendProblems.Of(cluster, empty) is { } backend)
+            && problems.Of(empty) is { } backend)
             return new(group, node, backend.Sentence) { Age = TimeSpan.FromSeconds(empty.DetectionSeconds) };
         if (findings[service.Id].FirstOrDefault(static found => found.Kind == ServiceFinding.NoListener) is { } absent)
             return new(group, node, absent.Sentence);

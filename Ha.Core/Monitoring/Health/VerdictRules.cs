@@ -27,10 +27,11 @@ public static class VerdictRules
         // A node that drops new connections also finds its healthy servers down.
         var hostFaults = conditions.Where(static of => of.Condition.IsOfHost).Select(static of => of.Condition.Fault!)
             .DistinctBy(static fault => fault.Id).ToList();
+        var backends = new BackendProblems(cluster);
         bool IsGenuine(VerdictProblem? backend) => !hostFaults.Exists(fault => fault.Node == backend?.Node);
         problems.AddRange(cluster.Groups.Select(group => Service(cluster, group, now))
             .Append(ClientProblems.Isolation(cluster)).Concat(hostFaults)
-            .Concat(cluster.EmptyBackends.Select(empty => BackendProblems.Of(cluster, empty)).Where(IsGenuine))
+            .Concat(backends.Empty().Where(IsGenuine))
             .Concat(cluster.Checks.Select(check => ClientProblems.Check(cluster, check))).OfType<VerdictProblem>());
         foreach (var (group, condition) in conditions) Probes(problems, cluster, group, condition);
         Configuration(problems, cluster);
@@ -39,7 +40,7 @@ public static class VerdictRules
         foreach (var group in cluster.Groups) Restart(problems, group);
         problems.AddRange(cluster.Nodes.Where(static node => node.Product == NodeProduct.Keepalived).Select(Bridge));
         AbsentNodes(problems, cluster, reported: Redundancy.Check(problems, cluster));
-        problems.AddRange(BackendProblems.DownServers(cluster).Where(IsGenuine));
+        problems.AddRange(backends.DownServers().Where(IsGenuine));
         problems.AddRange(cluster.Nodes.Where(static node =>
             node is { State: NodeState.Online, ClockOffsetSeconds: not null }).Select(node => Clock(cluster, node)));
         problems.AddRange(cluster.Nodes.Where(static node =>

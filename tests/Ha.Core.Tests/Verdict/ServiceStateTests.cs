@@ -131,11 +131,19 @@ public sealed class ServiceStateTests
 
     [Fact]
     public void NodeCannotReportAllFailures_TheOtherServicesAreUnknown() => AssertStates([Down, Unknown, Unknown],
-        Healthy with
+        Healthy with { EmptyBackends = [EmptyShop], IncompleteReports = [EmptyShop.Node] });
+
+    [Fact]
+    public void ThousandServicesFail_EachIsDown_AndTheOthersAreOnline()
+    {
+        var failed = Enumerable.Range(0, 1000).Select(number => Healthy.Services[0] with { Id = $"site{number}" });
+
+        AssertStates([Online, Online, Online, .. failed.Select(static _ => Down)], Healthy with
         {
-            EmptyBackends = [EmptyShop, .. Enumerable.Range(1, EmptyBackend.MaxPerNode - 1)
-                .Select(static number => EmptyShop with { Backend = $"ha.site{number}" })],
+            Services = [.. Healthy.Services, .. failed],
+            EmptyBackends = [.. failed.Select(static service => EmptyShop with { Backend = $"ha.{service.Id}" })],
         });
+    }
 
     [Fact]
     public void StateIsStale_AllServicesAreUnknown() =>
