@@ -16,6 +16,7 @@
 #                                  the simulator with that many seeds (docs/internals/simulation-testing.md)
 #   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
 #   ./test.sh leaks [2000]         the same with protected paths, real servers, and many spellings of each request
+#   ./test.sh runtime [2000]       that many series of changes without a reload, compared with a reload
 #   ./test.sh merges [20000] [--from N]
 #                                  that many seeds of changes during partitions, crashes and full disks
 #   ./test.sh keepalived [200] [--from N]
@@ -165,6 +166,7 @@ keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
 leaks) run_model PathLeakTests "${@:2}" ;;
 model) run_model ServiceOracleTests "${@:2}" ;;
+runtime) run_model RuntimeChangeTests "${@:2}" ;;
 oldest-sdk) exit_with_result build_with_oldest_sdk ;;
 seeds) run_seeds "${@:2}" ;;
 -h | --help) usage && exit ;;

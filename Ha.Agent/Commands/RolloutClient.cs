@@ -10,6 +10,9 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
+    // The agent may respond to a change only when its rollout is nearly over.
+    private readonly Stopwatch sinceRequest = Stopwatch.StartNew();
+
     public string? Reason { get; init; }
 
     /// <summary>Whether to follow a rollout to its end, and not only through its validation.</summary>
@@ -66,7 +69,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
             }
 
             if (rollout.State != RolloutState.Running || IsAccepted(rollout) || clock.Elapsed >= Timeout)
-                return Conclude(rollout, clock.Elapsed);
+                return Conclude(rollout, sinceRequest.Elapsed);
             Thread.Sleep(PollInterval);
             rollout = Poll(rollout);
         }
@@ -74,6 +77,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 
     private ControlReply Exchange(ControlRequest request)
     {
+        if (request.Files?.Action != FileAction.Rollout) sinceRequest.Restart();
         using var agent = ControlClient.Connect(RuntimeDirectory);
         return agent.Request(request);
     }

@@ -105,10 +105,11 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
         return client.Report(preview.Errors);
     }
 
-    public ImmutableArray<ServiceStatus> All() => client.Send(new ServiceRequest { Action = ServiceAction.List })
-        .Services ?? throw new RequestFailedException("the agent's response has no services");
+    public ImmutableArray<ServiceStatus> All(string? id = null) =>
+        client.Send(new ServiceRequest { Action = ServiceAction.List, Id = id }).Services
+        ?? throw new RequestFailedException("the agent's response has no services");
 
-    public ServiceStatus Find(string id) => All().FirstOrDefault(status => status.Service.Id == id)
+    public ServiceStatus Find(string id) => All(id).FirstOrDefault(status => status.Service.Id == id)
         ?? throw new CommandException($"there is no service {id}; see 'ha-agent service list'", ExitCode.Refused);
 
     private string Describe(ServicePreview preview) => new StringBuilder()

@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Sockets;
@@ -31,6 +32,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
     private readonly PeerWatch peerWatch;
+    private readonly TicketKeys tickets;
     private readonly ServicePlanner planner;
     private readonly GeneratedFiles generated;
     private readonly OnDemandThread merges;
@@ -79,6 +81,7 @@ internal sealed class LoadBalancerFeature : Feature
             id => local.Haproxies.Query(id, "show peers") is { Problem: null } shown ? shown.Text : null,
             set => Files.Submit(new(set, "ha-agent", "the nodes or their addresses have changed", [])),
             TimeProvider.System);
+        tickets = new(host, TimeProvider.System);
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         Files.Changed += Certificates.Wake;
     }
@@ -115,9 +118,13 @@ internal sealed class LoadBalancerFeature : Feature
         if (snapshot.HasConfigurationConflict && !merges.IsStarted) merges.Wake();
     }
 
-    public override IEnumerable<ServiceFinding> FindProblems() => Files.Findings.Concat(Certificates.Findings)
-        .Concat(FindConflicts()).Concat(FindEarlierDefaults()).Concat(local.Cluster()?.View is { } view
-            ? peerWatch.Poll(AsRendered(editor.Current), view, local.NodesRunning) : []);
+    public override IEnumerable<ServiceFinding> FindProblems()
+    {
+        if (Files.IsLeader) FileErrors.Ignore(() => tickets.Rotate(Files.Overview.Sets.Keys));
+        return Files.Findings.Concat(Certificates.Findings)
+            .Concat(FindConflicts()).Concat(FindEarlierDefaults()).Concat(local.Cluster()?.View is { } view
+                ? peerWatch.Poll(AsRendered(editor.Current), view, local.NodesRunning) : []);
+    }
 
     /// <summary>Has all members validate the services of a configuration.</summary>
     public Task<ImmutableArray<FileError>> CheckAsync(ConfigurationDocument proposed, ControlCall call) =>

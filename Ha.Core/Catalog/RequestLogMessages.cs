@@ -27,8 +27,8 @@ public static class RequestLogMessages
     };
 
     public static Message RequestLogSampled(long skipped) =>
-        Message.Of($"The log is a sample, because too many requests arrived. In this period it left out {skipped}, "
-            + $"of all services together.");
+        Message.Of($"The log is a sample, because too many requests arrived. In this period it left out about "
+            + $"{skipped}, of all services together.");
 
     public static Message RequestLogNodeSilent(string node) =>
         Message.Of($"{node} does not respond, so its requests come from a copy that may be incomplete.");

@@ -143,6 +143,9 @@ public sealed record ServiceDefinition
 
     /// <summary>Set only for rendering, on a service that release 0.2.0 has stored.</summary>
     internal bool HasEarlierDefaults { get; init; }
+
+    /// <summary>The same for 0.2.0 and 0.3.0, whose users' syslog rules may drop lines of the level debug.</summary>
+    internal bool KeepsLogLevel { get; init; }
 }
 
 /// <summary>The HTTP version between HAProxy and the servers.</summary>

@@ -34,6 +34,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         var reading = Write(document, peers, request);
         foreach (var port in layout.CheckPorts) Console.Out.WriteLine($"Health check: TCP port {port}");
         NodeStart.StartDashboard(host);
+        TlsTickets.Enable(host, document);
         NodeStart.HandOver(host, reading, paths, runsOn: true);
         BgpSetup.PrepareHost(host, NodeStart.Configuration(reading, paths), files.Node);
         NodeStart.MarkAsNew(paths);

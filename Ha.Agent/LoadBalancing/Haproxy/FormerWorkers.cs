@@ -17,7 +17,7 @@ internal static class FormerWorkers
 
     /// <summary>Whether a query may have failed for that reason.</summary>
     public static bool MayExplain(SocketResponse response) =>
-        response.Problem is not null || response.Text.Trim().Length == 0
+        response.Problem is not null || string.IsNullOrWhiteSpace(response.Text)
         || response.Text.StartsWith(NoConnection, StringComparison.Ordinal);
 
     /// <summary>The current worker if the query failed for that reason; otherwise null.</summary>

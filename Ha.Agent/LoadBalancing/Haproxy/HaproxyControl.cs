@@ -118,14 +118,14 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         return AwaitResponse(call, before.Worker, "HAProxy was reloaded");
     }
 
-    public HaproxyFilesCheck Check(ProgramCall call)
+    public HaproxyFilesCheck Check(ProgramCall call, Action<HaproxyFiles>? prepare = null)
     {
         // The states may have been saved before zero-warning was added.
         FileErrors.Ignore(() =>
         {
             if (!ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.Clear(settings.Generated);
         });
-        return HaproxyFilesCheck.Run(settings, programs, environment, call);
+        return HaproxyFilesCheck.Run(settings, programs, environment, call, prepare);
     }
 
     public SocketResponse Query(params IEnumerable<string> commands) =>

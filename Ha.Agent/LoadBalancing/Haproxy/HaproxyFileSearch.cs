@@ -77,7 +77,8 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         if (words is ["default-path", _, ..]) root = Root(words, file);
         // Conditions contain patterns such as "path_beg /etc/passwd": only -f names a file there.
         var isCondition = words[0] == "acl";
-        for (var i = 1; i < words.Count; i++)
+        // The names and addresses of thousands of servers would each cost a lookup.
+        for (var i = words[0] == "server" ? 3 : 1; i < words.Count; i++)
         {
             if (words[i] is "{" or "!{") isCondition = true;
             else if (words[i] == "}") isCondition = false;

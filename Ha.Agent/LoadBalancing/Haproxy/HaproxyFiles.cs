@@ -80,6 +80,10 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         }
     }
 
+    /// <summary>The same files with their present status, after a change that has named no other file.</summary>
+    public HaproxyFiles Refresh() =>
+        this with { All = [.. Paths.Select(static path => new SeenFile(path, FileStatus.Of(path)))] };
+
     public bool IsSameAs(HaproxyFiles? other) => other is not null && All.AsSpan().SequenceEqual(other.All.AsSpan());
 
     /// <summary>SHA-256 over names and contents, in lower-case hexadecimal; null when the main file cannot be

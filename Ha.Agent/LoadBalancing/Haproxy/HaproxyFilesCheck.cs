@@ -28,13 +28,15 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
     /// <summary>Whether the configuration on the disk is still the one that was found good.</summary>
     public bool StillGood => Problem is null && !Files.HaveChanged;
 
-    public static HaproxyFilesCheck Run(
-        HaproxySettings settings, ProgramRun programs, IReadOnlyList<string> environment, ProgramCall call)
+    /// <param name="prepare">Runs between the hash and the validation.</param>
+    public static HaproxyFilesCheck Run(HaproxySettings settings, ProgramRun programs,
+        IReadOnlyList<string> environment, ProgramCall call, Action<HaproxyFiles>? prepare = null)
     {
         // The status is read first, so that a concurrent write does not count as validated.
         var at = DateTimeOffset.UtcNow;
         var files = HaproxyFiles.Find(settings.Config, environment);
         var hash = files.Hash();
+        prepare?.Invoke(files);
         var problem = Check(settings, programs, environment, call, out var wasRun);
         var output = problem is null ? "" : call.Program?.Output ?? "";
         var version = output.Split("haproxy version is ", 2) is [_, var rest] ? rest.Split('-', '\n')[0] : null;

@@ -25,7 +25,7 @@ internal sealed class HaproxyInstance : IDisposable
         State = new(host, settings);
         Overrides = new(host);
         Operations = new(host, State, Overrides);
-        Rollout = new(host, State, Operations, Status);
+        Rollout = new(host, State, Operations, Overrides, Status);
         files = new(host, State, Operations);
         monitor = new(host, State, Operations, Overrides, files);
         thread = BackgroundThread.Start($"haproxy {id}", monitor.Watch);

@@ -8,14 +8,39 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 
 /// <summary>Validates and loads the versions of an HAProxy's managed files.</summary>
 internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, HaproxyOperations operations,
-    Func<HaproxyStatus> status) : IFileService
+    ServerOverrides overrides, Func<HaproxyStatus> status) : IFileService
 {
     private volatile string? validatedHash;
 
-    public ImmutableArray<FileError> Validate()
+    public ImmutableArray<FileError> Validate() => Validate(prepare: null);
+
+    /// <summary>How to validate an installation in its staged view; null if HAProxy cannot reject it.</summary>
+    /// <param name="changes">Null unless it writes only generated files.</param>
+    public Func<StagedView, ImmutableArray<FileError>>? PlanValidation(List<GeneratedChange>? changes)
+    {
+        var (_, of, check, _) = state.Current;
+        if (changes is null || check is not { StillGood: true }) return _ => Validate();
+        if (state.IsRunning && RuntimeChange.Of(changes, of.Generated, check.Files) is { NeedsValidation: false })
+            return null;
+        return view => Validate(files => CertificateLists.Abridge(view, files, of.Generated, changes));
+    }
+
+    public ImmutableArray<FileError> Load(Func<bool> write) => Load(write, changes: null);
+
+    /// <param name="changes">Null unless it writes only generated files.</param>
+    public ImmutableArray<FileError> Load(Func<bool> write, List<GeneratedChange>? changes)
+    {
+        state.BeginRollout();
+        if (operations.Exclusively(() => WriteAndLoad(write, changes)) is { IsEmpty: false } errors) return errors;
+        if (!state.NeedsRestart()) return [];
+        if (!status().Frontends.IsEmpty) host.Context.Evacuate(host.Id);
+        return operations.Exclusively(() => state.NeedsRestart() ? Verify(operations.Restart()) : []);
+    }
+
+    private ImmutableArray<FileError> Validate(Action<HaproxyFiles>? prepare)
     {
         var of = operations.RefreshCommand(state.Settings) ?? state.Settings;
-        var check = host.Control(of).Check(host.OwnCall(HaproxyHost.MaxCheck));
+        var check = host.Control(of).Check(host.OwnCall(HaproxyHost.MaxCheck), prepare);
         if (check.Problem is not null) return ErrorsOf(check);
         if (FindUnsafeVersion(of) is { } old)
             return ErrorsOf(HaproxyFileMessages.HaproxyTooOldForProxies($"{old}", $"{OldestForServices}").Text);
@@ -26,27 +51,49 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
             ? ErrorsOf(BindProbe.FindProblem(of.Config, host.EnvironmentOf(of), now.Worker)) : [];
     }
 
-    public ImmutableArray<FileError> Load(Func<bool> write)
-    {
-        state.BeginRollout();
-        if (operations.Exclusively(() => WriteAndReload(write)) is { IsEmpty: false } errors) return errors;
-        if (!state.NeedsRestart()) return [];
-        if (!status().Frontends.IsEmpty) host.Context.Evacuate(host.Id);
-        return operations.Exclusively(() => state.NeedsRestart() ? Verify(operations.Restart()) : []);
-    }
-
     // HAProxy 2.4 accepts set-src, but applies it to the connection: a proxy's next client gets the previous address.
     private Version? FindUnsafeVersion(HaproxySettings of) => !HaproxyFiles.Lines([of.Generated.ServicesFile])
         .Any(static line => line.Contains(" set-src req.hdr_ip(", StringComparison.Ordinal)) ? null
             : FindTooOld(host.Context.Programs
                 .Run(host.OwnCall(HaproxyHost.MaxCheck), of.Binary, ["-v"], host.EnvironmentOf(of), "-v").Output);
 
-    private ImmutableArray<FileError> WriteAndReload(Func<bool> write)
+    private ImmutableArray<FileError> WriteAndLoad(Func<bool> write, List<GeneratedChange>? changes)
     {
         if (ProbeIfUnknown() is { } unknown) return ErrorsOf(unknown);
-        var of = state.Settings;
+        var (run, of, before, loaded) = state.Current;
         var definitions = ServerStates.ReadDefinitions(of.Generated);
+        var change = run.IsRunning && changes is not null && before is not null
+            ? RuntimeChange.Of(changes, of.Generated, before.Files) : null;
+        var isCurrent = before is { StillGood: true } && before.Hash == loaded;
         write();
+        if (change is { IsRotation: true } && !isCurrent)
+        {
+            // A reload would put an administrator's pending edit into effect.
+            _ = Send(change, run, of);
+            return [];
+        }
+
+        return change is not null && isCurrent && TryAtRuntime(change, run, of, before!)
+            ? Verify(OperationResult.Succeeded()) : Reload(of, definitions);
+    }
+
+    private bool TryAtRuntime(RuntimeChange change, ProcessRun run, HaproxySettings of, HaproxyFilesCheck before)
+    {
+        var files = before.Files.Refresh();
+        if (change.Servers.All.Any(server => overrides.Affect(server.Backend, server.Name))
+            || files.Hash() is not { } hash) return false;
+        // Whatever interrupts the commands, the worker counts as matching no files.
+        state.ChangedAtRuntime(run, LoadedContent.Unknown(hash));
+        if (!Send(change, run, of) || !state.ChangedAtRuntime(run, hash)) return false;
+        state.Checked(of, before with { Files = files, Hash = hash });
+        return true;
+    }
+
+    private bool Send(RuntimeChange change, ProcessRun run, HaproxySettings of) =>
+        change.TryApply(command => host.Line.Query(of.Socket, of.CheckTimeout, run.Worker, command));
+
+    private ImmutableArray<FileError> Reload(HaproxySettings of, Dictionary<(string, string), string> definitions)
+    {
         ServerStates.Clear(of.Generated);
         var files = host.FindFiles(of);
         var check = files.Hash() is { } hash && hash == validatedHash

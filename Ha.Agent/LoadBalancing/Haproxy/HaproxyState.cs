@@ -113,6 +113,19 @@ internal sealed class HaproxyState(HaproxyHost host, HaproxySettings initial)
         host.Wake();
     }
 
+    /// <summary>Records which files a worker's state matches; false if another worker has replaced it.</summary>
+    public bool ChangedAtRuntime(ProcessRun changed, string hash)
+    {
+        lock (gate)
+        {
+            if (run != changed) return false;
+            loadedHash = hash;
+        }
+
+        LoadedContent.Keep(Settings, changed.Worker, hash);
+        return true;
+    }
+
     public void Checked(HaproxySettings of, HaproxyFilesCheck check)
     {
         if (!check.WasRun) return;

@@ -37,9 +37,13 @@ internal static class LoadedContent
             var hash = files.Hash();
             if (files.HaveChanged && round < Rounds) continue;
             if (hash is null || AreOlder(files, started ?? EstimateStart(begin))) return hash;
-            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"older than {hash}")));
+            return Unknown(hash);
         }
     }
+
+    /// <summary>Stands for content that precedes the files with a hash.</summary>
+    public static string Unknown(string hash) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"older than {hash}")));
 
     /// <summary>What was kept of a worker that still lives; null when there is none.</summary>
     public static (int Worker, string Hash)? Kept(HaproxySettings settings)

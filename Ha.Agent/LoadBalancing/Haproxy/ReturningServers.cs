@@ -42,7 +42,7 @@ internal static class ReturningServers
     private static bool IsDatabase(HaproxyBackend backend) =>
         backend is { Mode: "tcp", Algorithm: "first" } && ProxyNames.IsGenerated(backend.Name);
 
-    private static bool Serves(HaproxyServer server) =>
+    public static bool Serves(HaproxyServer server) =>
         server is { State: HaproxyServerState.Up or HaproxyServerState.Unchecked, Weight: > 0, IsBackup: false };
 
     private static HaproxyBackend? Read(string backend, Func<string, SocketResponse> query) =>

@@ -11,6 +11,10 @@ internal sealed class ServerIntents
 
     public ImmutableArray<ServerIntent> Wanted { get; set; } = [];
 
+    /// <summary>The weight of a generated server. HAProxy's "100%" is the one from before a change at runtime.
+    /// </summary>
+    public Func<ServerIntent, int?> ConfiguredWeight { private get; set; } = static _ => null;
+
     /// <summary>The worker is a new one: it is as configured.</summary>
     public void Forget() => applied = [];
 
@@ -69,7 +73,8 @@ internal sealed class ServerIntents
 
         if (old.State is not null && next?.State is null)
             yield return $"set server {name} state {Word(HaproxyServerAdmin.Ready, old, disabled)}";
-        if (old.Weight is not null && next?.Weight is null) yield return $"set server {name} weight 100%";
+        if (old.Weight is not null && next?.Weight is null)
+            yield return $"set server {name} weight {(ConfiguredWeight(old) is { } weight ? $"{weight}" : "100%")}";
     }
 
     private static string Word(HaproxyServerAdmin state, ServerIntent of, IReadOnlySet<(string, string)> disabled) =>

@@ -15,6 +15,9 @@ internal sealed class ServerOverrides(HaproxyHost host)
 
     public bool Exist => !wanted.IsEmpty;
 
+    public bool Affect(string backend, string server) =>
+        wanted.Any(intent => (intent.Backend, intent.Server) == (backend, server));
+
     /// <summary>Sets the server overrides, which are applied again after each start and reload.</summary>
     public void Want(ImmutableArray<ServerIntent> intents)
     {
@@ -39,6 +42,7 @@ internal sealed class ServerOverrides(HaproxyHost host)
             }
 
             if (isNew) servers.Forget();
+            servers.ConfiguredWeight = intent => ServerStates.FindWeight(now.Generated, intent.Backend, intent.Server);
             var control = host.Control(now);
             response = servers.Apply(command => control.Query(command));
         }

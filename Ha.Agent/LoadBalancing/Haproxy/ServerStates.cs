@@ -35,6 +35,11 @@ internal static class ServerStates
         return definitions;
     }
 
+    /// <summary>Null for a server that is not generated.</summary>
+    public static int? FindWeight(GeneratedLayout layout, string backend, string server) =>
+        ReadDefinitions(layout).TryGetValue((backend, server), out var line)
+            ? ServerLine.WeightIn(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)) : null;
+
     /// <remarks>
     /// A saved state overrides the configured port, so changed servers are omitted. So are those that are simply up,
     /// because HAProxy reads the file once for each backend. A new server gets no client before a passed check, unless

@@ -16,9 +16,13 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
     {
         var (service, writes) = (ServiceOf(proposed.Definition), WritesOf(previous, proposed));
         if (writes.Count == 0) return service.Validate();
+        var change = GeneratedChanges(proposed, writes);
+        var validate = HaproxyOf(proposed.Definition) is { } haproxy
+            ? haproxy.Rollout.PlanValidation(change) : _ => service.Validate();
+        if (validate is null) return [];
         // Without the privilege, only the validation between installation and reload remains.
         ImmutableArray<FileError> errors = [];
-        return StagedView.TryRun(writes, disk, () => errors = service.Validate()) ? errors : [];
+        return StagedView.TryRun(writes, disk, view => errors = validate(view)) ? errors : [];
     });
 
     public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target,
@@ -30,16 +34,19 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             ? new FrontendComparison(haproxy.Settings, host.Environment) : null;
         var services = watched is [_, ..] others && haproxy is { IsRunning: true }
             ? new ServiceComparison(others, haproxy.Status, IsActive(target.Definition) ? host.Http : null) : null;
-        var errors = ServiceOf(target.Definition).Load(() =>
-        {
-            var writes = WritesOf(previous, target);
-            UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
-            // An adopted edit is on disk already, but the service may not have loaded it.
-            return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
-        });
+        var writes = WritesOf(previous, target);
+        var errors = haproxy?.Rollout.Load(Write, hasEdits ? null : GeneratedChanges(target, writes))
+            ?? ServiceOf(target.Definition).Load(Write);
         return errors.IsEmpty
             && (frontends?.FindRegression(haproxy!.Status) ?? services?.FindRegression()) is { } regression
             ? [new() { Node = host.Node, Message = regression }] : errors;
+
+        bool Write()
+        {
+            UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
+            // An adopted edit is on disk already, but the service may not have loaded it.
+            return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
+        }
     });
 
     public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) => Guarded(() =>
@@ -105,6 +112,9 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
 
     private HaproxyInstance? HaproxyOf(FileSetDefinition definition) =>
         definition.Resource is { } resource ? host.Haproxies.Find(resource) : null;
+
+    private List<GeneratedChange>? GeneratedChanges(FileSetContent set, List<FileWrite> writes) =>
+        HaproxyOf(set.Definition) is { } haproxy ? GeneratedChange.Of(writes, haproxy.Settings.Generated, blobs) : null;
 
     private IFileService ServiceOf(FileSetDefinition definition) =>
         (IFileService?)HaproxyOf(definition)?.Rollout ?? new CommandService(definition, host);

@@ -129,6 +129,8 @@ internal sealed class ServiceGenerator(
         return new(layout.Directory, layout.Certificate, layout.ServerStateFile)
         {
             HasLog = user.HasLog,
+            MaySampleLog = !user.FiltersDebug,
+            TicketKeys = user.ForbidsTickets ? null : layout.TicketKeysFile,
             MaxConnections = user.MaxConnections,
             LimitsOldWorkers = user.LimitsOldWorkers,
             Peers = ServicesOf(topology, content).Any(ServiceRenderer.HasTable)
@@ -156,6 +158,8 @@ internal sealed class ServiceGenerator(
                 .Select(static file =>
                     new GeneratedFile(file.Key, Encoding.UTF8.GetBytes(file.Value), IsSecret: false)),
             .. PeerFiles.Write(context, content, host.Blobs),
+            .. rendered.Sections.Any(section => section.Text.Contains(layout.TicketKeysFile, StringComparison.Ordinal))
+                ? [TicketKeys.Of(content, layout.TicketKeysFile, host.Blobs)] : ImmutableArray<GeneratedFile>.Empty,
         ];
 
     private static IEnumerable<DocumentFinding> ReviewAccess(ConfigurationDocument next, ConfigurationDocument earlier)

@@ -29,7 +29,7 @@ internal sealed class ServiceRequests(
         var reply = new ControlReply { Id = control.Id };
         if (control.Services is not { } request)
             return reply with { Error = "method services needs the field services" };
-        if (request.Action == ServiceAction.List) return reply with { Services = List(request.Restricted) };
+        if (request.Action == ServiceAction.List) return reply with { Services = List(request) };
         if (request.Action == ServiceAction.ListAccess) return reply with { AccessLists = Lists(request.Restricted) };
         if (editor.Conflict is { } conflict) return reply with { Rejection = conflict };
         try
@@ -48,7 +48,7 @@ internal sealed class ServiceRequests(
 
     public void Dispose() => previewTurn.Dispose();
 
-    private ImmutableArray<ServiceStatus> List(bool isRestricted)
+    private ImmutableArray<ServiceStatus> List(ServiceRequest request)
     {
         var document = editor.InUse;
         var topology = new ServiceTopology(document);
@@ -58,11 +58,13 @@ internal sealed class ServiceRequests(
         var earlier = files.WithEarlierDefaults(document);
         var states = host.States().ToLookup(static state => state.Id);
         var review = new AccessReview(topology.Services);
-        return [.. document.Services.Zip(topology.Services, (service, resolved) => new ServiceStatus
+        bool IsWanted(ServiceDefinition service) => (request.Id ?? service.Id) == service.Id;
+        var wanted = document.Services.Where(IsWanted);
+        return [.. wanted.Zip(topology.Services.Where(IsWanted), (service, resolved) => new ServiceStatus
         {
             Health = states[service.Id].FirstOrDefault(),
             HasEarlierDefaults = earlier.ContainsKey(service.Id) ? true : null,
-            Service = isRestricted ? ServiceMasks.Hide(service) : service,
+            Service = request.Restricted ? ServiceMasks.Hide(service) : service,
             Tag = ServicePlanner.TagOf(service, document.Version),
             Resource = topology.HaproxyOf(service)!,
             Backend = ProxyNames.Backend(service),

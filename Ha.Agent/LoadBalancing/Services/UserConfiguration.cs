@@ -18,6 +18,12 @@ internal sealed class UserConfiguration
     /// <summary>Whether the <c>global</c> section has a log target.</summary>
     public bool HasLog { get; private set; }
 
+    /// <summary>Whether such a target takes requests, but not those of the level debug.</summary>
+    public bool FiltersDebug { get; private set; }
+
+    /// <summary>Whether it switches TLS session tickets off, which no later line can undo.</summary>
+    public bool ForbidsTickets { get; private set; }
+
     /// <summary>Whether it sets <c>mworker-max-reloads</c>.</summary>
     public bool LimitsOldWorkers { get; private set; }
 
@@ -80,6 +86,8 @@ internal sealed class UserConfiguration
         else if (section == "global")
         {
             HasLog |= words[0] == "log";
+            FiltersDebug |= words[0] == "log" && words.Contains("info");
+            ForbidsTickets |= words[0] == "ssl-default-bind-options" && words.Contains("no-tls-tickets");
             LimitsOldWorkers |= words[0] == "mworker-max-reloads";
             if (words is ["localpeer", var name]) LocalPeer = name;
             if (words is ["maxconn", var text] && Unsigned.Parse<int>(text) is > 0 and var max) MaxConnections = max;

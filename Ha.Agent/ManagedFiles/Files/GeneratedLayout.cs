@@ -12,6 +12,8 @@ internal sealed record GeneratedLayout(string Directory)
     /// <summary>Passes the states of servers to the next worker. Each node writes its own, outside the set.</summary>
     public string ServerStateFile => Path.Join(Directory, "server-state");
 
+    public string TicketKeysFile => Path.Join(Directory, "ticket-keys");
+
     public string CertificateDirectory => Path.Join(Directory, "certs");
 
     public string AcmeDirectory => Path.Join(Directory, "acme");

@@ -7,10 +7,16 @@ namespace Ha.Agent.ManagedFiles.Files;
 /// Shows proposed files at their real paths to one thread and its child processes. A validator can then follow the
 /// absolute paths of a configuration, while the service keeps seeing the live files.
 /// </summary>
-internal static class StagedView
+internal sealed class StagedView
 {
+    private readonly Thread owner = Thread.CurrentThread;
+
+    private StagedView()
+    {
+    }
+
     /// <summary>Runs a validation; false if this process may not create a mount namespace.</summary>
-    public static bool TryRun(IReadOnlyList<FileWrite> writes, DiskFiles disk, Action validate)
+    public static bool TryRun(IReadOnlyList<FileWrite> writes, DiskFiles disk, Action<StagedView> validate)
     {
         var isStaged = false;
         ExceptionDispatchInfo? failure = null;
@@ -22,7 +28,7 @@ internal static class StagedView
                 isStaged = MountNamespace.TryEnter();
                 if (!isStaged) return;
                 Stage(writes, disk);
-                validate();
+                validate(new());
             }
             catch (Exception error)
             {
@@ -33,6 +39,14 @@ internal static class StagedView
         thread.Join();
         failure?.Throw();
         return isStaged;
+    }
+
+    /// <summary>Gives a file other lines in this view.</summary>
+    public void Replace(string path, IEnumerable<string> lines)
+    {
+        if (Thread.CurrentThread != owner) throw new InvalidOperationException("this thread sees the live files");
+        MountNamespace.Shadow(ExistingParent(path), path.Equals);
+        File.WriteAllLines(path, lines);
     }
 
     private static void Stage(IReadOnlyList<FileWrite> writes, DiskFiles disk)

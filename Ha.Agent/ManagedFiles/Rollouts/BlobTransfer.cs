@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
@@ -12,13 +13,15 @@ internal sealed class BlobTransfer(RolloutContext context)
 
     public const int MaxBlobsPerChunk = 24;
 
+    private const int PackQuality = 1, PackWindow = 22;
+
     private static readonly TimeSpan ChunkInterval = TimeSpan.FromMilliseconds(8);
     private static readonly TimeSpan ResendInterval = TimeSpan.FromMilliseconds(400);
 
     private readonly OrderedDictionary<(string Peer, string Key), Download> _downloads = [];
 
     // The blob that each peer is in the middle of, so that it is not read and hashed again for each chunk.
-    private readonly Dictionary<string, (string Hash, byte[] Content)> _serving = [];
+    private readonly Dictionary<string, BlobPart> _serving = [];
     private MonotonicTime _nextRequest = MonotonicTime.LongAgo;
 
     public bool IsIdle => _downloads.Count == 0;
@@ -74,17 +77,25 @@ internal sealed class BlobTransfer(RolloutContext context)
         var (parts, room) = (new List<BlobPart>(), ChunkBytes);
         foreach (var hash in request.Hashes.Take(MaxBlobsPerChunk))
         {
-            var content = _serving.Remove(peer, out var open) && open.Hash == hash ? open.Content : Read(hash);
-            var length = content?.Length ?? 0;
-            var offset = parts.Count == 0 ? Math.Clamp(request.Offset, 0, length) : 0;
-            var end = Math.Min(length, offset + room);
-            parts.Add(new BlobPart(hash, offset, length, content?[offset..end]));
-            if (end < length) _serving[peer] = (hash, content!);
+            var whole = _serving.Remove(peer, out var open) && open.Hash == hash && request.Offset > 0
+                ? open : Open(hash, request.AcceptsPacked == true);
+            var offset = parts.Count == 0 ? Math.Clamp(request.Offset, 0, whole.Length) : 0;
+            var end = Math.Min(whole.Length, offset + room);
+            parts.Add(whole with { Offset = offset, Data = whole.Data?[offset..end] });
+            if (end < whole.Length) _serving[peer] = whole;
             room -= end - offset;
             if (room == 0) break;
         }
 
         context.Effects.Send(peer, new Packet(Parts: [.. parts]));
+    }
+
+    private BlobPart Open(string hash, bool mayPack)
+    {
+        var content = Read(hash);
+        return mayPack && content is { Length: > ChunkBytes } && new byte[content.Length] is var packed
+            && BrotliEncoder.TryCompress(content, packed, out var length, PackQuality, PackWindow)
+            ? new(hash, 0, length, packed[..length], content.Length) : new(hash, 0, content?.Length ?? 0, content);
     }
 
     private byte[]? Read(string hash)

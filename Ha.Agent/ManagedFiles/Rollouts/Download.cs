@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -43,7 +44,8 @@ internal sealed class Download(IStoreDisk disk, string peer, IEnumerable<IEnumer
         return IsDone;
     }
 
-    public BlobRequest NextRequest() => new([.. _missing.Take(BlobTransfer.MaxBlobsPerChunk)], _offset);
+    public BlobRequest NextRequest() =>
+        new([.. _missing.Take(BlobTransfer.MaxBlobsPerChunk)], _offset, AcceptsPacked: true);
 
     /// <summary>Ignores a part that is out of order.</summary>
     public void Receive(BlobPart part)
@@ -60,6 +62,9 @@ internal sealed class Download(IStoreDisk disk, string peer, IEnumerable<IEnumer
             if (!part.Data.AsSpan().TryCopyTo(_buffer.AsSpan(_offset))) return;
             (_offset, RequestAt) = (_offset + part.Data.Length, MonotonicTime.LongAgo);
             if (_offset < _buffer.Length) return;
+            // Damaged data fails the comparison of the hash.
+            if (part.Unpacked is > 0 and <= FileSet.MaxFileBytes && new byte[part.Unpacked.Value] is var content
+                && BrotliDecoder.TryDecompress(_buffer, content, out _)) _buffer = content;
             Store(hash);
         }
 

@@ -47,10 +47,12 @@ internal sealed record OrderProgress(
     string Order, RolloutAction Action, bool IsActive, ImmutableArray<FileError> Errors);
 
 /// <summary>Asks for as many of these blobs as fit in one reply; the offset applies to the first.</summary>
-internal sealed record BlobRequest(ImmutableArray<string> Hashes, int Offset);
+/// <param name="AcceptsPacked">Whether large blobs may be compressed. Releases before 0.4.0 ignore it.</param>
+internal sealed record BlobRequest(ImmutableArray<string> Hashes, int Offset, bool? AcceptsPacked = null);
 
 /// <summary>A piece of a blob. Without data, the sender does not have the blob.</summary>
-internal sealed record BlobPart(string Hash, int Offset, int Length, byte[]? Data);
+/// <param name="Unpacked">The blob's length, if the other fields refer to its Brotli-compressed form.</param>
+internal sealed record BlobPart(string Hash, int Offset, int Length, byte[]? Data, int? Unpacked = null);
 
 /// <summary>Asks a node to store files from its disk as blobs.</summary>
 internal sealed record DiskQuery(

@@ -14,7 +14,7 @@ internal sealed class CollectionScheduler
 
     // Each page that holds garbage once stays locked, so an agent that allocates little collects earlier.
     private const long EnoughWhenIdle = Enough / 4;
-    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(10);
 
     // One full collection returns the memory that the start has used. It needs a small heap and a long pause.
     private const long MaxReleasedHeap = 24_000_000;

@@ -11,6 +11,9 @@ internal sealed class IncidentSender(
     SqliteFile<WebhooksContext> file, IncidentFeed feed, SyncWait sync, Func<IncidentChannel> newChannel,
     WebhookOptions options) : BackgroundService
 {
+    /// <summary>While no incident changes, the receivers are read less often. Each attempt reads its own.</summary>
+    private const int QuietPolls = 5;
+
     private readonly Signal changed = new();
     private readonly ConcurrentDictionary<string, (IncidentChannel Channel, Task Step)> channels = new();
     private volatile List<WebhookRow>? receivers;
@@ -37,9 +40,10 @@ internal sealed class IncidentSender(
     {
         feed.Changed += changed.Raise;
         sync.Started += OnContactGained;
-        while (!stoppingToken.IsCancellationRequested)
+        for (var (poll, seen) = (0L, feed.Current); !stoppingToken.IsCancellationRequested; poll++)
         {
-            receivers = ReadReceivers();
+            if (receivers is null || !ReferenceEquals(seen, feed.Current) || poll % QuietPolls == 0)
+                (seen, receivers) = (feed.Current, ReadReceivers());
             await StartStepsAsync(receivers ?? [], stoppingToken);
             await changed.WaitAsync(IncidentChannel.UntilNextPoll(options), stoppingToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -14,8 +14,8 @@ internal static class RequestDatagram
     public static bool TryWrite(
         ReadOnlySpan<byte> datagram, long micros, Func<string, RequestLogMode> modeOf, IBufferWriter<byte> output)
     {
-        if (Fields(datagram) is not [var backend, var server, var client, var status, var bytes, var connect,
-                var response, var total, { Length: 2 } code, var method, var path, .. var host]
+        if (Fields(datagram, out var isSample) is not [var backend, var server, var client, var status, var bytes,
+                var connect, var response, var total, { Length: 2 } code, var method, var path, .. var host]
             || ProxyNames.ServiceOf(backend) is not { Length: > 0 } service) return false;
         var mode = modeOf(service);
         if (mode == RequestLogMode.Off) return false;
@@ -24,21 +24,25 @@ internal static class RequestDatagram
             $"{micros:D16} {service} {(status.Length == 3 ? status : "---")} {code} {bytes} {connect} {response} "
             + $"{total} {(server == "<NOSRV>" ? "-" : server)} {client} {method} {host.FirstOrDefault("-")} {path}\n",
             output);
+        if (isSample) RequestLine.WriteSkipped(output, micros, RequestLogFormat.SampleSize - 1);
         return true;
     }
 
     // A client chooses the path and the host, and any local process can send a datagram.
-    private static string[] Fields(ReadOnlySpan<byte> datagram)
+    private static string[] Fields(ReadOnlySpan<byte> datagram, out bool isSample)
     {
+        isSample = false;
         var text = Encoding.Latin1.GetString(datagram);
         if (text.IndexOf(RequestLogFormat.Start, StringComparison.Ordinal) is not (>= 0 and var start)) return [];
         var plain = new StringBuilder();
-        for (var at = start + RequestLogFormat.Start.Length; at < text.Length && text[at] != '"'; at++)
+        var at = start + RequestLogFormat.Start.Length;
+        for (; at < text.Length && text[at] != '"'; at++)
         {
             if (text[at] == '\\' && ++at == text.Length) break;
             plain.Append(text[at] is >= ' ' and <= '~' ? text[at] : '_');
         }
 
+        isSample = text.AsSpan(at).StartsWith(RequestLogFormat.SampleMark, StringComparison.Ordinal);
         return [.. plain.ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(static field => field.Length <= MaxFieldLength ? field : field[..MaxFieldLength])];
     }

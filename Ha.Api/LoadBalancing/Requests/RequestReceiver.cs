@@ -20,7 +20,10 @@ internal sealed class RequestReceiver(AgentClient agent, RequestStore store, Req
     // getsockopt(SOL_SOCKET, SO_MEMINFO) fills an array, in which SK_MEMINFO_DROPS is the ninth value.
     private const int SocketLevel = 1, MemoryInfo = 55, DropsIndex = 8;
 
+    // Waking costs more than a line. After a small batch, the socket's buffer lasts for a longer pause.
+    private const int SmallBatch = 20;
     private static readonly TimeSpan BatchInterval = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan QuietInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
 
     private readonly byte[] datagram = new byte[RequestLogFormat.MaxBytes];
@@ -59,14 +62,16 @@ internal sealed class RequestReceiver(AgentClient agent, RequestStore store, Req
 
     private async Task ReceiveAsync(Socket socket, CancellationToken cancel)
     {
-        var (budget, refilledAt) = ((double)Burst, clock.GetTimestamp());
+        var (budget, refilledAt, pause) = ((double)Burst, clock.GetTimestamp(), BatchInterval);
         while (true)
         {
             await socket.ReceiveAsync(datagram, SocketFlags.Peek, cancel);
             budget = Math.Min(Burst, budget + (clock.GetElapsedTime(refilledAt).TotalSeconds * PerSecond));
             refilledAt = clock.GetTimestamp();
-            budget -= Drain(socket);
-            await Task.Delay(BatchInterval + TimeSpan.FromSeconds(Math.Max(0, -budget) / PerSecond), clock, cancel);
+            var count = Drain(socket);
+            budget -= count;
+            pause = count > SmallBatch ? BatchInterval : pause < QuietInterval ? pause + BatchInterval : pause;
+            await Task.Delay(pause + TimeSpan.FromSeconds(Math.Max(0, -budget) / PerSecond), clock, cancel);
         }
     }
 

@@ -164,6 +164,8 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         WriteHeaders("http-request", service.RequestHeaders);
         WriteHeaders("http-response", service.ResponseHeaders);
         responses.Write();
+        if (context.MaySampleLog && backend.Owner is { RequestLog: not RequestLogMode.Off, KeepsLogLevel: false })
+            Array.ForEach(RequestLogFormat.Sampling(context.HasLog), output.Line);
         if (service.Hsts is not { } scope) return;
         // Unlike http-response, this also applies to HAProxy's own responses.
         output.Line("http-after-response set-header Strict-Transport-Security "

@@ -13,10 +13,13 @@ internal sealed class BindCertificates(
         [.. services.Where(static service => ClientVerification.AuthoritiesOf(service) is not null)];
 
     /// <summary>Writes the files and comments, and returns the options for the <c>bind</c> line.</summary>
-    public string Write(string address) => verifying.Count == 0 && choice.All is [var only]
+    public string Write(string address) => (verifying.Count == 0 && choice.All is [var only]
         ? $"ssl crt {Quote(context.CertificatePath(only))}"
-        : $"ssl crt-list {Quote(WriteList(address))}"
-            + (ClientVerification.ForbidsResumption(verifying) ? " no-tls-tickets" : "");
+        : $"ssl crt-list {Quote(WriteList(address))}") + Tickets();
+
+    // A resumed client is not verified again, so with lasting keys it would outlive the removal of its authority.
+    private string Tickets() => ClientVerification.ForbidsResumption(verifying) ? " no-tls-tickets"
+        : verifying.Count == 0 && context.TicketKeys is { } keys ? $" tls-ticket-keys {Quote(keys)}" : "";
 
     private string WriteList(string address)
     {

@@ -20,7 +20,7 @@ public static class EarlierDefaults
         .. services.Select(service => !releases.TryGetValue(service.Id, out var release) ? service : service with
         {
             ForwardHeaders = service.ForwardHeaders ?? false, RestorePath = service.RestorePath ?? false,
-            HasEarlierDefaults = release == EarlierRelease.Version02,
+            HasEarlierDefaults = release == EarlierRelease.Version02, KeepsLogLevel = true,
             RequestLog = service.RequestLog ?? (release == EarlierRelease.Version02 ? RequestLogMode.Off : null),
         }),
     ];
@@ -36,6 +36,8 @@ public static class EarlierDefaults
             yield return "Servers get X-Real-IP, X-Forwarded-Host and X-Forwarded-Prefix, in place of a client's own.";
         if (service.RestorePath is null && (service.StripPath == true || service.AddPath is not null))
             yield return "A stripped prefix redirects to its trailing slash, and Location gets the public path.";
+        if (service.RequestLog != RequestLogMode.Off)
+            yield return "Under load, the request log keeps a sample, and syslog gets the rest at the level debug.";
     }
 
     private static IEnumerable<string> ChangesOf03(ServiceDefinition service)

@@ -18,11 +18,31 @@ public static class RequestLogFormat
     /// </summary>
     public const string Start = "[request@32473 fields=\"";
 
+    /// <summary>Follows the fields of a request that stands for <see cref="SampleSize"/> successful ones.</summary>
+    public const string SampleMark = "\" sample=\"0\"]";
+
+    public const int SampleSize = 64;
+
     internal const string HostVariable = "txn.ha_host";
 
-    private const string End = $"%{{+E}}[var({HostVariable})]\"]";
+    /// <summary>Requests a second of one backend. The receiver takes twice as many, which leaves room for errors.
+    /// </summary>
+    private const int SampledFrom = 1000;
+
+    private const string Host = $"%{{+E}}[var({HostVariable})]", SampleVariable = "txn.ha_sample";
+
+    /// <summary>
+    /// The rules of a backend that spare HAProxy most datagrams under load. The user's own log keeps the other lines.
+    /// </summary>
+    internal static string[] Sampling(bool hasLog) =>
+    [
+        $"http-response set-var({SampleVariable}) rand({SampleSize}) "
+            + $"if {{ be_sess_rate gt {SampledFrom} }} {{ status 200:399 }}",
+        $"http-response set-log-level {(hasLog ? "debug" : "silent")} if {{ var({SampleVariable}) -m int gt 0 }}",
+    ];
 
     internal static string Fields(bool isHttp) => isHttp
-        ? $"{Start}%b %s %ci %ST %B %Tc %Tr %Ta %ts %HM %{{+E}}HPO%{{+E}}HQ {End}"
-        : $"{Start}%b %s %ci - %B %Tc - %Tt %ts - - {End}";
+        ? $"{Start}%b %s %ci %ST %B %Tc %Tr %Ta %ts %HM %{{+E}}HPO%{{+E}}HQ {Host}\" "
+            + $"sample=\"%[var({SampleVariable})]\"]"
+        : $"{Start}%b %s %ci - %B %Tc - %Tt %ts - - {Host}\"]";
 }

@@ -29,6 +29,7 @@ public static class ServiceRenderer
     public static RenderedServices Render(ImmutableArray<ServiceDefinition> services, RenderContext context)
     {
         var output = new HaproxyWriter(context.Directory);
+        if (services.Any(HasOwnLogging)) context = context with { MaySampleLog = false };
         var listeners = services.SelectMany(ServiceListener.Of).ToList();
         var byAddress = listeners.ToLookup(static listener => listener.Address);
         var challenged = (context.Acme?.Addresses ?? []).Where(port => !listeners.Exists(used => used.Covers(port)));
@@ -70,6 +71,9 @@ public static class ServiceRenderer
         BackendSection.WriteAlone(service.With(new()) with { PathRules = [] }, alone, output);
         return output.Finish();
     }
+
+    private static bool HasOwnLogging(ServiceDefinition service) => service.FrontendLines.Concat(service.BackendLines)
+        .Any(static line => line.Split(' ', '\t').Any(static word => word is "log" or "set-log-level"));
 
     private static bool HasDnsName(ServiceDefinition service) =>
         ServiceBackend.ServersIn(service).Select(static entry => entry.Server)

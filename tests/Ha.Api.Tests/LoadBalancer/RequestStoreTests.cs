@@ -148,6 +148,17 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
         Assert.True(Search(All) is { Warnings: [], Items: [_] });
     }
 
+    [Theory]
+    [InlineData("h\" sample=\"0", 63)]
+    [InlineData("h\" sample=\"-", 0)]
+    [InlineData("h\\\" sample=\\\"0", 0)]
+    public void OnlyASampledRequest_CountsThoseThatItStandsFor(string end, int skipped)
+    {
+        Record($"ha.shop a 10.0.0.1 200 1 0 0 0 -- GET / {end}");
+
+        Assert.Equal((1, skipped), (Search(All).Items.Length, Search(All).Skipped));
+    }
+
     private RequestLogPage Search(RequestLogQuery query, string? peer = null) =>
         store.Search(query, "s1", peer, CancellationToken.None);
 

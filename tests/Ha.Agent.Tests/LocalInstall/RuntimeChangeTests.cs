@@ -1,0 +1,150 @@
+using Ha.Agent.Tests.Haproxy;
+using Ha.Agent.Tests.Hosts;
+using Ha.Core.Contracts;
+using Ha.Tests;
+using static Ha.Agent.Tests.LocalInstall.InstalledServices;
+
+namespace Ha.Agent.Tests.LocalInstall;
+
+/// <summary>Changes through the runtime API of a real HAProxy.</summary>
+public sealed class RuntimeChangeTests : IDisposable
+{
+    private readonly InstalledServices node = new();
+
+    public void Dispose() => node.Dispose();
+
+    [Fact]
+    [Trait("Category", Rounds.Category)]
+    public void AnyChanges_EndInTheSameStateAsAReload() => Assert.All(Enumerable.Range(1, Rounds.Of(20)), seed =>
+    {
+        var random = new Random(seed);
+        node.Service = node.Service with
+        {
+            Servers = [Server(9100)], Balance = (BalanceMethod)random.Next(6),
+            Mode = random.Next(3) == 0 ? ServiceMode.Tcp : null,
+            Persistence = random.Next(5) == 0 ? SessionPersistence.Source : null,
+            BackendLines = random.Next(4) == 0 ? ["default-server weight 7"] : [],
+        };
+        if (node.Service.Balance == BalanceMethod.Uri) node.Service = node.Service with { Mode = null };
+        node.Install();
+        for (var step = 1; step <= 4; step++)
+        {
+            Change(random, port: (random.Next(4) == 0 ? 9200 : 9100) + step);
+            node.Install();
+        }
+
+        var changed = node.ReadState();
+        Assert.True(node.Bench.Status().Configuration.IsLoaded);
+        Assert.Null(node.Bench.Reload());
+        Assert.Equal(node.ReadState(), changed);
+    });
+
+    [Fact]
+    public void ServerWeightCertificatesAndKeys_NeedNoReload()
+    {
+        var before = node.ReadState();
+        node.Service = node.Service with { Servers = [Server(9100) with { Weight = 9 }, Server(9101)] };
+        foreach (var host in InstalledServices.Hosts) node.Renew(host);
+        node.Rotate();
+
+        Assert.False(node.Install());
+
+        Assert.Equal([9, 1], node.Servers.Select(static server => server.Weight));
+        Assert.Empty(node.ReadState()[^3..].Intersect(before));
+        node.Service = node.Service with { Servers = [Server(9101)] };
+        Assert.Equal(node.Bench.Status().Process!.Version[0] == '2', node.Install());
+    }
+
+    [Fact]
+    public void NewServer_GetsNoClientBeforeItsFirstCheck()
+    {
+        node.Service = node.Service with { Check = node.Service.Check! with { Interval = "1h" } };
+        node.Install();
+        node.Service = node.Service with { Servers = [Server(9100), Server(9200)] };
+
+        Assert.False(node.Install());
+
+        Assert.NotEqual(HaproxyServerState.Up, node.Servers[1].State);
+    }
+
+    [Fact]
+    public void RejectedCommand_LeadsToAReload()
+    {
+        node.Bench.Instances.Query(HaproxyBench.Id, "add server ha.shop/127.0.0.1:9101 127.0.0.1:1");
+        node.Service = node.Service with { Servers = [Server(9100), Server(9101)] };
+
+        Assert.True(node.Install());
+
+        Assert.Equal("127.0.0.1:9101", node.Servers[1].Address);
+    }
+
+    [Fact]
+    public void UndoneChange_LeavesNothingInHaproxy()
+    {
+        var before = node.ReadState();
+        node.Service = node.Service with { Servers = [Server(9100) with { Weight = 9 }, Server(9101)] };
+        node.Renew("b.test");
+
+        node.Install(isUndone: true);
+
+        Assert.Equal(before, node.ReadState());
+    }
+
+    [Fact]
+    public void EndOfAnOverride_RestoresTheChangedWeight()
+    {
+        node.Service = node.Service with { Servers = [Server(9100) with { Weight = 9 }] };
+        Assert.False(node.Install());
+        var overrides = node.Bench.Instances.Find(HaproxyBench.Id)!.Overrides;
+        overrides.Want([new()
+        {
+            Backend = "ha.shop", Server = "127.0.0.1:9100", Weight = 50, Actor = "anna", At = default, Reason = "",
+        }]);
+        Wait.Until(() => node.Servers is [{ Weight: 50 }], "the override applies");
+
+        overrides.Want([]);
+
+        Wait.Until(() => node.Servers is [{ Weight: 9 }], "the configured weight applies");
+    }
+
+    [Fact]
+    public void Rotation_LeavesAPendingEditPending()
+    {
+        node.Bench.WriteConfiguration("edited");
+        node.Rotate();
+
+        Assert.False(node.Install());
+
+        Assert.Equal("hello", node.Bench.Request());
+    }
+
+    [Fact]
+    public void InvalidCertificate_FailsTheAbridgedValidation_WhichLeavesTheListAlone()
+    {
+        var list = Directory.GetFiles(node.Layout.Directory, "*.certificates", SearchOption.AllDirectories).Single();
+        var before = File.ReadAllText(list);
+        node.Files[node.Layout.Certificate("b.test")] = "damaged\n";
+
+        Assert.NotEmpty(node.Validate());
+
+        Assert.Equal(before, File.ReadAllText(list));
+    }
+
+    private void Change(Random random, int port)
+    {
+        var servers = node.Service.Servers;
+        var (at, weight) = (random.Next(servers.Length), (int?)(random.Next(4) * 85));
+        if (random.Next(3) == 0) node.Renew(InstalledServices.Hosts[random.Next(2)]);
+        if (random.Next(4) == 0) node.Rotate();
+        node.Service = node.Service with
+        {
+            Servers = random.Next(6) switch
+            {
+                0 when servers.Length > 1 => servers.RemoveAt(at),
+                1 => servers.SetItem(at, servers[at] with { Weight = null }),
+                2 or 3 => servers.SetItem(at, servers[at] with { Weight = weight }),
+                _ => servers.Insert(at, Server(port) with { Weight = weight, Backup = random.Next(4) == 0 }),
+            },
+        };
+    }
+}
