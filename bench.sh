@@ -6,6 +6,10 @@
 #                                       fast, the fast profile under load, idle and return; takes half an hour
 #   installed   --runs 11 --minutes 1   the package with setup's defaults against Debian's keepalived, on systemd
 #                                       hosts: power loss, pause, stall, HAProxy killed, switchover, memory, CPU, starts
+#   load        --runs 5                the package against keepalived with the same HAProxy: throughput, CPU and resets
+#                                       with many clients, changes and failures of many services, idle CPU, memory
+#   saturation  --minutes 10            the package at full CPU: takeovers and alerts
+#   endurance   --minutes 120           the package with traffic, changes and failovers: growth of its resources
 #   loss        --minutes 60            the package under 5 % packet loss: cut connections and takeovers
 #   witness     --runs 5                the package with a witness: power loss, partitions, loss of the witness
 #   routed      --runs 5                the package with a BGP address: power loss, BIRD stopped, switchover
@@ -64,13 +68,14 @@ if [ "${1:-}" = components ]; then
 fi
 case "${1:-}" in
 load-balancer | change | throughput | reloads | scale | request-log) tools=(curl lego openssl pebble wrk) ;;
+load | saturation | endurance) tools=(keepalived openssl psmisc wrk) ;;
 installed | loss | witness) tools=(keepalived psmisc) ;;
 routed | cloud) tools=(bird2) ;;
 *) tools=(cluster-glue fence-agents heartbeat ipmitool keepalived openipmi psmisc python3 resource-agents rt-tests) ;;
 esac
 need_packages "${lab_packages[@]}" "${tools[@]}"
 use_native_lab
-if [[ "${1:-}" =~ ^(installed|loss|witness|routed|cloud|load-balancer|request-log)$ ]]; then
+if [[ "${1:-}" =~ ^(installed|load|saturation|endurance|loss|witness|routed|cloud|load-balancer|request-log)$ ]]; then
     need_packages "${server_packages[@]}" chromium-headless-shell
     PACKAGE_COMPRESSION=none step "building the package" "$root/package.sh" --deb
 fi

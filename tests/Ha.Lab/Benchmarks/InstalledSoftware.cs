@@ -14,6 +14,8 @@ internal abstract class InstalledSoftware : IClusterSoftware
     /// <summary>The name of the daemon, and of its unit.</summary>
     public abstract string Process { get; }
 
+    public string HaproxyFile { get; init; } = ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg");
+
     public IReadOnlyDictionary<string, string> Folders => Server.Folders;
 
     /// <summary>The software has its own default times, so <paramref name="timers"/> is not used.</summary>
@@ -21,7 +23,7 @@ internal abstract class InstalledSoftware : IClusterSoftware
     {
         var server = servers[node] = new Server(node);
         server.StartSystemd();
-        node.Write("/etc/haproxy/haproxy.cfg", ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg"));
+        node.Write("/etc/haproxy/haproxy.cfg", HaproxyFile);
         server.Run("systemctl", "enable", "--quiet", "haproxy");
         server.Run("systemctl", "restart", "haproxy");
         Install(server);

@@ -54,7 +54,7 @@ internal static class ScaleBenchmark
         }
     }
 
-    private static ServiceDefinition Service(int number) =>
+    internal static ServiceDefinition Service(int number) =>
         WebServers.Service($"site{number}", 443, WebServers.Count) with
         {
             Hosts = [HostName($"www{number}"), HostName($"api{number}")],
@@ -65,7 +65,7 @@ internal static class ScaleBenchmark
 
     private static string HostName(string certificate) => certificate + ".example.test";
 
-    private static void AddCertificates(LoadBalancerClient client, IEnumerable<string> names)
+    internal static void AddCertificates(LoadBalancerClient client, IEnumerable<string> names)
     {
         var certificates = names.Select(static name => new NamedCertificate(
             name, new CertificateSettings { Source = CertificateSource.SelfSigned, Names = [HostName(name)] }));

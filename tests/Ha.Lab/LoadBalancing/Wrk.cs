@@ -37,9 +37,9 @@ internal sealed class Wrk : IDisposable
     }
 
     /// <summary>Sends requests as fast as possible on persistent connections.</summary>
-    internal static WrkResult Saturate(Laboratory lab, string url, TimeSpan duration)
+    internal static WrkResult Saturate(Laboratory lab, string url, TimeSpan duration, string? host = null)
     {
-        using var wrk = new Wrk(lab, url, duration, script: "");
+        using var wrk = new Wrk(lab, url, duration, host is null ? "" : $"wrk.headers['Host'] = '{host}'\n");
         return wrk.ReadResult();
     }
 
