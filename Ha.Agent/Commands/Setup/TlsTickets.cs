@@ -12,7 +12,7 @@ internal static class TlsTickets
 {
     private const string Options = "ssl-default-bind-options ssl-min-ver TLSv1.2", Off = $"{Options} no-tls-tickets\n";
 
-    /// <summary>Removes that option from a file that serves nobody yet.</summary>
+    /// <summary>Removes that option from a file that serves no client yet.</summary>
     public static void Enable(HostChange host, ConfigurationDocument document)
     {
         const string Main = HaproxyParameters.DefaultConfig, Unit = HaproxyParameters.DistributionUnit;

@@ -87,6 +87,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
                 where ProxyNames.IsGenerated(backend.Name)
                 from server in backend.Servers
                 where server.State == HaproxyServerState.Down
+                    || server.Status.StartsWith(ReturningServers.Waiting, StringComparison.Ordinal)
                 select $"{backend.Name}/{server.Name}");
             if (saved == (worker, failed)) return;
             if (failed.Length == 0 || !ServerStates.CanBeLoadedBy(of.Config))

@@ -86,6 +86,7 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         state.ChangedAtRuntime(run, LoadedContent.Unknown(hash));
         if (!Send(change, run, of) || !state.ChangedAtRuntime(run, hash)) return false;
         state.Checked(of, before with { Files = files, Hash = hash });
+        if (change.Servers.Added.Count > 0) operations.SaveFailedServers(status());
         return true;
     }
 

@@ -79,7 +79,8 @@ internal sealed class RuntimeChange
         foreach (var server in added)
         {
             var name = server.FullName;
-            yield return new($"add server {name} {server.Settings} weight {server.Weight} {PoolDefaults}", "registered");
+            yield return new(
+                $"add server {name} {server.Settings} weight {server.Weight} {PoolDefaults}", "registered");
             yield return new($"set server {name} state drain");
             if (server.Options.Contains("check"))
             {

@@ -71,14 +71,15 @@ internal static class ServerStates
     }
 
     /// <summary>
-    /// Keeps the servers that fail their checks, for a reload that the agent does not run. An operator's override is
-    /// omitted, because it may have ended by then.
+    /// Keeps the servers that fail their checks or await the first, for a reload that the agent does not run. An
+    /// operator's override is omitted, because it may have ended by then.
     /// </summary>
     public static void SaveFailed(GeneratedLayout layout, string states) =>
         File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(
             from line in states.Split('\n')
             let columns = line.Split(' ')
-            where columns.Length > DnsName && (columns[Operational], columns[Administrative]) == (Stopped, "0")
+            where columns.Length > DnsName
+                && (columns[Operational], columns[Administrative]) is (Stopped or Stopping, "0")
             select line + "\n"));
 
     /// <summary>

@@ -31,7 +31,8 @@ internal sealed class TicketKeys(ServiceHost host, TimeProvider clock)
         foreach (var content in sets.Select(host.Committed).OfType<FileSetContent>())
         {
             if (Find(content, host.Haproxy(content.Name)?.Layout.TicketKeysFile) is not { } file
-                || (clock.GetUtcNow() - File.GetLastWriteTimeUtc(file.Path)).Duration() < Lifetime) continue;
+                || (clock.GetUtcNow().UtcDateTime - File.GetLastWriteTimeUtc(file.Path)).Duration() < Lifetime)
+                continue;
             var added = NewKey();
             byte[] keys = [.. host.Blobs.Read(file.Hash).Skip(added.Length), .. added];
             host.Submit(new(content.Name, Revision.ClusterAuthor, "rotated the TLS ticket keys",

@@ -73,7 +73,7 @@ internal static class BootstrapFiles
                 return Failed(kind == FileKind.Missing ? "it does not exist" : "it is not a regular file");
             using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, bufferSize: 1);
             var mode = FileKind.Permissions(stream.SafeFileHandle);
-            var bytes = new byte[MaxBytes + 1];
+            var bytes = new byte[Math.Min(stream.Length, MaxBytes) + 1];
             var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             return length > MaxBytes
                 ? Failed($"it is larger than {MaxBytes} bytes")

@@ -49,7 +49,9 @@ internal sealed class RequestReceiver(AgentClient agent, RequestStore store, Req
                 socket.ReceiveBufferSize = 1 << 20;
                 socket.Bind(new IPEndPoint(IPAddress.Loopback, Port));
                 (socket.Blocking, Problem, drops, Port) = (false, null, 0, ((IPEndPoint)socket.LocalEndPoint!).Port);
-                await ReceiveAsync(socket, stoppingToken);
+                // A blocking thread wakes once for each batch. The asynchronous engine wakes for each datagram.
+                await Task.Factory.StartNew(() => Receive(socket, stoppingToken), stoppingToken,
+                    TaskCreationOptions.LongRunning, TaskScheduler.Default);
             }
             catch (SocketException error)
             {
@@ -60,18 +62,19 @@ internal sealed class RequestReceiver(AgentClient agent, RequestStore store, Req
         }
     }
 
-    private async Task ReceiveAsync(Socket socket, CancellationToken cancel)
+    private void Receive(Socket socket, CancellationToken cancel)
     {
+        using var wake = cancel.Register(() => socket.SendTo([0], socket.LocalEndPoint!));
         var (budget, refilledAt, pause) = ((double)Burst, clock.GetTimestamp(), BatchInterval);
-        while (true)
+        while (!cancel.IsCancellationRequested)
         {
-            await socket.ReceiveAsync(datagram, SocketFlags.Peek, cancel);
+            socket.Poll(RetryInterval, SelectMode.SelectRead);
             budget = Math.Min(Burst, budget + (clock.GetElapsedTime(refilledAt).TotalSeconds * PerSecond));
             refilledAt = clock.GetTimestamp();
             var count = Drain(socket);
             budget -= count;
             pause = count > SmallBatch ? BatchInterval : pause < QuietInterval ? pause + BatchInterval : pause;
-            await Task.Delay(pause + TimeSpan.FromSeconds(Math.Max(0, -budget) / PerSecond), clock, cancel);
+            cancel.WaitHandle.WaitOne(pause + TimeSpan.FromSeconds(Math.Max(0, -budget) / PerSecond));
         }
     }
 

@@ -16,7 +16,7 @@ internal sealed class LoadBenchmark(LoadedPair ours, int runs, Results results)
     private const int Crowd = 9500, NewPerSecond = 100;
 
     private static readonly string[] Programs = ["ha-agent", "ha-api", "keepalived"];
-    private static readonly TimeSpan Burst = TimeSpan.FromSeconds(1), Period = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Burst = TimeSpan.FromSeconds(2), Period = TimeSpan.FromSeconds(5);
 
     internal static void Run(int runs, Results results)
     {
@@ -94,6 +94,8 @@ internal sealed class LoadBenchmark(LoadedPair ours, int runs, Results results)
         using var server = IdleCrowd.Listen(pair.Lab.Gateway, LoadedPair.CrowdPort);
         if (pair == ours) pair.AddCrowdService();
         using var crowd = new IdleCrowd(pair.Lab, LoadedPair.CrowdPort, ports: 1, Crowd);
+        // The arrival of the crowd is no part of the steady state.
+        NetworkNamespace.Run(pair.Lab.Client.Namespace, Churn);
         for (var run = 0; run < runs; run++)
         {
             var (own, haproxy) = (pair.CostOf(Programs), pair.CostOf("haproxy"));

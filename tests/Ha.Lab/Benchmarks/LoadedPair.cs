@@ -52,7 +52,7 @@ internal sealed class LoadedPair : IDisposable
     public static LoadedPair OfKeepalived()
     {
         var pair = new LoadedPair(new InstalledKeepalived());
-        var servers = $"server a {WebServers.Address(1)} check\n server b {WebServers.Address(2)} check";
+        var lines = $"server a {WebServers.Address(1)} check\n server b {WebServers.Address(2)} check";
         foreach (var node in pair.Lab.Nodes.Select(pair.Software.On))
         {
             node.Shell("openssl req -x509 -newkey ec -pkeyopt group:P-256 -nodes -subj /CN=site -keyout - "
@@ -61,12 +61,12 @@ internal sealed class LoadedPair : IDisposable
                 listen web
                  bind :80
                  bind :443 ssl crt /etc/haproxy/site.pem
-                 {servers}
+                 {lines}
                 listen tcp
                  mode tcp
                  option tcplog
                  bind :81
-                 {servers}
+                 {lines}
                 listen crowd
                  mode tcp
                  option tcplog
