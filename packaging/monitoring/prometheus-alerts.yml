@@ -147,3 +147,37 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} keeps losing heartbeat packets from {{ $labels.node }}"
           description: Further loss can cause a false failover. Check the network, or add a second heartbeat link.
+
+      - alert: HaSiteDown
+        # An isolated node sees every service as down, so one that another node sees served raises no alert.
+        expr: >
+          max by (job, cluster, service) (ha_service_state{state="down"}) == 1
+          unless max by (job, cluster, service) (ha_service_state{state=~"online|degraded"}) == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "Service {{ $labels.service }} of cluster {{ or $labels.cluster $labels.job }} is down"
+          description: "Run 'ha-agent service list' for the cause."
+
+      - alert: HaSiteDegraded
+        expr: max by (job, cluster, service) (ha_service_state{state="degraded"}) == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "A server of service {{ $labels.service }} in cluster {{ or $labels.cluster $labels.job }} is down"
+          description: "Run 'ha-agent haproxy' for the server and its last health check."
+
+      - alert: HaCertificateAtRisk
+        expr: max by (job, cluster, certificate, state) (ha_certificate_state{state=~"pending|failing|expiring"}) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Certificate {{ $labels.certificate }} is {{ $labels.state }}"
+          description: "Run 'ha-agent certificate list' for its expiry and the cause, then renew or replace it."
+
+      - alert: HaCertificateExpired
+        expr: max by (job, cluster, certificate) (ha_certificate_expiry_timestamp_seconds) < time()
+        labels: { severity: critical }
+        annotations:
+          summary: "Certificate {{ $labels.certificate }} of cluster {{ or $labels.cluster $labels.job }} has expired"
+          description: Clients reject it. Renew or replace it, or remove it if it is unused.

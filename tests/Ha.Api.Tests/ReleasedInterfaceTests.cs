@@ -121,6 +121,7 @@ public sealed partial class ReleasedInterfaceTests(SharedApi shared)
                 Id = "web", Type = "exec", Target = "/check", Nodes = [new("s1", CheckState.Healthy, "", null)],
             },
         ],
+        Services = [new("shop", "haproxy", [new("192.168.1.100", 80, "vip")], 1)],
         PingNodes = [new("192.168.1.2", [new("s1", default, null)])],
         Fencing = new FencingSnapshot([], [new("s1", "ipmi", "s2", true, "", Sample.Noon)], []),
     };

@@ -242,3 +242,23 @@ tests:
         exp_samples:
           - labels: '{alertname="HaStandbyForgotten", severity="warning", job="a", cluster="web", node="s2"}'
             value: 1
+
+  - name: services and certificates are named, except a service that only an isolated node sees as down
+    interval: 1m
+    input_series:
+      - { series: 'up{job="a", instance="a1"}', values: 1x70 }
+      - { series: 'ha_agent_up{job="a", instance="a1"}', values: 1x70 }
+      - { series: 'ha_service_state{job="a", instance="a1", service="shop", state="down"}', values: 1x70 }
+      - { series: 'ha_service_state{job="a", instance="a1", service="wiki", state="down"}', values: 1x70 }
+      - { series: 'ha_service_state{job="a", instance="a2", service="wiki", state="degraded"}', values: 1x70 }
+      - { series: 'ha_certificate_state{job="a", certificate="www", state="failing"}', values: 1x70 }
+      - { series: 'ha_certificate_expiry_timestamp_seconds{job="a", certificate="www"}', values: 99999x70 }
+      - { series: 'ha_certificate_expiry_timestamp_seconds{job="a", certificate="old"}', values: 600x70 }
+    promql_expr_test:
+      - expr: group by (alertname, service, certificate) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - { labels: '{alertname="HaSiteDown", service="shop"}', value: 1 }
+          - { labels: '{alertname="HaSiteDegraded", service="wiki"}', value: 1 }
+          - { labels: '{alertname="HaCertificateAtRisk", certificate="www"}', value: 1 }
+          - { labels: '{alertname="HaCertificateExpired", certificate="old"}', value: 1 }
