@@ -6,6 +6,7 @@ using Ha.Api.Access.Users;
 using Ha.Api.Alerts.Settings;
 using Ha.Api.Alerts.Setup;
 using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Appliance;
 using Ha.Api.Cluster.Backups;
 using Ha.Api.Cluster.Configuration;
 using Ha.Api.Cluster.Drills;
@@ -64,6 +65,7 @@ internal static class Program
         RequestLogEndpoint.AddTo(parts);
         WebhookParts.AddTo(parts);
         AlertSetupParts.AddTo(parts);
+        ApplianceEndpoints.AddTo(parts);
         OpenApiDocument.AddTo(parts);
 
         var app = builder.Build();
@@ -77,6 +79,7 @@ internal static class Program
         app.UseRequestRate(options);
         app.UseAuthorization();
         app.UseLargeRequests();
+        app.Use(AcceptsResponse.ReduceAsync);
         app.Use(static (context, next) => context.Request.Path == ApiOptions.HubPath
             ? context.RequestServices.GetRequiredService<LiveClients>().FollowAsync(context, next) : next(context));
 
@@ -87,7 +90,8 @@ internal static class Program
         app.MapHub<ClusterHub>(ApiOptions.HubPath, LiveClients.OverWebSockets);
         var api = app.MapGroup("/api/v1").AddEndpointFilter(KnownQuery.Filter)
             .AddEndpointFilter(MaskFilter.ApplyAsync).AddEndpointFilter(AuditReceivers.FilterAsync).WithRights()
-            .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests, ProblemType.InternalError);
+            .WithProblems(ProblemType.MalformedRequest, ProblemType.Unauthorized, ProblemType.TooManyRequests,
+                ProblemType.InternalError);
         api.MapCluster();
         api.MapVerdict();
         api.MapIncidents();
@@ -111,6 +115,7 @@ internal static class Program
         api.MapWebhooks();
         api.MapDeliveries();
         api.MapAlertSettings();
+        api.MapAppliance();
         api.MapTokenUsers();
         api.MapAccounts();
         api.MapOwnAccount();

@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Appliance;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.LoadBalancing;
 using Ha.Agent.LoadBalancing.Services;
@@ -31,6 +32,7 @@ internal sealed class ConfigurationFeature : Feature
     private readonly AgentRequests agents;
     private readonly StoredOperations stored;
     private readonly LoadBalancerFeature balancer;
+    private readonly ApplianceRequests appliance;
 
     public ConfigurationFeature(AgentContext agent, FeatureSet features, DocumentWarnings warnings,
         SafetyFeature safety, LoadBalancerFeature balancer)
@@ -41,12 +43,14 @@ internal sealed class ConfigurationFeature : Feature
         documents = new(agent.Facts, new ResourceCheck(agent.Environment, inventory), safety.Fences.Check, Current)
         {
             Node = agent.Node, Arbiter = new(safety.Identity, ArbiterProgram.Own),
-            Services = balancer.Generator.CheckIfReadable,
+            Services = (document, earlier, files) =>
+                balancer.Generator.CheckIfReadable(document, earlier, set => balancer.Files.Proposed(set, files)),
         };
         commands = new(agent.Commands, reader, new(agent.Publication, () => agent.Store.Current), ValidateAsync,
             balancer.Merger.Restrict, agent.Reports.OfDocument);
         agents = new(inventory, safety.Fences.Agents, safety.Fences.Tester, Current);
         stored = new(agent.Store);
+        appliance = new(balancer.Appliance, new(commands, balancer, agent.View.Cluster));
     }
 
     public override void Register(FeatureRoutes routes)
@@ -57,6 +61,7 @@ internal sealed class ConfigurationFeature : Feature
         routes.OnRequestAsync(ControlMethod.CheckConfiguration,
             call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));
         routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
+        routes.OnRequestAsync(ControlMethod.Appliance, appliance.RespondAsync);
         foreach (var method in ConfigurationReplies.Methods)
             routes.OnRequest(method, call => ConfigurationReplies.Of(call.Request, agent.Store.State));
         foreach (var method in
@@ -82,18 +87,16 @@ internal sealed class ConfigurationFeature : Feature
             HostMessages.HostConfigurationUnsaved(agent.Node).Text, HostMessages.HostCheckDisk(agent.Node).Text),
     ];
 
-    public override void Dispose()
-    {
-        // The store outlives all features.
-    }
+    public override void Dispose() => appliance.Dispose();
 
     private ConfigurationDocument? Current() => agent.Store.Current.Current?.Document;
 
-    private async Task<ImmutableArray<DocumentFinding>> ValidateAsync(ConfigurationDocument document)
+    private async Task<ImmutableArray<DocumentFinding>> ValidateAsync(
+        ConfigurationDocument document, OperatorCommand command)
     {
         var ofAddresses = Task.Run(() => new NodeAddresses(agent.Settings.Media, agent.View.Cluster).CheckChanged(
             document, DocumentCompiler.Compile(document, agent.Facts.Nodes), agent.Configuration, agent.Node));
-        return [.. await documents.FindAsync(document), .. await ofAddresses];
+        return [.. await documents.FindAsync(document, command.Files), .. await ofAddresses];
     }
 
     private ServiceDefinition? FindService(string id) =>

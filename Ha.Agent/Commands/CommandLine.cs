@@ -30,7 +30,7 @@ internal static class CommandLine
             .. SetupVerbs.Build(), .. Running(), .. ReportVerbs.Build(), .. PlacementVerbs.Build(),
             .. FencingVerbs.Build(), WitnessVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(),
             ServiceVerbs.Build(), AccessListVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(),
-            .. BackupVerbs.Build(),
+            .. ApplianceVerbs.Build(), .. BackupVerbs.Build(),
         ];
         foreach (var command in commands) root.Add(command);
         return root;

@@ -38,6 +38,13 @@ internal static class SetupVerbs
         var localAs = Valued<uint>("--bgp-as", "N", "With --bgp-neighbor: use this AS number for the nodes");
         var neighborAs = Valued<uint>("--bgp-neighbor-as", "N", "With --bgp-neighbor: expect this AS number there");
         var cloud = Valued("--cloud", "FILE", "Let a cloud provider move the addresses; FILE has the settings");
+        var name = Valued("--name", "NAME", "Give the new cluster this name");
+        var secret = Valued("--secret-file", "FILE", "Run unattended: all hosts get the same command and secret");
+        var witness = Valued("--witness", "[NAME=]HOST", "With --secret-file: make this third host the witness");
+        var timeout = Integer("--timeout", "SECONDS",
+            "With --secret-file: wait this long for the other hosts, then continue in the background", 90, min: 0);
+        var json = Flag("--json", "With --secret-file: print the result as JSON, and the progress to stderr");
+        var resume = Flag("--resume", "Continue an unattended setup, as ha-setup.service does");
         var setup = Verb("setup", "Create or join a cluster; prompt for missing settings",
             (paths, line) => SetupCommand.Run(paths, new SetupRequest
             {
@@ -50,11 +57,13 @@ internal static class SetupVerbs
                 FromKeepalived = line.GetValue(fromKeepalived), ToKeepalived = line.GetValue(toKeepalived),
                 BgpNeighbors = [.. line.GetValue(neighbor)!], BgpAs = line.GetValue(localAs),
                 BgpNeighborAs = line.GetValue(neighborAs), CloudFile = line.GetValue(cloud),
-                Ports = new(line.GetValue(apiPort), line.GetValue(webPort)),
+                Ports = new(line.GetValue(apiPort), line.GetValue(webPort)), Name = line.GetValue(name),
+                SecretFile = line.GetValue(secret), Witness = line.GetValue(witness), Json = line.GetValue(json),
+                Timeout = TimeSpan.FromSeconds(line.GetValue(timeout)), Resume = line.GetValue(resume),
             }),
             address, service, allNodes, oneNode, checkPort, peer, fast, neighbor, localAs, neighborAs, cloud, print,
             apiPort, webPort, join, code, keepFiles, invite, port, convert, fromKeepalived, toKeepalived, force,
-            dryRun);
+            dryRun, name, secret, witness, timeout, json, resume);
         checkPort.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !ushort.TryParse(token.Value, CultureInfo.InvariantCulture, out _))
@@ -73,7 +82,11 @@ internal static class SetupVerbs
             Excludes(result, toKeepalived, fromKeepalived, peer, fast, join);
             Requires(result, dryRun, convert, fromKeepalived, toKeepalived);
             Requires(result, force, fromKeepalived, toKeepalived);
-            Requires(result, keepFiles, join);
+            Requires(result, keepFiles, join, secret);
+            Excludes(result, name, join, invite, convert, toKeepalived);
+            Excludes(result, secret, join, code, invite, convert, print, fromKeepalived, toKeepalived, resume);
+            Requires(result, secret, address);
+            foreach (var option in new Option[] { witness, timeout, json }) Requires(result, option, secret);
             Excludes(result, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
             Excludes(result, cloud, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
             foreach (var number in new[] { localAs, neighborAs })

@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Sockets;
+using Ha.Agent.LoadBalancing.Appliance;
 using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.LoadBalancing.LocalInstall;
 using Ha.Agent.LoadBalancing.Services;
@@ -64,7 +65,8 @@ internal sealed class LoadBalancerFeature : Feature
             Node = agent.Node, Blobs = blobs, Haproxy = FindHaproxy, Committed = Files.Committed,
             Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
-            FindRollout = Files.Find, Submit = Files.Submit, Check = Files.Check, CheckFiles = Files.Check,
+            FindRollout = Files.Find, Submit = Files.Submit, CheckFiles = Files.Check,
+            Check = (active, proposed) => Files.Check(active, proposed, staged: null),
             CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
             States = () => local.Cluster() is { } cluster ? ServiceStates.Of(cluster) : [],
             NodeAddresses = addresses.FindAll,
@@ -82,6 +84,7 @@ internal sealed class LoadBalancerFeature : Feature
             set => Files.Submit(new(set, "ha-agent", "the nodes or their addresses have changed", [])),
             TimeProvider.System);
         tickets = new(host, TimeProvider.System);
+        Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files);
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         Files.Changed += Certificates.Wake;
     }
@@ -90,7 +93,9 @@ internal sealed class LoadBalancerFeature : Feature
 
     public ConfigurationMerger Merger { get; }
 
-    private FileSets Files { get; }
+    public FileSets Files { get; }
+
+    public AppliancePlanner Appliance { get; }
 
     private ManagedCertificates Certificates { get; }
 
@@ -128,7 +133,7 @@ internal sealed class LoadBalancerFeature : Feature
 
     /// <summary>Has all members validate the services of a configuration.</summary>
     public Task<ImmutableArray<FileError>> CheckAsync(ConfigurationDocument proposed, ControlCall call) =>
-        RunAsync((_, _) => Files.Check(editor.Current, proposed), call);
+        RunAsync((request, _) => Files.Check(editor.Current, proposed, request.Command?.Files), call);
 
     /// <summary>The bridge calls this again if the change fails.</summary>
     public void SwitchOffBridge() => _ = Task.Run(() => editor.ApplyAsync(

@@ -18,6 +18,13 @@ public static class WitnessSetup
     public static TypedCode CodeOf(ReadOnlySpan<byte> key) =>
         TypedCode.Of(HMACSHA256.HashData(key, "witness code"u8));
 
+    /// <summary>Sets or removes the witness of a configuration.</summary>
+    public static ConfigurationDocument With(ConfigurationDocument document, ConfiguredWitness? witness)
+    {
+        var fencing = (document.Fencing ?? new()) with { Witness = witness };
+        return document with { Fencing = fencing == new ConfiguredFencing() ? null : fencing };
+    }
+
     /// <summary>The command to run on the witness.</summary>
     public static string JoinCommand(IEnumerable<string> nodes, ReadOnlySpan<byte> key) =>
         $"ha-agent witness join --name {string.Join('+', nodes.Order(StringComparer.Ordinal))} --code {CodeOf(key)}";

@@ -127,4 +127,7 @@ public enum ControlMethod
 
     /// <summary>Validates the configuration of a command on all nodes, and responds with its rejection.</summary>
     CheckConfiguration = 29,
+
+    /// <summary><see cref="ControlRequest.Appliance"/> → an export, the result of applying, or a rejection.</summary>
+    Appliance = 30,
 }

@@ -84,6 +84,9 @@ public sealed record ControlRequest()
     /// <summary>For certificates.</summary>
     public CertificateRequestMessage? Certificates { get; init; }
 
+    /// <summary>For appliance.</summary>
+    public ApplianceRequest? Appliance { get; init; }
+
     /// <summary>For tell.</summary>
     public PeerMessage? Message { get; init; }
 
@@ -180,6 +183,12 @@ public sealed record ControlReply
 
     /// <summary>The list of certificates.</summary>
     public ImmutableArray<ManagedCertificate>? Certificates { get; init; }
+
+    /// <summary>The agent's sections of the appliance.</summary>
+    public ApplianceDocument? Appliance { get; init; }
+
+    /// <summary>What applying them has changed.</summary>
+    public ApplyResult? Applied { get; init; }
 
     /// <summary>The rollout that a change started, or that was requested.</summary>
     public Rollout? Rollout { get; init; }

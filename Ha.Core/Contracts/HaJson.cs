@@ -111,6 +111,8 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(Page<ManagedCertificate>))]
 [JsonSerializable(typeof(DashboardCertificate))]
 [JsonSerializable(typeof(Page<DnsProvider>))]
+[JsonSerializable(typeof(ApplianceCall))]
+[JsonSerializable(typeof(ApplianceAnswer))]
 [JsonSerializable(typeof(RequestLogMessage))]
 [JsonSerializable(typeof(ServerStateRequest))]
 [JsonSerializable(typeof(ServerStateResponse))]

@@ -63,6 +63,9 @@ public sealed record OperatorCommand
     /// <summary>For the change of one service, an id that its retries share. It names their rollout.</summary>
     public string? EditId { get; init; }
 
+    /// <summary>Changes of HAProxy's files that take effect in one reload with the configuration.</summary>
+    public ImmutableArray<StagedFiles>? Files { get; init; }
+
     /// <summary>The HAProxy server and its change. Only for <see cref="CommandKind.SetServer"/>.</summary>
     public ServerChange? Server { get; init; }
 
@@ -91,6 +94,12 @@ public sealed record OperatorCommand
     /// <summary>The reason, shown in events. May be empty.</summary>
     public string Reason { get; init => field = value ?? ""; } = "";
 }
+
+/// <summary>A change of a file set that a node has stored for a command.</summary>
+/// <param name="Set">The name of the file set.</param>
+/// <param name="Node">The node that stores the change.</param>
+/// <param name="Change">The hash of the stored change.</param>
+public sealed record StagedFiles(string Set, string Node, string Change);
 
 /// <summary>The kind of an operator's command.</summary>
 public enum CommandKind

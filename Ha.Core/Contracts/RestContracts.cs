@@ -194,7 +194,11 @@ public sealed record Problem
 /// <summary>One invalid part of a request.</summary>
 /// <param name="Pointer">A JSON pointer into the body, <c>?name</c> for a query parameter, or a header name.</param>
 /// <param name="Detail">The error and the accepted values.</param>
-public sealed record ProblemError(string Pointer, string Detail);
+public sealed record ProblemError(string Pointer, string Detail)
+{
+    /// <summary>The line in an appliance document, counted from 1.</summary>
+    public int? Line { get; init; }
+}
 
 /// <summary>
 /// The hub pushes this every second, so that a client can distinguish an idle cluster from a failed source.

@@ -35,6 +35,9 @@ public sealed record UserAccount
     /// <summary>The permissions that the role gives this user.</summary>
     public required ImmutableArray<Right> Rights { get; init; }
 
+    /// <summary>For an administrator, whether the permissions include fence.</summary>
+    public bool? Fencing { get; init; }
+
     /// <summary>Whether the user is barred from signing in.</summary>
     public required bool Disabled { get; init; }
 
@@ -72,6 +75,9 @@ public sealed record AccountSettings
 
     /// <summary>True ends the user's sessions and prevents new ones. Default: unchanged.</summary>
     public bool? Disabled { get; init; }
+
+    /// <summary>Creates the user if the name is new. Otherwise it replaces a different password. Write-only.</summary>
+    public string? Password { get; init; }
 }
 
 /// <summary>A password that an administrator sets.</summary>

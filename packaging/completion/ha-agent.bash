@@ -3,12 +3,12 @@ _ha_agent() {
     local IFS=$'\n' line=${COMP_LINE#"${COMP_WORDS[0]}"} files=
     case "${COMP_WORDS[COMP_CWORD - 1]}" in
     --config | --state | --save-state | --cib | --output | --config-dir | --state-dir | --runtime-dir) files=1 ;;
-    --passphrase-file | check | set | backup | restore | support-bundle) files=1 ;;
+    --passphrase-file | --secret-file | --secrets | check | set | backup | restore | support-bundle) files=1 ;;
     --file | --directory | --maintenance-page | --password-file | --acme-ca | --dns-credentials) files=1 ;;
     esac
     # The archive's name can also follow options.
     case "${COMP_WORDS[1]}" in
-    backup | restore | support-bundle) ((COMP_CWORD == 1)) || files=1 ;;
+    apply | backup | restore | support-bundle) ((COMP_CWORD == 1)) || files=1 ;;
     esac
     case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
     "service set") ((COMP_CWORD != 3)) || files= ;;

@@ -154,7 +154,7 @@ internal sealed class ControlFixture : IAsyncDisposable
         using var backups = new BackupFeature(WriteBackup, () => WriteBackup("bundle"), static _ => { });
         backups.Register(routes);
         var requests = new CommandRequests(commands, new(Facts, static () => null),
-            new(Publication, static () => ConfigurationHistory.Empty), _ => Task.FromResult(DocumentFindings),
+            new(Publication, static () => ConfigurationHistory.Empty), (_, _) => Task.FromResult(DocumentFindings),
             static command => command, message => AddToLog(message.Text));
         routes.OnRequestAsync(ControlMethod.Command, requests.RespondAsync);
         routes.OnRequestAsync(ControlMethod.Situation, async call =>

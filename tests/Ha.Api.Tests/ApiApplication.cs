@@ -195,12 +195,12 @@ internal sealed class ApiApplication : IAsyncDisposable
     public HttpClient NewClient(string? token)
     {
         // The certificate is checked by the tests that are about it.
-        var client = new HttpClient(new SocketsHttpHandler
+        var client = new HttpClient(new DocumentedExchanges(() => Parts, new SocketsHttpHandler
         {
             SslOptions = { RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null },
             AllowAutoRedirect = false,
             Expect100ContinueTimeout = TimeSpan.FromSeconds(30),
-        }) { BaseAddress = Address };
+        })) { BaseAddress = Address };
         if (token is not null)
             client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
         return client;

@@ -130,6 +130,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
     {
         api.Client.DefaultRequestHeaders.IfMatch.Add(new("\"1.0\""));
         var replaced = await SendAsync("PUT", "configuration", CanaryCluster.Document.Replace("kanarPwd", "hidden1"));
+        api.Client.DefaultRequestHeaders.IfMatch.Clear();
         var rolledBack = await SendAsync("POST", "configuration/rollback", """{"version":"1.0"}""");
 
         Assert.Equal(new("configuration", "1.0"), replaced.Target);

@@ -50,6 +50,7 @@ public sealed class DashboardCommandTests(SharedApi shared)
         var schema = operation.GetProperty("requestBody").GetProperty("content").GetProperty("application/json")
             .GetProperty("schema");
         if (schema.TryGetProperty("oneOf", out var choice)) schema = choice.EnumerateArray().Last();
+        if (schema.TryGetProperty("anyOf", out choice)) schema = choice[0];
         var name = schema.GetProperty("$ref").GetString()!.Split('/')[^1];
         return [.. root.GetProperty("components").GetProperty("schemas").GetProperty(name).GetProperty("properties")
             .EnumerateObject().Select(one => one.Name)];

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ha.Api.Tests.LoadBalancer;
 
 namespace Ha.Api.Tests;
 
@@ -126,6 +128,39 @@ public sealed class OpenApiTests(SharedApi shared)
                     $"{verb} {path} {example.Value.GetProperty("value").GetProperty("status")}"));
             }
         }
+    }
+
+    [Fact]
+    public async Task EveryOperation_CanBeSentAsDocumented()
+    {
+        await using var api = await ApiApplication.StartAsync();
+        CanaryCluster.Plant(api.Agent, "/dev/null");
+        api.Agent.OnLoadBalancer = SampleLoadBalancer.RespondAsync;
+        var root = JsonNode.Parse(await api.OpenApiAsync())!;
+        var operations = root["paths"]!.AsObject().SelectMany(static path => path.Value!.AsObject(),
+            static (path, verb) => (Path: path.Key, Verb: verb.Key, Operation: verb.Value!));
+
+        await Assert.AllAsync(operations, async one =>
+        {
+            var parameters = (one.Operation["parameters"]?.AsArray() ?? [])
+                .Where(static parameter => (bool?)parameter!["required"] == true)
+                .ToLookup(static parameter => $"{parameter!["in"]}", static parameter => $"{parameter!["name"]}");
+            var path = parameters["path"].Aggregate(one.Path, static (text, name) => text.Replace($"{{{name}}}", "s1"));
+            using var request = new HttpRequestMessage(new(one.Verb.ToUpperInvariant()),
+                $"{path}?{string.Join('&', parameters["query"].Select(static name => $"{name}=1"))}");
+            foreach (var name in parameters["header"]) request.Headers.Add(name, "\"1.0\"");
+            if (one.Operation["requestBody"]?["content"]!.AsObject().First() is { } body)
+                request.Content = new StringContent("{}", null, body.Key);
+
+            using var response = await api.Client.SendAsync(request);
+
+            Assert.DoesNotContain('{', path);
+            Assert.False(one.Verb is "get" or "head" && request.Content is not null, "a browser sends no such body");
+            Assert.DoesNotContain((int)response.StatusCode, (int[])[405, 415, 428, 500]);
+        });
+        Assert.All(root["components"]!["schemas"]!.AsObject(), static schema =>
+            Assert.Empty((schema.Value!["examples"]?.AsArray() ?? [])
+                .SelectMany(example => DocumentedExchanges.Violations(schema.Value, example!.DeepClone()))));
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
         foreach (var file in Directory.GetFiles(api.StateDirectory, "*", SearchOption.AllDirectories))
         {
             // A database at work makes files and removes them again.
-            if (Path.GetExtension(file) != ".lock" && ReadIfThere(file) is { } content)
+            if (Path.GetExtension(file) is not (".lock" or ".sock") && ReadIfThere(file) is { } content)
                 Assert.DoesNotContain(api.Token, Encoding.Latin1.GetString(content), StringComparison.Ordinal);
         }
 

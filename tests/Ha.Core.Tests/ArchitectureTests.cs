@@ -8,7 +8,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("Ha.Co
     protected override IReadOnlyList<string> Layers =>
     [
         "Contracts", "Primitives", "Catalog", "Policy", "Model", "Configuration", "Protocol", "Driver", "Scheduling",
-        "Compatibility", "Monitoring", "Masking",
+        "Compatibility", "Monitoring", "Masking", "Appliance",
     ];
 
     [Fact]

@@ -11,6 +11,9 @@ internal sealed record NewCluster
 {
     public required string Node { get; init; }
 
+    /// <summary>Null for the default.</summary>
+    public string? Name { get; init; }
+
     public bool Failback { get; init; }
 
     public required ImmutableArray<string> Peers { get; init; }
@@ -72,7 +75,7 @@ internal static class ClusterTexts
 
     public static string HaCf(NewCluster cluster) => $"""
         {Mark}. Reference: /usr/share/doc/ha-appliance/reference/node-configuration.md
-        node {cluster.Node} {string.Join(' ', cluster.Peers)}
+        {(cluster.Name is null ? "" : $"cluster {cluster.Name}\n")}node {cluster.Node} {string.Join(' ', cluster.Peers)}
         {string.Join('\n', cluster.Paths.Select(static path => $"{new PeerLine(path.Interface, path.Address)}")
             .Concat(cluster.Broadcasts.Select(static name => $"bcast {name}")))}
 

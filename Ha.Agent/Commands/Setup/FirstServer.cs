@@ -18,8 +18,16 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
 {
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Checks everything, then writes and starts.</summary>
     public int Run(SetupRequest request)
+    {
+        Create(request);
+        var code = new Inviting(paths, files).Run(request.Port);
+        NodeStart.Verify();
+        return code;
+    }
+
+    /// <summary>Checks everything, then writes and starts.</summary>
+    public void Create(SetupRequest request)
     {
         var peers = request.Peers.Select(Peer).ToList();
         var addresses = request.Addresses.Select(text => VirtualAddress(text, request)).ToList();
@@ -49,9 +57,6 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         }
 
         NodeStart.NameNextStep(document);
-        var code = new Inviting(paths, files).Run(request.Port);
-        NodeStart.Verify();
-        return code;
     }
 
     /// <summary>The same for the first node of a keepalived pair.</summary>
@@ -116,7 +121,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
             .Select(static address => (Address: address, Way: HostNetwork.RouteTo(address))).ToList();
         var cluster = new NewCluster
         {
-            Node = files.Node,
+            Node = files.Node, Name = request.Name,
             Peers = [.. peers.Select(static peer => peer.Name)],
             Paths = [.. ways.Select(static one => new PeerPath(one.Address.ToString(), one.Way.Interface))],
             Fast = request.Fast, Timers = plan?.Timers, Broadcasts = plan?.FindBroadcasts(peers[0].Addresses) ?? [],

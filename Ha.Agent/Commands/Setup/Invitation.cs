@@ -30,6 +30,9 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     /// <summary>Whether this node was migrated from keepalived, to which it must go back to start over.</summary>
     public bool IsMigration { get; init; }
 
+    /// <summary>Whether the code comes from a shared secret, and so neither expires nor is used up.</summary>
+    public bool IsUnattended { get; init; }
+
     public void Open(IPAddress address, int port)
     {
         listener = new TcpListener(address, port);
@@ -48,7 +51,8 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             var left = lifetime - Stopwatch.GetElapsedTime(began);
             if (left <= TimeSpan.Zero || Accept(left) is not { } client)
             {
-                report($"no node joined within {ValueText.Duration(lifetime)}, so the code has expired");
+                if (!IsUnattended)
+                    report($"no node joined within {ValueText.Duration(lifetime)}, so the code has expired");
                 return null;
             }
 
@@ -107,7 +111,15 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             ?? throw new InvalidDataException("the message is empty");
         var hash = certificate.GetCertHash(HashAlgorithmName.SHA256);
         var expected = code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(request.Node));
-        if (!CryptographicOperations.FixedTimeEquals(expected, request.Proof)) throw new WrongCodeException();
+        if (!CryptographicOperations.FixedTimeEquals(expected, request.Proof))
+        {
+            if (!IsUnattended) throw new WrongCodeException();
+
+            const string Cause = "its secret, --name, --peer or --address differs; give all hosts the same";
+            Send(tls, new JoinResponse(Cause, null, null));
+            throw new InvalidDataException(Cause);
+        }
+
         if (!nodes.Contains(request.Node))
         {
             var expectedNames = string.Join(" or ", nodes);

@@ -17,23 +17,8 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
 {
     public int Run(int port)
     {
-        var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
-        if (reading.Configuration is not { } configuration)
-            throw new SetupException("this node has no valid configuration; see `ha-agent check-config`");
-        var haCf = files.Read("ha.cf");
+        var (access, configuration, here) = Prepare();
         ImmutableArray<string> others = [.. configuration.HaCf.Nodes.Where(node => node != files.Node)];
-        var ways = ClusterTexts.UcastAddresses(haCf).Distinct().Select(static one => (Text: one, Address: Address(one)))
-            .Where(static one => one.Address is not null)
-            .Select(static one => (one.Text, Way: HostNetwork.RouteTo(one.Address!))).ToList();
-        var access = new ClusterAccess
-        {
-            HaCf = haCf,
-            AuthKeys = files.Read("authkeys"),
-            HaResources = files.Read("haresources"),
-            SeenFrom = ways.ToImmutableSortedDictionary(static one => one.Text, static one => one.Way.Own.ToString()),
-            Dashboard = new DashboardFiles().Read(),
-        };
-        var here = ways.Count > 0 ? ways[0].Way.Own : null;
         var code = JoinCode.New();
         using var invitation = new Invitation(code, others, request => Complete(access, configuration, request))
         {
@@ -64,6 +49,22 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         Console.Out.WriteLine($"{joined} has joined.");
         if (access.Dashboard is { } dashboard) ShowDashboard(dashboard, host);
         return ExitCode.Done;
+    }
+
+    /// <summary>Waits briefly for one of some nodes, which has the code in advance; true if it has joined.</summary>
+    public bool Admit(JoinCode code, IReadOnlyCollection<string> nodes, int port, TimeSpan time)
+    {
+        var (access, configuration, here) = Prepare();
+        using var invitation = new Invitation(code, nodes, request => Complete(access, configuration, request))
+        {
+            IsUnattended = true,
+        };
+        Open(invitation, here, port);
+        if (invitation.Await(time, static text => Console.Error.WriteLine($"ha-agent: {text}")) is not { } joined)
+            return false;
+
+        Console.Out.WriteLine($"{joined} has joined.");
+        return true;
     }
 
     /// <summary>
@@ -103,6 +104,26 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         return isImported || canFetch ? access : throw new SetupException(
             $"{request.Node} has an older ha-appliance, which cannot run this cluster's configuration; "
             + $"install the package that {files.Node} has, and run the same line again");
+    }
+
+    private (ClusterAccess Access, BootstrapConfiguration Configuration, IPAddress? Here) Prepare()
+    {
+        var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
+        if (reading.Configuration is not { } configuration)
+            throw new SetupException("this node has no valid configuration; see `ha-agent check-config`");
+        var haCf = files.Read("ha.cf");
+        var ways = ClusterTexts.UcastAddresses(haCf).Distinct().Select(static one => (Text: one, Address: Address(one)))
+            .Where(static one => one.Address is not null)
+            .Select(static one => (one.Text, Way: HostNetwork.RouteTo(one.Address!))).ToList();
+        var access = new ClusterAccess
+        {
+            HaCf = haCf,
+            AuthKeys = files.Read("authkeys"),
+            HaResources = files.Read("haresources"),
+            SeenFrom = ways.ToImmutableSortedDictionary(static one => one.Text, static one => one.Way.Own.ToString()),
+            Dashboard = new DashboardFiles().Read(),
+        };
+        return (access, configuration, ways.Count > 0 ? ways[0].Way.Own : null);
     }
 
     // This node adopts the newer version when the two meet.

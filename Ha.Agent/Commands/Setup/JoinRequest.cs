@@ -30,6 +30,38 @@ internal static class JoinRequest
         }
     }
 
+    /// <summary>Null while the host does not invite.</summary>
+    /// <exception cref="SetupException">It rejects the join, or fails to prove the code.</exception>
+    public static ClusterAccess? TrySend(string host, int port, JoinCode code, string node)
+    {
+        try
+        {
+            using var client = Connect(host, port);
+            return Exchange(client, code, node);
+        }
+        catch (Exception e) when (IsConnectionFailure(e) || e is JsonException or InvalidDataException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether a host accepts connections on any of some ports.</summary>
+    public static bool Listens(string host, params int[] ports) => ports.Any(port =>
+    {
+        try
+        {
+            Connect(host, port).Dispose();
+            return true;
+        }
+        catch (Exception e) when (IsConnectionFailure(e))
+        {
+            return false;
+        }
+    });
+
+    private static bool IsConnectionFailure(Exception e) =>
+        e is SocketException or OperationCanceledException or IOException or AuthenticationException;
+
     private static TcpClient Connect(string host, int port)
     {
         var client = new TcpClient

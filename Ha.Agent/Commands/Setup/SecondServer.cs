@@ -18,7 +18,13 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
             ?? throw new SetupException("the code is mistyped: expected five groups of five letters and digits");
         var plan = request.FromKeepalived ? new KeepalivedPlan(paths, files.Node, request.Force) : null;
         if (plan?.Confirm(request.DryRun) == false) return ExitCode.Done;
-        var access = JoinRequest.Send(host, request.Port, code, files.Node);
+        Install(JoinRequest.Send(host, request.Port, code, files.Node), host, request.KeepFiles, plan);
+        return ExitCode.Done;
+    }
+
+    /// <summary>Checks what a node has granted, then writes and starts.</summary>
+    public void Install(ClusterAccess access, string host, bool keepFiles, KeepalivedPlan? plan)
+    {
         var haCf = ClusterTexts.ForThisNode(access.HaCf, access.SeenFrom,
             static one => IPAddress.TryParse(one, out var address) ? HostNetwork.IsOwn(address)
                 : HostNetwork.Resolve(one) is { } known && HostNetwork.IsOwn(known),
@@ -28,7 +34,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         var cluster = access.Configuration is { } stored ? ReadConfiguration(stored) : null;
         cluster = WithKeepalived(cluster, plan);
         if (plan is not null) haCf = ClusterTexts.WithOwnBroadcasts(haCf, cluster!.Current!.Document, files.Node);
-        Inspect(access, cluster?.Current?.Document, request.KeepFiles);
+        Inspect(access, cluster?.Current?.Document, keepFiles);
         using var change = new HostChange();
         change.KeepOwnFiles(paths);
         change.KeepFiles(ServiceFileCopy.Targets(access.Files));
@@ -37,7 +43,7 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
         Console.Out.WriteLine($"Wrote the cluster's configuration to {paths.ConfigDirectory} on {files.Node}");
         foreach (var warning in reading.Findings) Console.Out.WriteLine($"  {warning}");
         WarnOfMissing(reading);
-        CopyServiceFiles(access, host, request.KeepFiles);
+        CopyServiceFiles(access, host, keepFiles);
         if (access.Dashboard is { } dashboard && HostServices.Exists("ha-api.service"))
             WriteDashboard(dashboard, access);
         if (plan is null) NodeStart.StartDashboard(change);
@@ -56,7 +62,6 @@ internal sealed class SecondServer(AgentPaths paths, NodeFiles files)
 
         NodeStart.Verify();
         NodeStart.NameNextStep(cluster?.Current?.Document ?? reading.Configuration!.Import());
-        return ExitCode.Done;
     }
 
     private static void Inspect(ClusterAccess access, ConfigurationDocument? document, bool keepFiles)

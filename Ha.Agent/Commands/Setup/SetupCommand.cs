@@ -18,6 +18,10 @@ internal static class SetupCommand
             throw Symbols.UsageError("--api-port and --dashboard-port take two different ports from 1 to 65535");
         if (request.Ports != new DashboardPorts() && (request.Join is not null || request.Invite || request.Convert))
             throw Symbols.UsageError("--api-port and --dashboard-port apply only to the setup of the first node");
+        if (request.Name is { } name && (name.Length is 0 or > 64
+            || !name.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.')))
+            throw Symbols.UsageError("--name takes 1 to 64 letters, digits, '-', '_' and '.'");
+
         try
         {
             if (request.Print) return Print(paths, request);
@@ -26,6 +30,8 @@ internal static class SetupCommand
                 throw new SetupException("setup needs root: sudo ha-agent setup …");
             var files = new NodeFiles(paths);
             if (request.ToKeepalived) return new KeepalivedSwitch(paths, files).GoBack(request.Force, request.DryRun);
+            if (request.Resume) return new UnattendedSetup(paths, files).Resume();
+            if (request.SecretFile is not null) return new UnattendedSetup(paths, files).Run(request);
             if (request.Invite) return new Inviting(paths, files).Run(request.Port);
             if (!files.Existing.IsEmpty) return Explain(paths, files);
             if (request.Join is { } host) return new SecondServer(paths, files).Run(host, request);

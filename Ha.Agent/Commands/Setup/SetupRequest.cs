@@ -61,4 +61,20 @@ internal sealed record SetupRequest
     public bool ToKeepalived { get; init; }
 
     public bool Force { get; init; }
+
+    /// <summary>The cluster's name; null for the default.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Makes the setup unattended. <see cref="Peers"/> then includes this node.</summary>
+    public string? SecretFile { get; init; }
+
+    /// <summary><c>HOST</c> or <c>NAME=HOST</c>.</summary>
+    public string? Witness { get; init; }
+
+    /// <summary>How long an unattended setup waits for other hosts before it continues in the background.</summary>
+    public TimeSpan Timeout { get; init; }
+
+    public bool Resume { get; init; }
+
+    public bool Json { get; init; }
 }

@@ -1,3 +1,4 @@
+using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Safety.Arbiter;
@@ -32,13 +33,27 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
 
         RequirePair();
         var present = Present();
-        var code = Submit(With(present, witness with { Lease = present.Fencing?.Witness?.Lease }));
+        var code = Submit(WitnessSetup.With(present, witness with { Lease = present.Fencing?.Witness?.Lease }));
         if (code != ExitCode.Done) return code;
         Console.Out.WriteLine($"{host} is the witness. In a network partition, only one node serves.");
         if (EarlyTakeoverDefaults.AreUsed(present))
             Console.Out.WriteLine("Early takeover and the stall tolerance do not apply while there is a witness.");
         AdviseRemoval(present.Fencing?.Witness);
         return ExitCode.Done;
+    }
+
+    /// <summary>Uses a witness that has its key in advance; false if the cluster already uses it.</summary>
+    /// <exception cref="CommandException">A node does not reach it yet.</exception>
+    public bool Ensure(string host, byte[] key)
+    {
+        var present = Present();
+        if (present.Fencing?.Witness?.Address == host) return false;
+        if (present.Fencing is { Witness: not null } or { Arbiter: not null })
+            throw new SetupException("the cluster has another witness or arbiter; see 'ha-agent witness list'");
+
+        var witness = new ConfiguredWitness { Address = host, SharedKey = Convert.ToHexStringLower(key) };
+        AwaitResponse(RequirePair(), witness, TimeSpan.Zero);
+        return Submit(WitnessSetup.With(present, witness)) == ExitCode.Done ? true : throw Refusal("the change failed");
     }
 
     public int Remove(bool force)
@@ -50,15 +65,9 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
             return ExitCode.Done;
         }
 
-        var code = Submit(With(present, null), force);
+        var code = Submit(WitnessSetup.With(present, null), force);
         if (code == ExitCode.Done) AdviseRemoval(witness);
         return code;
-    }
-
-    private static ConfigurationDocument With(ConfigurationDocument document, ConfiguredWitness? witness)
-    {
-        var fencing = (document.Fencing ?? new()) with { Witness = witness };
-        return document with { Fencing = fencing == new ConfiguredFencing() ? null : fencing };
     }
 
     private static void AdviseRemoval(ConfiguredWitness? former)
@@ -88,7 +97,7 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
 
     private void AwaitResponse(ClusterSnapshot cluster, ConfiguredWitness witness, TimeSpan limit)
     {
-        var document = With(Present(), witness);
+        var document = WitnessSetup.With(Present(), witness);
         var safety = DocumentCompiler.Compile(document, [.. cluster.Nodes.Select(static node => node.Name)]).Safety;
         var check = new ArbiterCheck(new(cluster.Node, "", []), ArbiterProgram.Own);
         var (clock, reported) = (Stopwatch.StartNew(), "");

@@ -13,6 +13,9 @@ internal sealed record AgentPaths(string ConfigDirectory, string StateDirectory,
     /// <summary>An empty file that exists from setup until this node's HAProxy has had a frontend.</summary>
     public const string NewClusterFile = "awaits-frontend";
 
+    /// <summary>Exists while an unattended setup waits for other hosts.</summary>
+    public const string PendingSetupFile = "setup-pending";
+
     public const string DefaultConfigDirectory = "/etc/ha.d";
     public const string DefaultStateDirectory = "/var/lib/ha-appliance";
     public const string DefaultRuntimeDirectory = "/run/ha-appliance";

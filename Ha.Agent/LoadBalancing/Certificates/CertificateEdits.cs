@@ -29,6 +29,14 @@ internal sealed class CertificateEdits(CertificateInventory inventory)
         records[name] = record;
     }
 
+    /// <summary>Whether this change gives a certificate another PEM file.</summary>
+    public bool ReplacesPem(string name) => inventory.Layout.Certificate(name) is var path
+        && contents.GetValueOrDefault(path) is { } pem
+        && BlobStore.HashOf(Encoding.UTF8.GetBytes(pem)) != inventory.HashOf(path);
+
+    /// <summary>A certificate's ACME record after this change.</summary>
+    public AcmeRecord? RecordOf(string name) => records.GetValueOrDefault(name);
+
     public void SetAccount(AcmeAccount created) =>
         (account, contents[inventory.AccountPath]) = (created, created.KeyPem);
 

@@ -147,7 +147,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         }
     }
 
-    private void Create(CertificateInventory inventory, CertificateEdits edits, string name,
+    /// <summary>Adds the edits that give a certificate these settings.</summary>
+    public void Create(CertificateInventory inventory, CertificateEdits edits, string name,
         CertificateSettings? settings, bool mayReplace)
     {
         if (!mayReplace && inventory.Find(name) is not null)
@@ -162,10 +163,18 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             return;
         }
 
+        if (IsDescribedBy(inventory.Find(name), settings)) return;
+
         edits.SetRecord(name, null);
         edits.SetPem(name, settings?.Source != CertificateSource.SelfSigned ? Uploaded(settings)
             : SelfSignedCertificate.CreateFile(SettingsValidation.Names(settings.Names), Now, isPlaceholder: false));
     }
+
+    // Clients may have pinned a self-signed certificate, so only a renewal or other names replace it.
+    private static bool IsDescribedBy(StoredCertificate? stored, CertificateSettings? settings) =>
+        settings is { Pem: null, Der: null, Pkcs12: null } && stored?.Source == settings.Source
+        && stored.Facts.Names.ToHashSet().SetEquals(
+            settings.Source == CertificateSource.Upload ? settings.Names : SettingsValidation.Names(settings.Names));
 
     private void CreateAcme(
         CertificateInventory inventory, CertificateEdits edits, string name, CertificateSettings settings)

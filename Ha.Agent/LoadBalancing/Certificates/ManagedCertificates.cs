@@ -25,6 +25,7 @@ internal sealed class ManagedCertificates : IDisposable
         renewals = new(sources, lego);
         requests = new(sources, store, renewals);
         findings = new(sources, renewals);
+        Declared = new(sources, store, requests);
         dashboard = new(sources.RuntimeDirectory, sources.Blobs);
         var guard = new DefectGuard("Checking the certificates failed, so they may not be renewed", sources.Warn);
         thread = new Thread(() =>
@@ -33,6 +34,8 @@ internal sealed class ManagedCertificates : IDisposable
         }) { IsBackground = true, Name = "ha-certificates" };
         thread.Start();
     }
+
+    public DeclaredCertificates Declared { get; }
 
     public ImmutableArray<ServiceFinding> Findings { get; private set; } = [];
 

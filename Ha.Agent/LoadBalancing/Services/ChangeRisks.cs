@@ -25,7 +25,8 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
         return [.. warnings.Distinct().Take(MaxWarnings)];
     }
 
-    private IEnumerable<string> OfServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
+    /// <summary>The warnings that only asking the servers of a service reveals. Blocks.</summary>
+    public IEnumerable<string> OfServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
     {
         var sharing = next.Services.Where(other => other.Listen.Intersect(service.Listen).Any())
             .ToLookup(static other => other.Mode == ServiceMode.Passthrough);

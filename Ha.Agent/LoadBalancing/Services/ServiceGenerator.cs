@@ -54,7 +54,9 @@ internal sealed class ServiceGenerator(
     }
 
     /// <summary>The errors of the services that differ from an earlier configuration.</summary>
-    public IEnumerable<DocumentFinding> Check(ConfigurationDocument document, ConfigurationDocument? earlier)
+    /// <param name="files">The sets that go with the configuration; by default the committed ones.</param>
+    public IEnumerable<DocumentFinding> Check(
+        ConfigurationDocument document, ConfigurationDocument? earlier, Func<string, FileSetContent?>? files = null)
     {
         var (topology, unchanged) = (new ServiceTopology(document), ServiceEquality.Unchanged(earlier, document));
         if (PasswordHashes.LoadTime(topology.Services) is var time && time > MaxHashTime
@@ -68,8 +70,8 @@ internal sealed class ServiceGenerator(
         foreach (var services in document.Services.Where(service => !unchanged.ContainsKey(service.Id))
             .GroupBy(service => topology.HaproxyOf(service)!))
         {
-            if (host.Haproxy(services.Key) is not { } haproxy || host.Committed(services.Key) is not { } content)
-                continue;
+            if (host.Haproxy(services.Key) is not { } haproxy
+                || (files ?? host.Committed)(services.Key) is not { } content) continue;
             var sockets = ForeignSockets(haproxy);
             var taken = services.SelectMany(ServiceListener.Of).SelectMany(
                 listener => listener.Addresses.Where(sockets).Take(1),
@@ -89,11 +91,12 @@ internal sealed class ServiceGenerator(
     }
 
     /// <summary>Like <see cref="Check"/>, but a failing disk does not block a change of the configuration.</summary>
-    public IEnumerable<DocumentFinding> CheckIfReadable(ConfigurationDocument document, ConfigurationDocument? earlier)
+    public IEnumerable<DocumentFinding> CheckIfReadable(
+        ConfigurationDocument document, ConfigurationDocument? earlier, Func<string, FileSetContent?>? files = null)
     {
         try
         {
-            return [.. Check(document, earlier), .. ReviewAccess(document, earlier ?? document)];
+            return [.. Check(document, earlier, files), .. ReviewAccess(document, earlier ?? document)];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -257,7 +260,7 @@ internal sealed class ServiceGenerator(
                     continue;
                 var bind = user.FindBind(bound)!;
                 yield return new(service, listener.Field, $"{bind.Path}:{bind.Line} also binds {bound}",
-                    "choose another port, or change that line", bind);
+                    "choose another port, or replace that frontend in one change with `ha-agent apply`", bind);
             }
         }
     }

@@ -156,7 +156,8 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         ];
     }
 
-    private string? CheckNewAddress(string address, ConfigurationDocument document) =>
+    /// <summary>Why an address cannot become a virtual IP; null if it can.</summary>
+    public string? CheckNewAddress(string address, ConfigurationDocument document) =>
         document.Services.SelectMany(ServiceBackend.ServersIn)
             .Any(entry => HostPort.Parse(entry.Server.Address).Host == address)
             ? $"{address} belongs to a backend server; use a virtual IP or a free address"

@@ -133,18 +133,19 @@ internal sealed class FileSets : IDisposable
     {
         if (Unavailable() is { } unavailable) return new(null, unavailable);
         var content = Committed(change.Set);
-        if (content is null && change.Definition is null)
+        var definition = (change.Checked ?? change).Definition;
+        if (content is null && definition is null)
             return Reject(ChangeRejectionKind.NotFound, $"file set {change.Set} does not exist");
         if (content is null && Overview.Sets.Values.Count(static set => set.Content?.Files.Length > 0) >= MaxSets)
             return Reject(ChangeRejectionKind.TooLarge, $"the limit of {MaxSets} file sets is reached; remove one");
-        content ??= new FileSetContent(change.Set, change.Definition!, []);
+        content ??= new FileSetContent(change.Set, definition!, []);
         if (FileEdits.FindOutdated(content, change.Edits) is { } path)
             return Reject(ChangeRejectionKind.Outdated, $"{path}: {FileEdits.Outdated}");
         if (FileEdits.CheckLimits(FileEdits.Apply(content, change.Edits)) is { } excess)
             return Reject(ChangeRejectionKind.TooLarge, excess);
         try
         {
-            change = change with { Reason = OneLine.Of(RolloutContext.Shorten(change.Reason, MaxReasonLength)) };
+            change = Bounded(change);
             var id = change.Checked is null ? NewId() : RecentRollouts.IdOfCheck(NewId());
             var submission = new Submission(id, change.Set, Store.Add(change, RolloutJson.Default.FileChange));
             if (!_node.Recent.TrySubmit(submission, LoopClocks.Monotonic))
@@ -172,13 +173,23 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>Has all members validate the services of a configuration, as its trial would. Blocks.</summary>
-    public ImmutableArray<FileError> Check(ConfigurationDocument active, ConfigurationDocument proposed)
+    public ImmutableArray<FileError> Check(
+        ConfigurationDocument active, ConfigurationDocument proposed, ImmutableArray<StagedFiles>? staged)
     {
-        if (!ServiceTopology.ServicesDiffer(active, proposed)) return [];
+        if (staged is null && !ServiceTopology.ServicesDiffer(active, proposed)) return [];
+
         var blob = Blobs.Add(ConfigurationText.Write(proposed));
         return [.. ConfigurationTrial.SetsOf(active, proposed)
-            .SelectMany(set => Check(new(set, Revision.ClusterAuthor, "", []) { Configuration = blob }))];
+            .SelectMany(set => Check(ChangeOf(set, staged) with { Configuration = blob }))];
     }
+
+    /// <summary>Stores a change, for a command that applies it together with a configuration.</summary>
+    public StagedFiles Stage(FileChange change) =>
+        new(change.Set, Node, Store.Add(Bounded(change), RolloutJson.Default.FileChange));
+
+    /// <summary>The files of a set after the changes that this node has staged.</summary>
+    public FileSetContent? Proposed(string set, ImmutableArray<StagedFiles>? staged) =>
+        Committed(set) is { } content ? FileEdits.Apply(content, ChangeOf(set, staged).Edits) : null;
 
     /// <summary>A rollout of any member; null if it is unknown.</summary>
     public Rollout? Find(string id)
@@ -229,8 +240,15 @@ internal sealed class FileSets : IDisposable
 
     private static string NewId() => Guid.NewGuid().ToString("N")[16..];
 
+    private static FileChange Bounded(FileChange change) =>
+        change with { Reason = OneLine.Of(RolloutContext.Shorten(change.Reason, MaxReasonLength)) };
+
     private static ChangeResult Reject(ChangeRejectionKind kind, string detail) =>
         new(null, new() { Kind = kind, Detail = detail });
+
+    private FileChange ChangeOf(string set, ImmutableArray<StagedFiles>? staged) =>
+        staged?.FirstOrDefault(files => files.Set == set) is { } found
+            ? Store.Read(found.Change, RolloutJson.Default.FileChange) : new(set, Revision.ClusterAuthor, "", []);
 
     private MonotonicTime Step()
     {

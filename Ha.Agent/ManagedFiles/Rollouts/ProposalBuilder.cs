@@ -38,9 +38,10 @@ internal sealed class ProposalBuilder(
 
     /// <summary>Generates the files. A merged service may need a certificate that the other side has removed.</summary>
     public Proposal BuildConfiguration(string rolloutId, ConfigurationDocument configuration, FileChange change) =>
-        Build(rolloutId,
-            head is { IsMerging: null } ? change with { Edits = [.. Certificates(configuration)] } : change,
-            configuration);
+        Build(rolloutId, head is not { IsMerging: null } ? change : change with
+        {
+            Edits = [.. change.Edits.UnionBy(Certificates(configuration), static edit => edit.Path)],
+        }, configuration);
 
     /// <summary>Puts the other side's changes into use, except those that conflict with this side's.</summary>
     /// <param name="configuration">Without one, the merge stays open, because services may need any certificate.
@@ -81,7 +82,8 @@ internal sealed class ProposalBuilder(
             var generation = context.Effects.Generate(configuration, after);
             if (!generation.Errors.IsDefaultOrEmpty) return Without(generation.Errors);
             after = WithGenerated(after, generation.Files);
-            if (change.Edits.Any(static edit => edit.File?.Origin == FileOrigin.User) && !decision.IsAutomatic)
+            if (change.Edits.Any(static edit => edit.File?.Origin == FileOrigin.User) && !decision.IsAutomatic
+                && !RecentRollouts.IsTrial(rolloutId))
                 change = change with { Watched = WatchedService.Of(configuration.Services) };
         }
 

@@ -12,6 +12,9 @@ internal sealed class RejectedException(ChangeRejection rejection) : Exception(r
 
     public ChangeRejection Rejection => rejection;
 
+    /// <summary>What the nodes' validators have found, if that is the cause.</summary>
+    public ImmutableArray<FileError> Findings { get; init; } = [];
+
     public static void ThrowIf(ChangeRejection? found)
     {
         if (found is not null) throw new RejectedException(found);

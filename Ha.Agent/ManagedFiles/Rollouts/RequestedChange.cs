@@ -4,9 +4,10 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>Turns a user's request into a <see cref="FileChange"/>.</summary>
-internal sealed class RequestedChange(FileSets sets, FileRequest request, string actor)
+internal sealed class RequestedChange(
+    FileSets sets, FileRequest request, string actor, ImmutableArray<FileSetContent>? candidates = null)
 {
-    public RequestedSet Set { get; } = new(sets, request);
+    public RequestedSet Set { get; } = new(sets, request, candidates);
 
     private IEnumerable<ManagedFile> UserFiles => OfUsers(Set.Content);
 

@@ -13,13 +13,15 @@ internal sealed class RequestedSet
     private readonly FileSets _sets;
     private readonly FileRequest _request;
 
+    /// <param name="candidates">The sets to choose from; by default the committed ones.</param>
     /// <exception cref="RejectedException">The request names no set, or defines an invalid one.</exception>
-    public RequestedSet(FileSets sets, FileRequest request)
+    public RequestedSet(FileSets sets, FileRequest request, ImmutableArray<FileSetContent>? candidates = null)
     {
         (_sets, _request) = (sets, request);
         if (request.Path is { } path && (path is not ['/', ..] || path.Length > MaxPathLength))
             throw Invalid($"the path must be absolute and have at most {MaxPathLength} characters");
-        Content = request is { Action: FileAction.Add, Definition: { } definition } ? Define(definition) : Select();
+        Content = request is { Action: FileAction.Add, Definition: { } definition } ? Define(definition)
+            : Select(candidates ?? sets.All());
         Overview = sets.Overview[Content.Name];
     }
 
@@ -83,9 +85,8 @@ internal sealed class RequestedSet
         return [.. result.Files.Select(file => secrets.Contains(file.Path) ? file with { IsSecret = true } : file)];
     }
 
-    private FileSetContent Select()
+    private FileSetContent Select(ImmutableArray<FileSetContent> all)
     {
-        var all = _sets.All();
         if (_request.Set is { } name)
         {
             return all.FirstOrDefault(set => set.Name == name)

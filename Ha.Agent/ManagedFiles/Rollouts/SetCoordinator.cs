@@ -72,11 +72,18 @@ internal sealed class SetCoordinator(
     {
         if (open is null || !open.Sets.Contains(replica.Name) || open.Results.ContainsKey(replica.Name)) return null;
         var (request, queued, builder) = ((_trial = open).Request, open.Queued(replica.Name), NewBuilder());
-        var run = Begin(queued, () => () => builder.BuildConfiguration(queued.Id, request.Proposed,
-            Generating(request.Proposed) with
+        var staged = request.Command.Files?.FirstOrDefault(files => files.Set == replica.Name);
+        var run = Begin(queued, () =>
+        {
+            if (staged is not null && !transfer.Fetch(staged.Node, queued.Id, BlobsOf(staged.Change))) return null;
+
+            var change = staged is null ? Generating(request.Proposed) : ChangeOf(staged.Change);
+            return () => builder.BuildConfiguration(queued.Id, request.Proposed, change with
             {
-                Watched = request.Command.Force ? null : WatchedService.Of(request.Active, request.Proposed),
-            }));
+                Watched = request.Command.Force ? null
+                    : change.Watched ?? WatchedService.Of(request.Active, request.Proposed),
+            });
+        });
         if ((context.Cluster.Obstacle ?? replica.Problem?.Message) is { } obstacle) run.Cancel(obstacle);
         return run;
     }
@@ -162,26 +169,26 @@ internal sealed class SetCoordinator(
 
     private Func<Proposal>? Prepare(string node, Submission submission)
     {
-        if (!transfer.Fetch(node, submission.Id, BlobsOf(submission))) return null;
+        if (!transfer.Fetch(node, submission.Id, BlobsOf(submission.Change))) return null;
         // A configuration that fails must not block other changes. It is tried again after each, which may repair it.
         var document = Configuration is { } active && active.Version == _live ? active : null;
-        var (builder, change) = (NewBuilder(), ChangeOf(submission));
+        var (builder, change) = (NewBuilder(), ChangeOf(submission.Change));
         if (document is null && !RecentRollouts.IsCheck(submission.Id)) _retryAt = context.Now;
         return () => change.Configuration is not { } proposed ? builder.Build(submission.Id, change, document)
             : builder.BuildConfiguration(
                 submission.Id, ConfigurationText.Read(context.Store.Disk.ReadBlob(proposed)), change);
     }
 
-    private FileChange ChangeOf(Submission submission)
+    private FileChange ChangeOf(string blob)
     {
-        var change = context.Store.Read(submission.Change, RolloutJson.Default.FileChange);
+        var change = context.Store.Read(blob, RolloutJson.Default.FileChange);
         return change.Checked ?? change;
     }
 
-    private IEnumerable<IEnumerable<string>> BlobsOf(Submission submission)
+    private IEnumerable<IEnumerable<string>> BlobsOf(string blob)
     {
-        yield return [submission.Change];
-        var change = ChangeOf(submission);
+        yield return [blob];
+        var change = ChangeOf(blob);
         if (change.Configuration is { } proposed) yield return [proposed];
         yield return change.Edits.Select(static edit => edit.File).OfType<ManagedFile>().Concat(change.Originals)
             .Select(static file => file.Hash);

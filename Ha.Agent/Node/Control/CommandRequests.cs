@@ -11,7 +11,7 @@ namespace Ha.Agent.Node.Control;
 /// <param name="validate">Validates a proposed configuration against this node.</param>
 /// <param name="restrict">Names the configuration that a command may replace.</param>
 internal sealed class CommandRequests(PendingCommands commands, DocumentReader documents, ResourceStopGuard guard,
-    Func<ConfigurationDocument, Task<ImmutableArray<DocumentFinding>>> validate,
+    Func<ConfigurationDocument, OperatorCommand, Task<ImmutableArray<DocumentFinding>>> validate,
     Func<OperatorCommand, OperatorCommand> restrict, Action<Message> warn)
 {
     public async Task<ControlReply> RespondAsync(ControlCall call) => call.Request.Command is { } given
@@ -32,7 +32,7 @@ internal sealed class CommandRequests(PendingCommands commands, DocumentReader d
         var (command, proposed, invalid) = await documents.ReadAsync(restrict(given), call.Cancellation);
         if (invalid is not null) return call.Refuse(invalid);
         var document = proposed?.Reading.Document;
-        var findings = document is null ? [] : await validate(document);
+        var findings = document is null ? [] : await validate(document, command);
         if (!command.Force && DocumentReplies.Refusal(findings) is { } refusal) return call.Refuse(refusal);
         if (await guard.RefuseAsync(command, document, call.Cancellation) is { } stop) return call.Refuse(stop);
         try

@@ -4,9 +4,13 @@ using Ha.Agent.Safety.Fencing;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Resources.Agents;
+
+internal delegate IEnumerable<DocumentFinding> ServicesCheck(
+    ConfigurationDocument document, ConfigurationDocument? earlier, ImmutableArray<StagedFiles>? files);
 
 /// <summary>
 /// Validates a proposed configuration on this node, checking new and changed resources against their agents' meta-data.
@@ -27,13 +31,14 @@ internal sealed class DocumentCheck(
     public ArbiterCheck? Arbiter { get; init; }
 
     /// <summary>Checks the services of a configuration that follows another against this node.</summary>
-    public Func<ConfigurationDocument, ConfigurationDocument?, IEnumerable<DocumentFinding>>? Services { get; set; }
+    public ServicesCheck? Services { get; set; }
 
     /// <summary>Validates a parsed configuration within a few seconds.</summary>
-    public Task<ImmutableArray<DocumentFinding>> FindAsync(ConfigurationDocument document)
+    public Task<ImmutableArray<DocumentFinding>> FindAsync(
+        ConfigurationDocument document, ImmutableArray<StagedFiles>? files = null)
     {
         lastValidated = ContentOf(document);
-        return FindAsync(document, present());
+        return FindAsync(document, present(), files);
     }
 
     /// <summary>
@@ -62,9 +67,9 @@ internal sealed class DocumentCheck(
         ConfigurationText.Hash(document with { Version = ConfigurationVersion.None });
 
     private async Task<ImmutableArray<DocumentFinding>> FindAsync(
-        ConfigurationDocument document, ConfigurationDocument? known)
+        ConfigurationDocument document, ConfigurationDocument? known, ImmutableArray<StagedFiles>? files = null)
     {
-        var validation = Task.Run(() => Find(document, known));
+        var validation = Task.Run(() => Find(document, known, files));
         // An abandoned check ends by itself: each agent has a timeout, and its meta-data is cached.
         if (await Task.WhenAny(validation, Task.Delay(Limit)) == validation) return await validation;
         return
@@ -78,7 +83,8 @@ internal sealed class DocumentCheck(
     /// <summary>Validates without a time limit.</summary>
     public ImmutableArray<DocumentFinding> Find(ConfigurationDocument document) => Find(document, present());
 
-    private ImmutableArray<DocumentFinding> Find(ConfigurationDocument document, ConfigurationDocument? known)
+    private ImmutableArray<DocumentFinding> Find(
+        ConfigurationDocument document, ConfigurationDocument? known, ImmutableArray<StagedFiles>? files = null)
     {
         var active = DocumentCompiler.Compile(document, facts.Nodes);
         var before = known is not null ? DocumentCompiler.Compile(known, facts.Nodes) : null;
@@ -98,7 +104,7 @@ internal sealed class DocumentCheck(
         }
 
         findings.AddRange(devices.Check(document, known));
-        if (Services is not null) findings.AddRange(Services(document, known));
+        if (Services is not null) findings.AddRange(Services(document, known, files));
         if (Arbiter is not null) findings.AddRange(Arbiter.Check(active.Safety, before?.Safety));
         return findings.ToImmutable();
     }

@@ -57,12 +57,13 @@ internal sealed class AuditLog(
     }
 
     /// <summary>Records a change that was made on this node's command line.</summary>
-    public void NoteCommand(string command, AuditNote note) => Store(new()
+    public void NoteCommand(string command, AuditNote note, int status = StatusCodes.Status200OK) => Store(new()
     {
         AtMicroseconds = clock.GetUtcNow().ToMicroseconds(), Tag = AuditKey.NewTag(isMinor: false),
         Node = agent.State.Snapshot?.Node, Actor = "(command line)", From = "localhost", What = command,
         TargetKind = note.Target?.Kind, TargetName = note.Target?.Name, TargetId = note.Target?.Id,
-        Changes = AuditRow.ChangesText(Shorten(note.Changes)), Request = command, Status = StatusCodes.Status200OK,
+        Changes = AuditRow.ChangesText(Shorten(note.Changes)), Request = command, Status = status,
+        Reason = Shorten(note.Reason, MaxText),
     });
 
     private void Note(HttpContext context, Endpoint endpoint, string actor, int status, bool isSignIn = false)
@@ -70,6 +71,12 @@ internal sealed class AuditLog(
         if (status == StatusCodes.Status429TooManyRequests) return; // the request was never processed
         var note = AuditNote.Of(context);
         if (note.IsDryRun) return;
+
+        foreach (var part in note.Parts.DefaultIfEmpty(note)) Note(context, endpoint, actor, status, isSignIn, part);
+    }
+
+    private void Note(HttpContext context, Endpoint endpoint, string actor, int status, bool isSignIn, AuditNote note)
+    {
         var target = note.Target ?? AuditTargets.OfRoute(context);
         var summary = endpoint.Metadata.GetMetadata<IEndpointSummaryMetadata>()?.Summary ?? "";
         var requested = context.Request.Headers[ForHeader].ToString();

@@ -21,6 +21,9 @@ internal sealed class AuditNote
 
     public List<AuditChange> Changes { get; } = [];
 
+    /// <summary>For a request that changes several objects: the entries that replace this one.</summary>
+    public List<AuditNote> Parts { get; } = [];
+
     public static AuditNote Of(HttpContext context)
     {
         if (context.Features.Get<AuditNote>() is { } known) return known;

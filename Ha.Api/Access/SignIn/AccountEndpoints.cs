@@ -1,6 +1,7 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
 using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.SignIn;
@@ -19,6 +20,9 @@ internal static class AccountEndpoints
             .WithName("listAccounts").WithSummary("List users")
             .WithDescription("Returns the users who sign in with a password. Every node has the same list.");
 
+        accounts.MapGet("/{id}", Get).WithName("getAccount").WithSummary("Get a user")
+            .WithDescription("Returns one item of listAccounts, by its id or name.").WithProblems(ProblemType.NotFound);
+
         var changes = accounts.MapGroup("").WithProblems(ProblemType.StorageUnavailable);
         changes.MapDelete("/{id}", Delete).WithName("deleteAccount").WithSummary("Delete a user")
             .WithDescription("Ends the user's sessions on every node.").WithProblems(ProblemType.NotFound);
@@ -31,13 +35,24 @@ internal static class AccountEndpoints
         withBody.MapPost("", Create).WithName("createAccount").WithSummary("Create a user")
             .WithDescription("The user can sign in on every node.").WithProblems(ProblemType.Conflict);
         withBody.MapPut("/{id}", Update).WithName("updateAccount").WithSummary("Change a user's role or status")
-            .WithDescription("A new role applies to open sessions. Disabling a user ends them on every node.")
-            .WithProblems(ProblemType.NotFound);
+            .WithDescription(
+                "A new role applies to open sessions. Disabling a user ends them on every node. The path may have " +
+                "the name instead of the id; with 'password', a new name creates the user.")
+            .WithMetadata(new AcceptsResponse(typeof(UserAccount)))
+            .WithProblems(ProblemType.NotFound, ProblemType.Conflict);
         withBody.MapPut("/{id}/password", ResetPassword).WithName("resetPassword")
             .WithSummary("Reset a user's password")
             .WithDescription("Ends the user's sessions on every node. The authenticator stays.")
             .WithProblems(ProblemType.NotFound);
     }
+
+    private static AccountRecord? Find(AccountStore store, string idOrName) =>
+        store.Find(idOrName) ?? AccountStore.Named(store.All, idOrName);
+
+    private static ProblemResult Unknown(string id) => new(ProblemType.NotFound, $"No user has the id or name '{id}'.");
+
+    private static Results<Ok<UserAccount>, ProblemResult> Get(string id, AccountStore store) =>
+        Find(store, id) is { } account ? TypedResults.Ok(account.Show()) : Unknown(id);
 
     private static Results<Created<UserAccount>, ProblemResult> Create(
         NewAccount request, AccountStore store, UserStore tokens, HttpContext context)
@@ -52,22 +67,45 @@ internal static class AccountEndpoints
         if (Rights.Exceed(RoleRecord.RightsOf(request.Role, fencing), context.User) is { } denied) return denied;
         var account = AccountRecord.Create(
             request.Name.Trim(), Passwords.Hash(request.Password), request.Role, fencing, store.Now);
+        return Add(account, store, tokens, note) is { } conflict ? conflict
+            : TypedResults.Created($"/api/v1/accounts/{account.Id}", account.Show());
+    }
+
+    private static ProblemResult? Add(AccountRecord account, AccountStore store, UserStore tokens, AuditNote note)
+    {
         string? conflict = null;
         store.Change(() =>
             (conflict = AccountStore.Conflict(account.Name, store.All, tokens)) is null ? new([account], []) : null);
-        if (conflict is not null) return new ProblemResult(ProblemType.Conflict, conflict);
+        if (conflict is not null) return new(ProblemType.Conflict, conflict);
+
         AuditAccounts.Record(note, null, account);
-        return TypedResults.Created($"/api/v1/accounts/{account.Id}", account.Show());
+        return null;
     }
 
     private static Results<Ok<UserAccount>, ProblemResult> Update(
-        string id, AccountSettings settings, AccountStore store, HttpContext context)
+        string id, AccountSettings settings, AccountStore store, UserStore tokens, HttpContext context)
     {
         AuditNote.Of(context).Set("role", AuditNote.Word(settings.Role));
         var fencing = settings.Fencing ?? Rights.Has(context.User, Right.Fence);
         if (Rights.Exceed(RoleRecord.RightsOf(settings.Role, fencing), context.User) is { } denied) return denied;
-        return Edit(id, store, context, account => account.WithRole(
-            settings.Role, fencing, !settings.Disabled ?? account.Access.IsEnabled, store.Node, store.Now));
+        if (settings.Password is not { } password) return Edit(id, store, context, WithRole);
+        if (!Passwords.IsValid(password)) return ProblemResult.Malformed(new ProblemError("/password", Passwords.Rule));
+
+        var hash = Passwords.Hash(password);
+        if (Find(store, id) is { } stored)
+        {
+            // An equal password must not end the user's sessions.
+            return Edit(id, store, context, Passwords.Matches(stored.Password.Value, password) ? WithRole
+                : account => WithRole(account).WithPassword(hash, isReset: true, store.Now));
+        }
+
+        if (!UserNames.IsValid(id)) return ProblemResult.Malformed(new ProblemError("", $"The name: {UserNames.Rule}"));
+        var created = WithRole(store.NewByName(id, hash, settings.Role, fencing));
+        return Add(created, store, tokens, AuditNote.Of(context)) is { } conflict ? conflict
+            : TypedResults.Ok(created.Show());
+
+        AccountRecord WithRole(AccountRecord account) => account.WithRole(
+            settings.Role, fencing, !settings.Disabled ?? account.Access.IsEnabled, store.Node, store.Now);
     }
 
     private static Results<Ok<UserAccount>, ProblemResult> ResetPassword(
@@ -94,13 +132,12 @@ internal static class AccountEndpoints
         AccountRecord? before = null, after = null;
         store.Change(() =>
         {
-            before = store.Find(id);
+            before = Find(store, id);
             // Otherwise a password reset would give the caller the permissions of that user.
-            problem = before is null ? new(ProblemType.NotFound, $"No user has the id '{id}'.")
-                : Rights.Exceed(before.Access.Granted, context.User);
+            problem = before is null ? Unknown(id) : Rights.Exceed(before.Access.Granted, context.User);
             if (problem is not null) return null;
             after = edit(before!);
-            return after is null ? new([], [id]) : new([after], []);
+            return after is null ? new([], [before!.Id]) : new([after], []);
         });
         if (problem is not null) return problem;
         AuditAccounts.Record(AuditNote.Of(context), before, after);

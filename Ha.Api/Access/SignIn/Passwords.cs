@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Buffers.Text;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
@@ -11,6 +12,8 @@ internal static class Passwords
     /// <summary>OWASP's recommendation for PBKDF2 with SHA-512.</summary>
     public const int Iterations = 220_000;
 
+    private const int HashBytes = 61;
+
     public static readonly string Rule =
         $"Must have {UserAccount.MinPassword} to {UserAccount.MaxPassword} characters, and no control characters.";
 
@@ -22,6 +25,10 @@ internal static class Passwords
         && !password.Any(char.IsControl);
 
     public static string Hash(string password) => Hasher.HashPassword("", password);
+
+    /// <summary>Whether a text has the format of <see cref="Hash"/>, and is no costlier to verify.</summary>
+    public static bool IsHash(string text) => Base64.IsValid(text, out var bytes) && bytes == HashBytes
+        && IterationsOf(text) is > 0 and <= Iterations;
 
     public static bool IsWeak(string hash) => IterationsOf(hash) < Iterations;
 

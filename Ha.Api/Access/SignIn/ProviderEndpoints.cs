@@ -1,6 +1,6 @@
+using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
-using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
@@ -13,9 +13,6 @@ internal static class ProviderEndpoints
     private const int MaxText = 200;
     private const int MaxSecret = 1024;
 
-    // With its removed groups, the record must fit one message between nodes.
-    private const int MaxKnownGroups = 48;
-
     private static readonly SingleSignOnStatus Off = new(null, HasClientSecret: false);
 
     public static void MapSingleSignOn(this RouteGroupBuilder api)
@@ -25,6 +22,7 @@ internal static class ProviderEndpoints
             .WithName("getSingleSignOn").WithSummary("Get the single sign-on settings")
             .WithDescription("Returns the OpenID Connect provider and its groups' roles, without the client secret.");
         routes.MapPut("", Set).WithName("setSingleSignOn").WithSummary("Configure single sign-on")
+            .WithMetadata(new AcceptsResponse(typeof(SingleSignOnStatus), "settings"))
             .WithDescription("Also requires 'configure' and all permissions of the old and new roles. Roles apply " +
                 "to open sessions. Another issuer or client id ends the sessions of the provider's users.")
             .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
@@ -47,21 +45,10 @@ internal static class ProviderEndpoints
         store.Change(() =>
         {
             before = store.Current;
-            var isSameClient = (before?.Issuer, before?.ClientId) == (settings.Issuer, settings.ClientId);
-            var isKept = isSameClient
-                && before!.Groups.Keys.Union(settings.Groups.Select(group => group.Group)).Count() <= MaxKnownGroups;
-            after = (isKept ? before! : ProviderRecord.Create(settings.Issuer, settings.ClientId,
-                    isSameClient ? before!.ClientSecret.Value : "",
-                    ChangeStamp.After(before?.ChangedAt ?? 0, store.Now)))
-                .With(settings, fencing, store.Node, store.Now);
-            problem = Denial(before, context) ?? Denial(after, context);
-            if (!isSameClient && settings.ClientSecret is null && before is { ClientSecret.Value.Length: > 0 })
-            {
-                problem ??= ProblemResult.Malformed(
-                    new ProblemError("/clientSecret", "Required when the issuer or the client id changes."));
-            }
-
-            return problem is null ? new([after], isKept || before is null ? [] : [before.Id]) : null;
+            after = store.Preview(settings, fencing);
+            problem = Denial(before, context.User) ?? Denial(after, context.User)
+                ?? (CheckSecret(settings, before) is { } error ? ProblemResult.Malformed(error) : null);
+            return problem is null ? store.ChangeTo(after) : null;
         });
         if (problem is not null) return problem;
         AuditAccounts.Record(AuditNote.Of(context), before, after);
@@ -75,8 +62,8 @@ internal static class ProviderEndpoints
         store.Change(() =>
         {
             before = store.Current;
-            problem = Denial(before, context);
-            return problem is null && before is not null ? new([], [before.Id]) : null;
+            problem = Denial(before, context.User);
+            return problem is null && before is not null ? store.ChangeTo(null) : null;
         });
         if (problem is not null) return problem;
         AuditAccounts.Record(AuditNote.Of(context), before, null);
@@ -99,10 +86,14 @@ internal static class ProviderEndpoints
     }
 
     // The settings decide who gets each mapped role, and make the nodes send requests to a URL.
-    private static ProblemResult? Denial(ProviderRecord? provider, HttpContext context) =>
-        Rights.Exceed([Right.Configure, .. provider?.RightsOf(static _ => true) ?? []], context.User);
+    public static ProblemResult? Denial(ProviderRecord? provider, ClaimsPrincipal caller) =>
+        Rights.Exceed([Right.Configure, .. provider?.RightsOf(static _ => true) ?? []], caller);
 
-    private static ImmutableArray<ProblemError> Validate(SingleSignOnSettings settings) => Text.Collect(
+    public static ProblemError? CheckSecret(SingleSignOnSettings settings, ProviderRecord? stored) =>
+        settings.ClientSecret is null && stored is { ClientSecret.Value.Length: > 0 } && !stored.IsClientOf(settings)
+            ? new("/clientSecret", "Required when the issuer or the client id changes.") : null;
+
+    public static ImmutableArray<ProblemError> Validate(SingleSignOnSettings settings) => Text.Collect(
     [
         Check(settings.Issuer ?? "", "/issuer") ?? (IsIssuer(settings.Issuer!) ? null
             : new("/issuer", "Must be an https URL without user, query or fragment; http works only on loopback.")),

@@ -2,6 +2,7 @@ using Ha.Api.Access.Users;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Ha.Api.Access.SignIn;
 
@@ -32,6 +33,6 @@ internal static class SignOutEndpoints
             + $"{SignOutStore.KeptDays} days, which is the limit. Replace the token to end all its sessions.");
     }
 
-    private static Ok<Page<SignOut>> Find(string[]? session, SignOutStore store) => TypedResults.Ok(
+    private static Ok<Page<SignOut>> Find([FromQuery] string[]? session, SignOutStore store) => TypedResults.Ok(
         new Page<SignOut>([.. (session ?? []).Where(store.Contains).Select(static id => new SignOut(id))], null));
 }

@@ -3,6 +3,7 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Rest.Documentation;
 using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.SignIn;
@@ -38,6 +39,7 @@ internal static class UserEndpoints
                 ProblemType.Conflict);
         users.MapPut("/{id}", Change).WithName(isAlias ? "changePerson" : "updateUser")
             .WithSummary("Change an API token's name and permissions")
+            .WithMetadata(new AcceptsResponse(typeof(Person)))
             .WithDescription("Replaces both. The token stays valid, and the permissions apply from the next request.")
             .WithProblems(ProblemType.NotFound, ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType,
                 ProblemType.TooLarge, ProblemType.Conflict);
@@ -85,7 +87,7 @@ internal static class UserEndpoints
     {
         AuditUsers.RecordRequest(context, settings, isNew: false);
         return Check(settings, context) is { } problem ? problem : Edit(id, store, shared, context, (user, list) =>
-            (CheckName(settings.Name, id, list, context) ?? CheckExpiry(settings, user)) is { } invalid
+            (CheckName(settings.Name, user.Id, list, context) ?? CheckExpiry(settings, user)) is { } invalid
                 ? (null, invalid)
             : (user.WithSettings(
                 settings.Name.Trim(), settings.Rights ?? [], agent.State.Snapshot?.Node ?? Environment.MachineName,
@@ -113,9 +115,10 @@ internal static class UserEndpoints
         UserRecord? before = null;
         var changed = store.Change(list =>
         {
-            if (list.FirstOrDefault(user => user.Id == id) is not { } account)
+            if ((list.FirstOrDefault(user => user.Id == id) ?? list.FirstOrDefault(user => user.Name == id))
+                is not { } account)
             {
-                refusal = new(ProblemType.NotFound, $"No API token has the id '{id}'.");
+                refusal = new(ProblemType.NotFound, $"No API token has the id or name '{id}'.");
                 return null;
             }
 

@@ -84,6 +84,8 @@ internal sealed record AccountRecord : IMergeable<AccountRecord>
     {
         // A name changes only by the suffix that makes it unique.
         Name = Name.EndsWith(UserNames.Suffix(Id), StringComparison.Ordinal) ? Name : other.Name,
+        CreatedAt = Math.Min(CreatedAt, other.CreatedAt),
+        Secret = string.CompareOrdinal(Secret, other.Secret) <= 0 ? Secret : other.Secret,
         ChangedAt = Math.Max(ChangedAt, other.ChangedAt), Access = Access.Merge(other.Access),
         Password = Password.Merge(other.Password), Totp = Totp.Merge(other.Totp),
         UsedCodes = UsedCodes.Concat(other.UsedCodes).OrderByDescending(static code => code.Value)
@@ -94,7 +96,7 @@ internal sealed record AccountRecord : IMergeable<AccountRecord>
     public UserAccount Show() => new()
     {
         Id = Id, Name = Name, Role = Access.Role, Rights = Access.Granted, Disabled = !Access.IsEnabled,
-        HasTotp = HasTotp, PasswordSince = UnixTime.FromMicroseconds(Password.ChangedAt),
+        Fencing = Access.Fencing, HasTotp = HasTotp, PasswordSince = UnixTime.FromMicroseconds(Password.ChangedAt),
     };
 
     private long Stamp(long now) => ChangeStamp.After(ChangedAt, now);

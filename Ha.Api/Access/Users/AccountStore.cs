@@ -21,6 +21,16 @@ internal sealed class AccountStore(ApiOptions options, AgentClient agent, TimePr
         : UserNames.Conflict(name, accounts.Records.Select(static account => account.Name)
             .Concat(tokens.Users.Select(static token => token.Name)));
 
+    /// <summary>A user who is put by name. It is not stored yet.</summary>
+    public AccountRecord NewByName(string name, string passwordHash, UserRole role, bool fencing) =>
+        AccountRecord.Create(name.Trim(), passwordHash, role, fencing, Now) with
+        {
+            // Copies merge field by field, so one must neither gain another's role nor remove its authenticator.
+            Id = NamedIds.Of("a-", $"{role} {fencing} {name.Trim()}", 16,
+                All.Records.Select(static account => account.Id).Concat(All.Removed)),
+            Totp = new("", 0, 0),
+        };
+
     // Of users with the same name, the one that was created first keeps it.
     protected override Replica<AccountRecord> Resolve(Replica<AccountRecord> merged)
     {

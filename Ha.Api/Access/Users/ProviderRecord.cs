@@ -41,6 +41,8 @@ internal sealed record ProviderRecord : IMergeable<ProviderRecord>
         Groups = ImmutableSortedDictionary<string, RoleRecord>.Empty, SessionKey = Secrets.NewToken(),
     };
 
+    public bool IsClientOf(SingleSignOnSettings settings) => (Issuer, ClientId) == (settings.Issuer, settings.ClientId);
+
     public IEnumerable<KeyValuePair<string, RoleRecord>> MappedGroups() =>
         Groups.Where(static group => group.Value.IsEnabled);
 

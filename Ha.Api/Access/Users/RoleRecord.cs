@@ -23,6 +23,10 @@ internal sealed record RoleRecord(
     [JsonIgnore]
     public ImmutableArray<Right> Granted => RightsOf(Role, Fence.IsHeld());
 
+    /// <summary>Whether an administrator may fence nodes; null for the other roles.</summary>
+    [JsonIgnore]
+    public bool? Fencing => Role == UserRole.Administrator ? Fence.IsHeld() : null;
+
     public static ImmutableArray<Right> RightsOf(UserRole role, bool fencing) => role switch
     {
         UserRole.Viewer => [Right.Read],

@@ -25,7 +25,7 @@ internal static class AuditReceivers
         var id = context.GetRouteValue("id") as string;
         var before = Read(context, id);
         note.Target = AuditTargets.Receiver(
-            HostOf(before?.Url ?? call.Arguments.OfType<WebhookSettings>().FirstOrDefault()?.Url), id);
+            HostOf(before?.Url ?? call.Arguments.OfType<WebhookSettings>().FirstOrDefault()?.Url), before?.Id ?? id);
 
         var result = await next(call);
 
@@ -39,7 +39,7 @@ internal static class AuditReceivers
         return result;
     }
 
-    private static void Compare(AuditNote note, WebhookRow? before, WebhookRow after)
+    public static void Compare(AuditNote note, WebhookRow? before, WebhookRow after)
     {
         note.Compare("name", before?.Name, after.Name);
         note.Compare("host", HostOf(before?.Url), HostOf(after.Url));
@@ -57,7 +57,7 @@ internal static class AuditReceivers
 
     // The local part of a mail address is omitted too: paging services use it as a key. In another scheme, such as
     // ntfy://topic, the host itself may be the secret.
-    private static string? HostOf(string? url) => Uri.TryCreate(url, UriKind.Absolute, out var parsed)
+    public static string? HostOf(string? url) => Uri.TryCreate(url, UriKind.Absolute, out var parsed)
         && parsed is { Scheme: "http" or "https" or "mailto", Host.Length: > 0 } ? parsed.Host : null;
 
     private static WebhookRow? Read(HttpContext context, string? id)
@@ -65,8 +65,7 @@ internal static class AuditReceivers
         if (id is null) return null;
         try
         {
-            return context.RequestServices.GetRequiredService<SqliteFile<WebhooksContext>>()
-                .Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id));
+            return context.RequestServices.GetRequiredService<WebhookStore>().Find(id);
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {

@@ -5,6 +5,7 @@ using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Ha.Api.Alerts.Webhooks;
 
@@ -35,7 +36,7 @@ internal static class DeliveryEndpoints
     }
 
     private static Results<Ok<Page<WebhookDelivery>>, ProblemResult> List(
-        string id, string[]? state, string? cursor, string? limit, SqliteFile<WebhooksContext> file)
+        string id, [FromQuery] string[]? state, string? cursor, string? limit, SqliteFile<WebhooksContext> file)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var states = QueryValues.Parse<DeliveryState>(state, "?state", errors);

@@ -139,6 +139,6 @@ internal sealed record SharedWebhook(string Id, string Url, string Secret, bool 
     {
         (row.Url, row.Secret, row.Enabled, row.DisabledReason) = (Url, Secret, Enabled, DisabledReason);
         (row.MinimumSeverity, row.Kinds, row.ChangedAtMicroseconds) = (MinimumSeverity, Kinds, ChangedAt);
-        row.Format = Format ?? WebhookFormat.Signed;
+        (row.Format, row.CreatedAtMicroseconds) = (Format ?? WebhookFormat.Signed, CreatedAt);
     }
 }

@@ -31,6 +31,10 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
     /// <summary>Whether the cluster has a mail server, which replaces that of the options.</summary>
     public required Func<bool> HasClusterMailServer { get; init; }
 
+    /// <summary>The guard for a change that also sets or removes the mail server.</summary>
+    public TargetGuard Assuming(bool hasMailServer) =>
+        new(options, virtualAddresses) { HasClusterMailServer = () => hasMailServer };
+
     /// <summary>Validates a URL without a DNS lookup. Returns the error, or null.</summary>
     public string? Check(string url)
     {

@@ -12,7 +12,9 @@ namespace Ha.Api.Alerts.Webhooks;
 internal static class WebhookEndpoints
 {
     private const string Path = "/api/v1/webhooks/";
-    private const int MaxWebhooks = 50;
+
+    private static ProblemResult LimitReached => new(ProblemType.Conflict,
+        $"The limit of {WebhookStore.MaxWebhooks} webhooks is reached. Delete a webhook first.");
 
     public static void MapWebhooks(this RouteGroupBuilder api)
     {
@@ -35,10 +37,12 @@ internal static class WebhookEndpoints
         webhooks.MapGet("/{id}", Find).WithName("getWebhook").WithSummary("Get a webhook")
             .WithDescription("Includes the counts of pending messages and dead letters, but never the secret.")
             .WithProblems(ProblemType.NotFound);
-        webhooks.MapPut("/{id}", Replace).WithName("replaceWebhook").WithSummary("Change a webhook")
+        webhooks.MapPut("/{id}", Put).WithName("replaceWebhook").WithSummary("Change a webhook")
+            .WithMetadata(new AcceptsResponse(typeof(Webhook))).WithProblems(ProblemType.Conflict)
             .WithDescription(
                 "Replaces all settings. If 'name', 'content' or 'secret' is omitted, the stored value is kept. " +
-                "Pending messages are retried immediately.")
+                "Pending messages are retried immediately. The path may have the name instead of the id; a new name " +
+                "creates the webhook.")
             .WithProblems(ProblemType.NotFound, ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType,
                 ProblemType.TooLarge);
         webhooks.MapDelete("/{id}", Remove).WithName("deleteWebhook").WithSummary("Delete a webhook")
@@ -52,113 +56,66 @@ internal static class WebhookEndpoints
 
     internal static ProblemResult Unknown(string id) => new(ProblemType.NotFound, $"Webhook '{id}' does not exist.");
 
-    private static Ok<Page<Webhook>> List(SqliteFile<WebhooksContext> file) => TypedResults.Ok(file.Use(outbox =>
-        new Page<Webhook>([.. outbox.Webhooks.AsNoTracking().OrderBy(row => row.CreatedAtMicroseconds).ToList()
-            .Select(row => Show(outbox, row))], null)));
+    private static Ok<Page<Webhook>> List(WebhookStore store, SqliteFile<WebhooksContext> file) =>
+        TypedResults.Ok(new Page<Webhook>([.. store.All().Select(row => Show(file, row))], null));
 
-    private static Results<Ok<Webhook>, ProblemResult> Find(string id, SqliteFile<WebhooksContext> file) =>
-        file.Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id) is { } row
-            ? Show(outbox, row) : null)
-            is { } found ? TypedResults.Ok(found) : Unknown(id);
+    private static Results<Ok<Webhook>, ProblemResult> Find(
+        string id, WebhookStore store, SqliteFile<WebhooksContext> file) =>
+        store.Find(PathId.Decode(id)) is { } row ? TypedResults.Ok(Show(file, row)) : Unknown(id);
 
-    private static Results<Created<Webhook>, ProblemResult> Create(
-        WebhookSettings settings, SqliteFile<WebhooksContext> file, TargetGuard guard, IdempotencyKeys keys,
-        HttpContext context, TimeProvider clock, SharedWebhooks shared)
+    private static Results<Created<Webhook>, ProblemResult> Create(WebhookSettings settings, WebhookStore store,
+        SqliteFile<WebhooksContext> file, TargetGuard guard, IdempotencyKeys keys, HttpContext context)
     {
         var errors = WebhookValidation.Check(settings, stored: null, guard);
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
+
         var key = KeyReading.From(context.Request, context.User.Identity?.Name ?? "",
             "webhook " + JsonSerializer.Serialize(settings, ApiJson.Shared.WebhookSettings));
         if (key.Error is { } error) return ProblemResult.Malformed([error]);
         var earlier = key.Hash is null ? EarlierRequest.None : keys.Remember(key.Hash, key.Fingerprint!);
         if (earlier.OtherRequest) return new ProblemResult(ProblemType.KeyReused, ProblemType.KeyReused.Help);
-        var made = file.Use(outbox => Made(outbox, earlier.ResultId) ?? Make(outbox, settings, clock));
-        if (made is null)
-        {
-            return new ProblemResult(
-                ProblemType.Conflict, $"The limit of {MaxWebhooks} webhooks is reached. Delete a webhook first.");
-        }
+        if (earlier.ResultId is { } id && store.Find(id) is { } known)
+            return TypedResults.Created(Path + id, Show(file, known));
+
+        if (store.Create(settings, isByName: false) is not { } made) return LimitReached;
         if (key.Hash is not null) keys.Complete(key.Hash, made.Id);
-        shared.Announce();
-        return TypedResults.Created(Path + made.Id, made);
+        return ShowNew(file, made, settings);
     }
 
-    private static Webhook? Made(WebhooksContext outbox, string? id) =>
-        id is not null && outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id) is { } row
-            ? Show(outbox, row) : null;
-
-    private static Webhook? Make(WebhooksContext outbox, WebhookSettings settings, TimeProvider clock)
+    private static Results<Ok<Webhook>, Created<Webhook>, ProblemResult> Put(
+        string id, WebhookSettings settings, WebhookStore store, SqliteFile<WebhooksContext> file, TargetGuard guard)
     {
-        if (outbox.Webhooks.Count() >= MaxWebhooks) return null;
-        var generated = settings.Secret is null && AlertService.Of(settings.Format) is null
-            ? WebhookRequest.NewSecret() : null;
-        var now = clock.GetUtcNow().ToMicroseconds();
-        var row = new SharedWebhook($"wh-{Guid.NewGuid():N}", settings.Url, settings.Secret ?? generated ?? "",
-            settings.Enabled ?? true, DisabledReason: null, settings.MinimumSeverity ?? EventSeverity.Info,
-            WebhookRow.KindsText(settings.Kinds ?? []), now, now) { Format = settings.Format }.ToRow();
-        WebhookRecord.Rename(row, now, settings.Name);
-        WebhookRecord.SetContent(row, now, settings.Content);
-        outbox.Webhooks.Add(row);
-        outbox.SaveChanges();
-        return Show(outbox, row) with { Secret = generated };
-    }
-
-    private static Results<Ok<Webhook>, ProblemResult> Replace(
-        string id, WebhookSettings settings, SqliteFile<WebhooksContext> file, TargetGuard guard,
-        WebhookSender sender, SharedWebhooks shared, TimeProvider clock)
-    {
-        var result = file.Use<Results<Ok<Webhook>, ProblemResult>>(outbox =>
+        ImmutableArray<ProblemError> errors = [];
+        id = PathId.Decode(id).Trim();
+        if (store.Find(id) is { } stored)
         {
-            using var transaction = outbox.Database.BeginTransaction(); // no merge between reading and writing
-            if (outbox.Webhooks.Find(id) is not { } row) return Unknown(id);
-            var url = AlertService.Of(row.Format)?.Unmask(settings.Url, row.Url) ?? settings.Url;
-            var errors = WebhookValidation.Check(settings with { Url = url }, row, guard);
-            if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
-            var now = clock.GetUtcNow().ToMicroseconds();
-            WebhookRecord.Rename(row, now, settings.Name);
-            WebhookRecord.SetContent(row, now, settings.Content);
-            WebhookRecord.Edit(row, now, own => own with
-            {
-                Url = url, Secret = settings.Secret ?? own.Secret, Enabled = settings.Enabled ?? true,
-                DisabledReason = null, Format = settings.Format == WebhookFormat.Signed ? null : settings.Format,
-                MinimumSeverity = settings.MinimumSeverity ?? EventSeverity.Info,
-                Kinds = WebhookRow.KindsText(settings.Kinds ?? []),
-            });
-            outbox.SaveChanges();
-            transaction.Commit();
-            return TypedResults.Ok(Show(outbox, row));
-        });
-        if (result.Result is ProblemResult) return result;
-        sender.Restart(id);
-        shared.Announce();
-        return result;
+            return store.Replace(stored.Id, Validated) is { } row ? TypedResults.Ok(Show(file, row))
+                : errors.IsEmpty ? Unknown(id) : ProblemResult.Malformed(errors);
+        }
+
+        // A deleted webhook must not return under its id as a name.
+        if (id.StartsWith(WebhookStore.IdPrefix, StringComparison.Ordinal) || (settings.Name ?? id) != id)
+            return Unknown(id);
+        settings = settings with { Name = id };
+        if (Validated(null) is null) return ProblemResult.Malformed(errors);
+        return store.Create(settings, isByName: true) is { } made ? ShowNew(file, made, settings) : LimitReached;
+
+        WebhookSettings? Validated(WebhookRow? row)
+        {
+            var url = AlertService.Of(row?.Format)?.Unmask(settings.Url, row!.Url) ?? settings.Url;
+            errors = WebhookValidation.Check(settings with { Url = url }, row, guard);
+            return errors.IsEmpty ? settings with { Url = url } : null;
+        }
     }
 
-    private static Results<NoContent, ProblemResult> Remove(
-        string id, SqliteFile<WebhooksContext> file, WebhookSender sender, SharedWebhooks shared, TimeProvider clock)
-    {
-        var removed = file.Use(outbox =>
-        {
-            using var transaction = outbox.Database.BeginTransaction();
-            if (outbox.Webhooks.Find(id) is not { } webhook) return false;
-            outbox.Deliveries.Where(row => row.WebhookId == id).ExecuteDelete();
-            outbox.Webhooks.Remove(webhook);
-            outbox.Removed.Add(new RemovedWebhook { Id = id, AtMicroseconds = clock.GetUtcNow().ToMicroseconds() });
-            outbox.SaveChanges();
-            transaction.Commit();
-            return true;
-        });
-        if (!removed) return Unknown(id);
-        sender.Restart(id);
-        shared.Announce();
-        return TypedResults.NoContent();
-    }
+    private static Results<NoContent, ProblemResult> Remove(string id, WebhookStore store) =>
+        store.Find(PathId.Decode(id)) is { } row && store.Remove(row.Id) ? TypedResults.NoContent() : Unknown(id);
 
     private static async Task<Results<Ok<WebhookTestResult>, ProblemResult>> TestAsync(
-        string id, SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DueAlerts alerts, AgentClient agent,
+        string id, WebhookStore store, DeliveryAttempts attempts, DueAlerts alerts, AgentClient agent,
         TimeProvider clock, CancellationToken cancel)
     {
-        var webhook = file.Use(outbox => outbox.Webhooks.AsNoTracking().SingleOrDefault(row => row.Id == id));
+        var webhook = store.Find(PathId.Decode(id));
         if (webhook is null) return Unknown(id);
         var node = agent.State.Snapshot?.Node ?? Environment.MachineName;
         var message = new WebhookMessage { Type = "ha.test", Timestamp = clock.GetUtcNow() };
@@ -166,7 +123,7 @@ internal static class WebhookEndpoints
         var result = await attempts.SendAsync(webhook, $"test/{node}/{Guid.NewGuid():N}",
             WebhookBody.Of(webhook.Format, message, agent.State.Snapshot?.Cluster ?? node), cancel);
         var duration = clock.GetElapsedTime(began);
-        if (result.IsSuccess) alerts.NoteTested(id);
+        if (result.IsSuccess) alerts.NoteTested(webhook.Id);
         return TypedResults.Ok(new WebhookTestResult
         {
             Delivered = result.IsSuccess,
@@ -178,12 +135,16 @@ internal static class WebhookEndpoints
         });
     }
 
-    private static Webhook Show(WebhooksContext outbox, WebhookRow row)
+    private static Created<Webhook> ShowNew(SqliteFile<WebhooksContext> file, WebhookRow row, WebhookSettings given) =>
+        TypedResults.Created(Path + row.Id,
+            Show(file, row) with { Secret = given.Secret is null && row.Secret.Length > 0 ? row.Secret : null });
+
+    private static Webhook Show(SqliteFile<WebhooksContext> file, WebhookRow row)
     {
         // One query: between two, a pending message could become a dead letter and count twice.
-        var counts = outbox.Deliveries.Where(message => message.WebhookId == row.Id)
+        var counts = file.Use(outbox => outbox.Deliveries.Where(message => message.WebhookId == row.Id)
             .GroupBy(message => message.State, (state, messages) => new { State = state, Count = messages.Count() })
-            .ToDictionary(static group => group.State, static group => group.Count);
+            .ToDictionary(static group => group.State, static group => group.Count));
         return new()
         {
             Id = row.Id,

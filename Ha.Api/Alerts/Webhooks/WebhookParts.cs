@@ -29,7 +29,7 @@ internal static class WebhookParts
         parts.AddRunning<DeliveryLedger>().AddRunning<SyncWait>().AddRunning<IncidentSender>()
             .AddRunning<SenderReporter>().AddRunning<AgentAbsenceAlerts>();
         parts.AddRunning<WebhookSender>();
-        parts.AddRunning<SharedWebhooks>();
+        parts.AddRunning<SharedWebhooks>().AddSingleton<WebhookStore>();
         parts.AddRunning<PeerOutboxes>();
         parts.AddSingleton<IHostedService>(provider => new JournalFollower(provider.GetRequiredService<AgentClient>(),
             provider.GetRequiredService<Outbox>(), provider.GetRequiredService<TimeProvider>(),

@@ -105,6 +105,7 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
             Url = target.Settings.Url, Format = target.Settings.Format, Secret = secret.Settings.Secret,
             Enabled = enabled.Settings.Enabled, DisabledReason = enabled.Settings.DisabledReason,
             MinimumSeverity = filter.Settings.MinimumSeverity, Kinds = filter.Settings.Kinds,
+            CreatedAt = Math.Min(Settings.CreatedAt, other.Settings.CreatedAt),
             ChangedAt = Math.Max(Settings.ChangedAt, other.Settings.ChangedAt),
         }, target.TargetAt, secret.SecretAt, enabled.EnabledAt, filter.FilterAt,
             Fingerprints.Union(Replaced, other.Replaced))

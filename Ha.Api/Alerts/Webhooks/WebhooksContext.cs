@@ -61,7 +61,7 @@ internal class WebhookRow
 
     public WebhookContent Content => ChosenContent ?? WebhookDefaults.ContentOf(Format, KindsOrAll());
 
-    public required long CreatedAtMicroseconds { get; init; }
+    public required long CreatedAtMicroseconds { get; set; }
 
     /// <summary>0 for a webhook from a release without replication.</summary>
     public long ChangedAtMicroseconds { get; set; }

@@ -46,7 +46,8 @@ internal static class ConfigurationEndpoints
                 "Returns 202 with an operation to poll.")
             .Accepts<ConfigurationDocument>("application/json")
             .WithMetadata(
-                new BodyLimit(ConfigurationReader.MaxBytes), new KnownQuery([Why, Force]), TakesIdempotencyKey.Yes)
+                new BodyLimit(ConfigurationReader.MaxBytes), new KnownQuery([Why, Force]), TakesIdempotencyKey.Yes,
+                new KnownHeader("If-Match", "The ETag of getConfiguration, such as \"2.0\".", IsRequired: true))
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.VersionNeeded, ProblemType.VersionConflict, ProblemType.InvalidConfiguration,
                 ProblemType.ServiceWouldStop, ProblemType.KeyReused);

@@ -140,6 +140,9 @@ internal static partial class Log
     [LoggerMessage(53, LogLevel.Error, "Cannot send webhooks; retrying: {Reason}")]
     public static partial void WebhooksHeldUp(this ILogger log, string reason);
 
+    [LoggerMessage(150, LogLevel.Warning, "Cannot serve 'ha-agent export' or 'ha-agent apply' on {Path}.")]
+    public static partial void CommandSocketFailed(this ILogger log, Exception error, string path);
+
     [LoggerMessage(60, LogLevel.Error,
         "Failed to send a live update to SignalR client {Connection}. Closed its connection; the client can " +
         "reconnect.")]

@@ -1,6 +1,7 @@
 using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Rest.Problems;
+using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 using static Ha.Api.LoadBalancing.Services.ServiceEndpoints;
 
@@ -24,12 +25,12 @@ internal static class AccessListEndpoints
             .WithDescription("Returns one item of listAccessLists, with its 'tag' as the ETag.")
             .Produces<AccessListStatus>();
         lists.MapPut("/{id}", PutAsync).WithName("putAccessList").WithSummary("Create or replace an access list")
+            .WithMetadata(new AcceptsResponse(typeof(AccessListStatus), "list"))
             .WithDescription("The change applies to all services that use the list; *** keeps a stored hash.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch)
-            .WithProblems(ProblemType.PreconditionFailed);
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch);
         lists.MapDelete("/{id}", RemoveAsync).WithName("deleteAccessList").WithSummary("Delete an access list")
             .WithDescription("Removes the list from all nodes. Returns 409 while it is in use.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch).WithProblems(ProblemType.PreconditionFailed);
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch);
     }
 
     private static async Task<IResult> ListAsync(AgentQueues agent, HttpContext context)

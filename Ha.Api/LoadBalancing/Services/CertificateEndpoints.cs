@@ -32,9 +32,11 @@ internal static class CertificateEndpoints
             .Produces<ManagedCertificate>();
         routes.MapPut("/certificates/{name}", PutAsync).WithName("putCertificate")
             .WithSummary("Create or replace a certificate")
+            .WithMetadata(new AcceptsResponse(typeof(ManagedCertificate)))
             .WithDescription(
                 "Uploads a certificate, creates a self-signed one, or orders one by ACME. The order starts after " +
-                "the rollout: poll getCertificate until 'isOrdering' is false, then check 'problem'.")
+                "the rollout: poll getCertificate until 'isOrdering' is false, then check 'problem'. Settings that " +
+                "describe the stored certificate change nothing.")
             .StartsRollout(Preview).WithMetadata(new BodyLimit(LoadBalancerRoutes.MaxBodyBytes),
                 new AlternativeResponse(typeof(CertificatePreview)),
                 new KnownHeader(HeaderNames.IfNoneMatch, "With *, an existing certificate is not replaced (409)."));

@@ -52,7 +52,7 @@ internal static class FileEndpoints
             .Produces<Stream>(contentType: MediaType).WithProblems(ProblemType.InvalidChange);
         files.MapPut("/content", PutAsync).WithName("putFile").WithSummary("Create or replace a file")
             .WithDescription("The body is the new content, at most 4 MiB. All nodes validate it before any uses it.")
-            .AcceptsFile().StartsRollout(OneFile, Set).WithProblems(ProblemType.PreconditionFailed)
+            .AcceptsFile().StartsRollout(OneFile, Set)
             .WithMetadata(new KnownHeader(HeaderNames.IfMatch, "The ETag that the file must still have."));
         files.MapPost("/check", CheckAsync).Need(Right.Configure).WithName("checkFile").WithSummary("Validate a file")
             .WithDescription(

@@ -37,7 +37,8 @@ internal static class LoadBalancerRoutes
         .WithMetadata(new KnownQuery([.. parameters, .. ChangeQuery.Parameters]), TakesIdempotencyKey.Yes)
         .Produces<Rollout>().Produces<Rollout>(StatusCodes.Status202Accepted)
         .WithProblems(ProblemType.InvalidChange, ProblemType.Conflict, ProblemType.TooLarge, ProblemType.KeyReused,
-            ProblemType.UnsupportedMediaType, ProblemType.RolloutRejected, ProblemType.RolledBack);
+            ProblemType.UnsupportedMediaType, ProblemType.RolloutRejected, ProblemType.RolledBack,
+            ProblemType.PreconditionFailed);
 
     /// <summary>The list of a reply as one page, or the reply's problem.</summary>
     public static IResult ToPage<T>(this ControlReply reply, ImmutableArray<T>? items) =>

@@ -46,12 +46,12 @@ internal static class ServiceEndpoints
             .WithDescription("Returns one item of listServices, with its 'tag' as the ETag.")
             .Produces<ServiceStatus>();
         services.MapPut("/{id}", PutAsync).WithName("putService").WithSummary("Create or replace a service")
-            .WithDescription($"Send the edited 'service' of getService; *** keeps the stored value. {Restrictions}")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch)
-            .WithProblems(ProblemType.PreconditionFailed);
+            .WithMetadata(new AcceptsResponse(typeof(ServiceStatus), "service"))
+            .WithDescription($"Send the result of getService or its 'service'; *** keeps a value. {Restrictions}")
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch);
         services.MapDelete("/{id}", RemoveAsync).WithName("deleteService").WithSummary("Delete a service")
             .WithDescription("Removes the service from HAProxy on all nodes. Its virtual IPs and certificates remain.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch).WithProblems(ProblemType.PreconditionFailed);
+            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch);
         services.MapPost("/{id}/upgrade", UpgradeAsync).WithName("upgradeService")
             .WithSummary("Apply the current defaults to a service")
             .WithDescription(

@@ -58,7 +58,8 @@ internal static class OpenApiDocument
             foreach (var file in Directory.GetFiles(AppContext.BaseDirectory, "*.xml")
                 .Where(file => Path.GetFileName(file) is "Ha.Core.xml" or "ha-api.xml"))
                 swagger.IncludeXmlComments(file);
-            swagger.MapType<ConfigurationDocument>(ConfigurationSchemas.Reference);
+            swagger.MapType<ConfigurationDocument>(ConfigurationSchemas.Reference<ConfigurationDocument>);
+            swagger.MapType<ApplianceDocument>(ConfigurationSchemas.Reference<ApplianceDocument>);
             swagger.MapType<ReadOnlyMemory<byte>>(static () =>
                 new OpenApiSchema { Type = JsonSchemaType.String, Format = "byte" });
             swagger.DocumentFilter<ConfigurationSchemas>();

@@ -2,6 +2,7 @@ using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
 using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.OpenApi;
 using Swashbuckle.AspNetCore.SwaggerGen;
 
@@ -34,6 +35,7 @@ internal sealed class OperationRules : IOperationFilter
             (operation.Parameters ??= []).Add(new OpenApiParameter
             {
                 Name = header.Name, In = ParameterLocation.Header, Description = header.Description,
+                Required = header.IsRequired,
                 Schema = new OpenApiSchema { Type = JsonSchemaType.String },
             });
         }
@@ -45,6 +47,16 @@ internal sealed class OperationRules : IOperationFilter
                 OneOf = [usual, context.SchemaGenerator.GenerateSchema(alternative.Type, context.SchemaRepository)],
             };
         }
+        if (metadata.OfType<AcceptsResponse>().FirstOrDefault() is { } accepted
+            && operation.RequestBody?.Content?["application/json"] is OpenApiMediaType { Schema: { } settings } request)
+        {
+            request.Example = SchemaRules.ExampleOf(metadata.OfType<IAcceptsMetadata>().Last().RequestType!);
+            request.Schema = new OpenApiSchema
+            {
+                AnyOf = [settings, context.SchemaGenerator.GenerateSchema(accepted.Type, context.SchemaRepository)],
+            };
+        }
+
         if (metadata.OfType<TakesIdempotencyKey>().Any())
         {
             (operation.Parameters ??= []).Add(new OpenApiParameter
@@ -68,9 +80,17 @@ internal sealed class OperationRules : IOperationFilter
         OpenApiOperation operation, OperationFilterContext context, IEnumerable<ProblemType> types)
     {
         var schema = context.SchemaGenerator.GenerateSchema(typeof(Problem), context.SchemaRepository);
+        (operation.Responses ??= [])["default"] = new OpenApiResponse
+        {
+            Description = $"`{ProblemType.OtherError.Uri}`: The URL is too long, or the upload has timed out.",
+            Content = new Dictionary<string, IOpenApiMediaType>(StringComparer.Ordinal)
+            {
+                [ProblemResult.MediaType] = new OpenApiMediaType { Schema = schema },
+            },
+        };
         foreach (var status in types.GroupBy(type => type.Status).OrderBy(group => group.Key))
         {
-            (operation.Responses ??= []).Remove(status.Key.ToString());
+            operation.Responses.Remove(status.Key.ToString());
             operation.Responses.Add(status.Key.ToString(), new OpenApiResponse
             {
                 Description = string.Join("\n\n", status.Select(type => $"`{type.Uri}`: {type.Title}.")),

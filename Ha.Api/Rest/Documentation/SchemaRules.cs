@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Ha.Core.Contracts;
 using Microsoft.OpenApi;
@@ -39,19 +40,22 @@ internal sealed partial class SchemaRules : ISchemaFilter
     private static readonly HashSet<Type> WithDefaults =
         [typeof(FileSetDefinition), typeof(ServiceDefinition), typeof(CertificateSettings), typeof(AcmeSettings)];
 
+    public static JsonNode? ExampleOf(Type type) =>
+        Examples.TryGetValue(type, out var example) ? JsonNode.Parse(example) : null;
+
     public void Apply(IOpenApiSchema schema, SchemaFilterContext context)
     {
         schema.Description = Plain(schema.Description);
         if (schema is not OpenApiSchema own) return;
-        if (Examples.TryGetValue(context.Type, out var example)) own.Examples = [JsonNode.Parse(example)!];
+        if (ExampleOf(context.Type) is { } example) own.Examples = [example];
         if (own.Properties is null) return;
         foreach (var (name, property) in own.Properties)
         {
             property.Description = Plain(property.Description);
             if (property.Type is { } type && type.HasFlag(JsonSchemaType.Null)) continue;
             if (property is OpenApiSchema { AnyOf.Count: > 0 } or OpenApiSchema { OneOf.Count: > 0 }) continue;
-            if (IsNullable(context.Type, name)) continue;
-            (own.Required ??= new HashSet<string>(StringComparer.Ordinal)).Add(name);
+            if (MayBeOmitted(context.Type, name)) own.Required?.Remove(name);
+            else (own.Required ??= new HashSet<string>(StringComparer.Ordinal)).Add(name);
         }
 
         if (!WithDefaults.Contains(context.Type)) return;
@@ -68,11 +72,12 @@ internal sealed partial class SchemaRules : ISchemaFilter
     private static partial Regex FullName();
 
     // A reference to another schema does not say whether it may be null: the property does.
-    private static bool IsNullable(Type type, string name)
+    private static bool MayBeOmitted(Type type, string name)
     {
         var property = type.GetProperties()
             .Single(candidate => string.Equals(candidate.Name, name, StringComparison.OrdinalIgnoreCase));
         return Nullable.GetUnderlyingType(property.PropertyType) is not null
+            || property.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition == JsonIgnoreCondition.WhenWritingDefault
             || (!property.PropertyType.IsValueType
                 && new NullabilityInfoContext().Create(property).ReadState == NullabilityState.Nullable);
     }

@@ -23,6 +23,7 @@ internal sealed class TagDescriptions : IDocumentFilter
         ("Files", "Versioned files that the cluster keeps identical on all nodes, and their rollouts."),
         ("Events", "The event history of all nodes."),
         ("Configuration", "The cluster configuration and its versions."),
+        ("Appliance", "The whole appliance as one document, for Git and automation."),
         ("Simulations", "What-if analysis of failures and standby changes."),
         ("Drills", "Failover and switchover tests on the running cluster."),
         ("Fencing", "Fence devices, fencing requests and manual confirmations."),

@@ -128,8 +128,8 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "The event history was rebuilt after the cursor was issued. Repeat the query without a cursor.");
 
     public static readonly ProblemType TooLarge = new("too-large", 413, "Request body too large",
-        "The limit is 4 MiB for a cluster configuration or a managed file, 512 KiB for a service or a certificate, " +
-        "and otherwise 64 KiB. A file set holds up to 32 MiB in 4096 files.");
+        "The limit is 5 MiB for an appliance document, 4 MiB for a cluster configuration or a managed file, 512 KiB " +
+        "for a service or a certificate, and otherwise 64 KiB. A file set holds up to 32 MiB in 4096 files.");
 
     public static readonly ProblemType UnsupportedMediaType =
         new("unsupported-media-type", 415, "Request body must be JSON",

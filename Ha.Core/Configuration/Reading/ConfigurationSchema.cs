@@ -17,15 +17,19 @@ public static class ConfigurationSchema
         new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Writes the schema as UTF-8; always the same text.</summary>
-    public static byte[] Write()
+    public static byte[] Write() =>
+        Write(DocumentShapes.Document, "cluster-configuration", "HaAppliance cluster configuration");
+
+    /// <param name="amend">Changes the finished schema.</param>
+    internal static byte[] Write(ObjectShape root, string id, string title, Action<JsonObject>? amend = null)
     {
         var schema = Object(
         [
             ("$schema", "https://json-schema.org/draft/2020-12/schema"),
-            ("$id", "urn:ha-appliance:cluster-configuration"), ("title", "HaAppliance cluster configuration"),
-            .. Members(DocumentShapes.Document),
-            ("$defs", Objects(DocumentShapes.Document).ToJsonObject(of => of.Name, of => Object(Members(of)))),
+            ("$id", $"urn:ha-appliance:{id}"), ("title", title), .. Members(root),
+            ("$defs", Objects(root).ToJsonObject(of => of.Name, of => Object(Members(of)))),
         ]);
+        amend?.Invoke(schema);
         return Encoding.UTF8.GetBytes(schema.ToJsonString(Layout) + "\n");
     }
 

@@ -9,6 +9,9 @@ namespace Ha.Core.Configuration.Reading;
 /// </summary>
 internal sealed class StructureCheck(DocumentFindings findings)
 {
+    /// <summary>Whether the value at a pointer must not be quoted.</summary>
+    public Predicate<string> IsSecret { get; init; } = static _ => false;
+
     /// <returns>Null if the value is invalid.</returns>
     public JsonNode? Check(string pointer, JsonElement value, Shape shape) => shape switch
     {
@@ -238,7 +241,7 @@ internal sealed class StructureCheck(DocumentFindings findings)
 
     private JsonValue? Wrong(string pointer, JsonElement value, string expected, string advice)
     {
-        findings.Error(pointer, $"{Shown(value)} is not {expected}", advice);
+        findings.Error(pointer, $"{(IsSecret(pointer) ? "the value" : Shown(value))} is not {expected}", advice);
         return null;
     }
 

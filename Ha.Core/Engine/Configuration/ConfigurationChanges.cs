@@ -28,7 +28,7 @@ internal sealed class ConfigurationChanges(EngineOptions options, EngineStep ste
         // A merge has only acknowledged changes, which no failure may discard.
         if (!options.TriesConfigurations || conflicts.Current is not null
             || replication.History.Current?.Document is not { } active
-            || !ServiceTopology.ServicesDiffer(active, proposed.Reading.Document!))
+            || (command.Files is null && !ServiceTopology.ServicesDiffer(active, proposed.Reading.Document!)))
         {
             Adopt(id, proposed, command);
             return;
@@ -86,7 +86,7 @@ internal sealed class ConfigurationChanges(EngineOptions options, EngineStep ste
         if (IsTrying) Fail(ChangeMessages.ChangeInterrupted());
         Begin(id, previous, command with
         {
-            Id = $"{command.Id}.undo", DerivesFrom = [replication.OwnOffer.Hash], Force = true,
+            Id = $"{command.Id}.undo", DerivesFrom = [replication.OwnOffer.Hash], Force = true, Files = null,
             Reason = ChangeMessages.ChangeUndoReason($"{running.Active.Version}").Text,
         });
         return true;

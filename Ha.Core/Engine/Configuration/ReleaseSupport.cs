@@ -24,6 +24,12 @@ internal static class ReleaseSupport
         return null;
     }
 
+    /// <summary>A coordinator of an earlier release would adopt the configuration without its files.</summary>
+    public static CommandRejection? RejectFiles(IEnumerable<Peer> peers, OperatorCommand command) =>
+        command.Files is not null
+        && peers.FirstOrDefault(static peer => peer is { IsAlive: true, Heartbeats.LacksPathRules: true }) is { } older
+            ? Unreadable(older, "one change of both the configuration and files or certificates") : null;
+
     private static CommandRejection Unreadable(Peer older, string feature) => new(RejectionCode.InvalidConfiguration,
         $"the release on {older.Name} cannot read {feature}; nothing was changed; upgrade {older.Name}, "
         + "then submit the configuration again");

@@ -47,7 +47,7 @@ internal sealed class Submissions(
     /// <summary>Why the cluster cannot change to a valid configuration; null if it can.</summary>
     public CommandRejection? RefuseContent(OperatorCommand command, Func<ActiveConfiguration> wanted) =>
         RefuseForHeartbeat(wanted) ?? ReleaseSupport.Reject(nodes.Peers, running.Active, wanted)
-        ?? RefuseArbiter(command, wanted);
+        ?? ReleaseSupport.RejectFiles(nodes.Peers, command) ?? RefuseArbiter(command, wanted);
 
     /// <summary>Runs on the coordinator.</summary>
     public void Begin(string id, OperatorCommand command)

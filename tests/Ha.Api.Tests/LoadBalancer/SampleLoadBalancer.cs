@@ -1,3 +1,5 @@
+using Ha.Core.Appliance;
+
 namespace Ha.Api.Tests.LoadBalancer;
 
 /// <summary>An agent's files, services and certificates, with a canary wherever a secret can be.</summary>
@@ -55,6 +57,15 @@ internal static class SampleLoadBalancer
 
     public static Task<ControlReply> RespondAsync(ControlRequest request)
     {
+        if (request.Appliance is not null)
+        {
+            return Task.FromResult(new ControlReply
+            {
+                Id = request.Id, Applied = new([], [], []),
+                Appliance = DeclaredConfiguration.Export(new() { Services = [Shop] }),
+            });
+        }
+
         var reply = new ControlReply { Id = request.Id };
         return Task.FromResult(request switch
         {

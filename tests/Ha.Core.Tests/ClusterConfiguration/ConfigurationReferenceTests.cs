@@ -1,4 +1,5 @@
 using System.Text;
+using Ha.Core.Appliance;
 using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Tests.ClusterConfiguration;
@@ -25,6 +26,28 @@ public sealed class ConfigurationReferenceTests
     public void ReferencePage_IsCurrent() => AssertCurrent("docs/reference/configuration-reference.md", Introduction
         + string.Concat(Objects(DocumentShapes.Document).DistinctBy(static shape => shape.Name).Select(Section))
         + "\n<!-- Generated. Update: ./test.sh golden -->\n");
+
+    [Fact]
+    public void ApplianceSchemaFile_IsCurrent() =>
+        AssertCurrent("docs/appliance.schema.json", Encoding.UTF8.GetString(ApplianceSchema.Write()));
+
+    [Fact]
+    public void AppliancePage_IsCurrent()
+    {
+        var shared = Objects(DocumentShapes.Document).Select(static shape => shape.Name).ToHashSet();
+        var sections = string.Concat(Objects(ApplianceShapes.Document).ExceptBy(shared, static shape => shape.Name)
+            .Select(Section));
+
+        AssertCurrent("docs/reference/appliance-reference.md", """
+            # Appliance document
+
+            All fields of the document for `ha-agent export` and `apply`, as defined by its
+            [JSON Schema](../appliance.schema.json).
+
+            """ + shared.Aggregate(sections, static (text, name) =>
+                text.Replace($"[{name}](#", $"[{name}](configuration-reference.md#", StringComparison.Ordinal))
+            + "\n<!-- Generated. Update: ./test.sh golden -->\n");
+    }
 
     private static void AssertCurrent(string file, string expected)
     {

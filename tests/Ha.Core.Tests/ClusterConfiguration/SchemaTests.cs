@@ -10,7 +10,7 @@ namespace Ha.Core.Tests.ClusterConfiguration;
 /// <summary>The published schema, the reader and the records say the same.</summary>
 public class SchemaTests
 {
-    private const string Services = """
+    internal const string Services = """
         {
           "resources": [
             { "id": "vip", "type": "builtin:vip", "parameters": { "address": "192.168.1.100" } },

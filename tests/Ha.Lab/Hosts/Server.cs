@@ -101,7 +101,8 @@ public sealed class Server(LabNode node)
 
     private bool IsUp() => Try("systemctl", "is-system-running", "--wait").Output is "running\n" or "degraded\n";
 
-    private string[] Enter => ["nsenter", "-t", init.ToString(), "-a", "env", "-i", "HOME=/root", "LANG=C.UTF-8",
+    /// <summary>The prefix of a command line that runs it on this server.</summary>
+    public string[] Enter => ["nsenter", "-t", init.ToString(), "-a", "env", "-i", "HOME=/root", "LANG=C.UTF-8",
         "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"];
 
     // Its namespace is one of its own below that of the host: it is the child of the program that made it.

@@ -1,0 +1,107 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.LoadBalancing.Appliance;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Features;
+using Ha.Core.Appliance;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Administration.Appliance;
+
+/// <summary>The control method <c>appliance</c>. It handles one document at a time.</summary>
+internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps steps) : IDisposable
+{
+    /// <summary>Long enough for a node that has just been set up, or for the same document on another node.</summary>
+    private static readonly TimeSpan RetryLimit = TimeSpan.FromSeconds(30), RetryDelay = TimeSpan.FromSeconds(2);
+
+    private readonly SemaphoreSlim turn = new(1, 1);
+
+    public async Task<ControlReply> RespondAsync(ControlCall call)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(call.Cancellation);
+        limit.CancelAfter(ApplyOptions.TimeLimit);
+        if (!await turn.WaitAsync(RetryLimit, limit.Token))
+            return Unavailable(call, "another document is being applied on this node; retry when it is done");
+
+        try
+        {
+            // A thread of its own, because rollouts take too long for the fixed pool.
+            return await Task.Factory.StartNew(() => Retry(call with { Cancellation = limit.Token }), limit.Token,
+                TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        }
+        catch (OperationCanceledException) when (!call.Cancellation.IsCancellationRequested)
+        {
+            return Unavailable(call, "the change has timed out, and may still take effect; check with a dry run");
+        }
+        catch (Exception error) when (RevisionStore.IsFailure(error) || error is NetlinkException)
+        {
+            return Unavailable(call, $"{steps.Sets.Node} cannot prepare the change ({error.Message}); retry");
+        }
+        finally
+        {
+            turn.Release();
+        }
+    }
+
+    public void Dispose() => turn.Dispose();
+
+    private static ControlReply Unavailable(ControlCall call, string detail) =>
+        call.Reply with { Rejection = new() { Kind = ChangeRejectionKind.Unavailable, Detail = detail } };
+
+    private ControlReply Retry(ControlCall call)
+    {
+        for (var clock = Stopwatch.StartNew(); ;)
+        {
+            var reply = Respond(call, call.Request.Appliance ?? new());
+            if (reply.Rejection?.Kind is not (ChangeRejectionKind.Outdated or ChangeRejectionKind.Unavailable)
+                || steps.Sets.Overview.Cluster.Maintenance || clock.Elapsed > RetryLimit
+                || call.Cancellation.WaitHandle.WaitOne(RetryDelay)) return reply;
+        }
+    }
+
+    private ControlReply Respond(ControlCall call, ApplianceRequest request)
+    {
+        try
+        {
+            return request.Document is { } document ? Apply(call, document, request.Options ?? new())
+                : call.Reply with { Appliance = planner.Export(request.WithSecrets) };
+        }
+        catch (RejectedException rejected)
+        {
+            return call.Reply with { Rejection = rejected.Rejection };
+        }
+        catch (CertificateException rejected)
+        {
+            return call.Reply with { Rejection = rejected.Rejection };
+        }
+    }
+
+    private ControlReply Apply(ControlCall call, ApplianceDocument document, ApplyOptions options)
+    {
+        if (options.Reason is null or "") options = options with { Reason = "Apply the appliance document" };
+        var plan = planner.Plan(document, options.Prune, call.Actor, options.Reason);
+        var change = new ApplianceChange(steps, plan, call, options);
+        try
+        {
+            change.Run();
+            return call.Reply with { Applied = plan.Result };
+        }
+        catch (RejectedException rejected)
+        {
+            var why = rejected.Rejection;
+            return call.Reply with
+            {
+                Rejection = why with
+                {
+                    Kind = why.Kind == ChangeRejectionKind.Invalid && change.IsOutdated
+                        ? ChangeRejectionKind.Outdated : why.Kind,
+                    Errors =
+                    [
+                        .. new DeclaredConfiguration(document).Locate(plan.Next ?? plan.Present, why.Errors),
+                        .. planner.Locate(document, plan, rejected.Findings),
+                    ],
+                },
+            };
+        }
+    }
+}

@@ -1,0 +1,100 @@
+using Ha.Agent.LoadBalancing;
+using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.Features;
+using Ha.Core.Appliance;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Administration.Appliance;
+
+/// <summary>
+/// Validates or submits one change through its usual path, and blocks until its outcome. A failure throws a
+/// <see cref="RejectedException"/>.
+/// </summary>
+internal sealed class ChangeSteps(
+    CommandRequests commands, LoadBalancerFeature balancer, Func<ClusterSnapshot?> cluster)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
+
+    public FileSets Sets => balancer.Files;
+
+    public void Check(FileChange change) => ThrowIfAny(Sets.Check(change));
+
+    public void Check(ControlCall call, OperatorCommand command) =>
+        Accepted(commands.CheckAsync(With(call, command), ActiveVersion(), async (document, check) =>
+        {
+            ThrowIfAny(await balancer.CheckAsync(document, check));
+            return [];
+        }));
+
+    public void Run(FileChange change, CancellationToken limit)
+    {
+        var (queued, rejection) = Sets.Submit(change);
+        RejectedException.ThrowIf(rejection);
+        ThrowIfFailed(
+            Await(() => Sets.Find(queued!.Id) is { State: not RolloutState.Running } end ? end : null, limit));
+    }
+
+    public void Run(ControlCall call, OperatorCommand command)
+    {
+        var id = Accepted(commands.RespondAsync(With(call, command)));
+        var ended = Await(() => cluster()?.Operations.FirstOrDefault(operation =>
+            operation.Id == id && operation.State is CommandState.Succeeded or CommandState.Failed), call.Cancellation);
+        if (ended.State == CommandState.Succeeded) return;
+
+        if (ended.Changed != true && Sets.Find(ended.RolloutId ?? "") is { } rollout) ThrowIfFailed(rollout);
+        throw new RejectedException(new ChangeRejection
+        {
+            // Without a step or a version, another change or a change of the members came between.
+            Kind = ended is { Steps.IsEmpty: true, Changed: not true }
+                ? ChangeRejectionKind.Outdated : ChangeRejectionKind.Conflict,
+            Detail = ended.Detail, IsActive = ended.Changed == true ? true : null,
+        });
+    }
+
+    public ConfigurationVersion? ActiveVersion() =>
+        ConfigurationVersion.TryParse(cluster()?.ConfigurationVersion ?? "", out var version) ? version : null;
+
+    private static ControlCall With(ControlCall call, OperatorCommand command) =>
+        call with { Request = call.Request with { Command = command } };
+
+    private static string? Accepted(Task<ControlReply> request) => request.GetAwaiter().GetResult() switch
+    {
+        { Error: { } error } => throw new RejectedException(ChangeRejectionKind.Unavailable, error),
+        { Answer.Rejection.Errors: [_, ..] errors } => throw new RejectedException(ApplianceReview.Invalid(errors)),
+        { Answer.Rejection: { } rejection } => throw new RejectedException(new ChangeRejection
+        {
+            Kind = rejection.Code is RejectionCode.Busy or RejectionCode.VersionConflict ? ChangeRejectionKind.Outdated
+                : rejection.Code == RejectionCode.NotReady ? ChangeRejectionKind.Unavailable
+                : ChangeRejectionKind.Invalid,
+            Detail = rejection.Detail,
+        }),
+        var reply => reply.Answer?.OperationId,
+    };
+
+    private static void ThrowIfAny(ImmutableArray<FileError> errors)
+    {
+        if (!errors.IsEmpty) throw new RejectedException(ApplianceReview.Invalid([])) { Findings = errors };
+    }
+
+    private static void ThrowIfFailed(Rollout rollout)
+    {
+        if (rollout.Errors.IsEmpty) return;
+        if (rollout is { State: RolloutState.Rejected, Changed: false }) ThrowIfAny(rollout.Errors);
+
+        throw new RejectedException(ChangeRejectionKind.Conflict, rollout.Changed == false
+            ? "the change has failed, and the nodes have restored the previous files"
+            : "the change has failed with an unknown outcome; see 'ha-agent files list'") { Findings = rollout.Errors };
+    }
+
+    private static T Await<T>(Func<T?> outcome, CancellationToken limit)
+    {
+        while (!limit.WaitHandle.WaitOne(PollInterval))
+        {
+            if (outcome() is { } ended) return ended;
+        }
+
+        throw new OperationCanceledException(limit);
+    }
+}

@@ -1,0 +1,164 @@
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Agent.Node.State;
+using Ha.Core.Appliance;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands;
+
+/// <summary><c>ha-agent export</c> and <c>apply</c>. They ask ha-api, which owns the users and receivers.</summary>
+internal static class ApplianceCommand
+{
+    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(15), StartInterval = TimeSpan.FromSeconds(0.25);
+
+    public static int PrintSchema()
+    {
+        Console.Out.Write(Encoding.UTF8.GetString(ApplianceSchema.Write()));
+        return ExitCode.Done;
+    }
+
+    public static int Export(AgentPaths paths, string? directory)
+    {
+        if (directory is "") throw Symbols.UsageError("--secrets needs the name of a directory");
+
+        var answer = Call(paths, new(SecretsDirectory: directory));
+        if (answer.Rejection is { } rejection) throw new CommandException(rejection.Detail, ExitCode.Failed);
+        if (directory is not null) WriteSecrets(directory, answer.Secrets!);
+        Console.Out.Write(answer.Export);
+        return ExitCode.Done;
+    }
+
+    public static int Apply(AgentPaths paths, string path, ApplyOptions options, bool asJson)
+    {
+        var text = CommandInput.Read(path);
+        var file = new ApplianceFile(text);
+        List<ProblemError> errors = [.. file.Errors];
+        var values = ReadValues(file, Path.GetDirectoryName(path)!, errors);
+        var answer = errors.Count > 0 ? new(Rejection: ApplianceReview.Invalid(file.Locate(errors)))
+            : Call(paths, new(text, values, options));
+        if (answer.Result is { } result)
+        {
+            Console.Out.WriteLine(asJson ? JsonSerializer.Serialize(result, HaJson.Default.ApplyResult)
+                : Describe(result, options.DryRun));
+            return result.Changed ? ExitCode.Changed : ExitCode.Done;
+        }
+
+        var rejection = answer.Rejection!;
+        if (asJson) Console.Out.WriteLine(JsonSerializer.Serialize(rejection, HaJson.Default.ChangeRejection));
+        foreach (var error in rejection.Errors)
+        {
+            Console.Error.WriteLine((error.Line is { } line ? $"{path}:{line}: " : "")
+                + $"error: {(error.Pointer is "" ? "" : $"{error.Pointer}: ")}{error.Detail}");
+        }
+
+        throw new CommandException(rejection.Detail,
+            rejection.Kind is ChangeRejectionKind.Invalid or ChangeRejectionKind.TooLarge
+                ? ExitCode.Refused : ExitCode.Failed);
+    }
+
+    private static Dictionary<string, byte[]> ReadValues(
+        ApplianceFile file, string directory, List<ProblemError> errors)
+    {
+        Dictionary<string, byte[]> values = [];
+        foreach (var (pointer, isFile, name) in file.References.DistinctBy(static one => (one.IsFile, one.Name)))
+        {
+            try
+            {
+                var value = isFile ? CommandInput.Read(Path.Combine(directory, name))
+                    : Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? Encoding.UTF8.GetBytes(text)
+                    : throw Symbols.UsageError($"the variable {name} is empty or not set; sudo needs --preserve-env");
+                if (!values.TryAdd(name, value)) errors.Add(new(pointer, $"{name} names both a file and a variable"));
+            }
+            catch (CommandException unreadable)
+            {
+                errors.Add(new(pointer, unreadable.Message));
+            }
+        }
+
+        return values;
+    }
+
+    private static string Describe(ApplyResult result, bool isDryRun)
+    {
+        var text = new StringBuilder();
+        foreach (var change in result.Changes)
+        {
+            text.AppendLine($"{ValueText.Of(change.Action)} {change.Name}");
+            foreach (var field in change.Fields) text.AppendLine($"    {field.Describe()}");
+            if (change.File is { } lines) text.Append(FilesText.Differences([lines]));
+        }
+
+        foreach (var warning in result.Warnings) text.AppendLine($"warning: {warning}");
+        if (!result.Kept.IsEmpty)
+            text.AppendLine($"Kept, although not in the document (--prune deletes): {ValueText.Some(result.Kept)}");
+        var count = result.Changes.Length == 1 ? "1 change" : $"{result.Changes.Length} changes";
+        return text.Append(!result.Changed ? "Nothing to change."
+            : isDryRun ? $"Dry run: {count} validated, and nothing was changed." : $"Applied {count}.").ToString();
+    }
+
+    private static void WriteSecrets(string directory, Dictionary<string, byte[]> secrets)
+    {
+        try
+        {
+            if (!Directory.Exists(directory))
+            {
+                Directory.CreateDirectory(directory, PrivateFile.DirectoryMode);
+                File.WriteAllText(Path.Join(directory, ".gitignore"), "*\n");
+            }
+
+            foreach (var (name, content) in secrets)
+                StateFile.Replace(Path.Join(directory, Path.GetFileName(name)), content, PrivateFile.Mode);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or StateException)
+        {
+            throw new CommandException($"the secrets cannot be written: {error.Message}", ExitCode.Failed);
+        }
+    }
+
+    private static ApplianceAnswer Call(AgentPaths paths, ApplianceCall call)
+    {
+        ControlClient.Connect(paths.RuntimeDirectory).Dispose();
+        using var stream = new NetworkStream(Connect(paths), ownsSocket: true);
+        stream.ReadTimeout = stream.WriteTimeout = (int)(2 * ApplyOptions.TimeLimit).TotalMilliseconds;
+        try
+        {
+            JsonSerializer.Serialize(stream, call, HaJson.Default.ApplianceCall);
+            stream.Socket.Shutdown(SocketShutdown.Send);
+            return JsonSerializer.Deserialize(stream, HaJson.Default.ApplianceAnswer)!;
+        }
+        catch (Exception error) when (error is IOException or SocketException or JsonException)
+        {
+            throw new RequestFailedException(
+                "ha-api did not respond, so the outcome is unknown; see 'journalctl -u ha-api', and run this again");
+        }
+    }
+
+    // Without the package, ha-api shares the agent's state directory. A playbook may just have restarted it.
+    private static Socket Connect(AgentPaths paths)
+    {
+        var places = new[] { BackupLayout.State, BackupLayout.Api }.Select(state =>
+            new BackupLayout(paths).HostPath($"{state}/api/{ApplianceCall.SocketName}"))
+            .Take(paths.StateDirectory == AgentPaths.DefaultStateDirectory ? 2 : 1).ToList();
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed < StartLimit; Thread.Sleep(StartInterval))
+        {
+            foreach (var path in places.Where(static path => ControlServer.PathProblem(path) is null))
+            {
+                var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+                try
+                {
+                    socket.Connect(new UnixDomainSocketEndPoint(path));
+                    return socket;
+                }
+                catch (SocketException error)
+                {
+                    socket.Dispose();
+                    if (error.SocketErrorCode == SocketError.AccessDenied)
+                        throw new RequestFailedException($"permission denied for {path}; run this as root");
+                }
+            }
+        }
+
+        throw new NotRunningException("this command needs ha-api on this node; run 'systemctl restart ha-api'");
+    }
+}

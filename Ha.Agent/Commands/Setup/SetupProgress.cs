@@ -1,0 +1,60 @@
+using Ha.Agent.Commands.Witness;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands.Setup;
+
+/// <summary>Takes a node one step toward a complete cluster: it joins, admits another node, or adds the witness.
+/// </summary>
+internal sealed class SetupProgress(AgentPaths paths, NodeFiles files, PendingSetup setup)
+{
+    private static readonly TimeSpan InvitationTime = TimeSpan.FromSeconds(3);
+
+    public bool HasChanged { get; private set; }
+
+    /// <returns>What is still missing; null if nothing is.</returns>
+    public string? Step()
+    {
+        if (files.Existing.IsEmpty && !TryJoin())
+            return $"the same command on {string.Join(" or ", setup.Peers)}, and its TCP port {setup.Port}";
+        if (ControlClient.TryReadSnapshot(paths) is not { } cluster) return "ha-agent to run on this node";
+
+        if (cluster.Nodes.Where(node => node.Name != files.Node && node.State != NodeState.Online)
+            .Select(static node => node.Name).ToList() is [_, ..] absent)
+        {
+            HasChanged |= new Inviting(paths, files).Admit(setup.Secret.JoinCode(), absent, setup.Port, InvitationTime);
+            return $"{string.Join(" and ", absent)} to join on TCP port {setup.Port}, and to send heartbeats";
+        }
+
+        return cluster.View?.Members.Length != cluster.Nodes.Length || cluster.Transition is not null
+            ? "the cluster to start" : setup.Witness is { } witness ? AddWitness(witness) : null;
+    }
+
+    private bool TryJoin()
+    {
+        foreach (var host in setup.Peers)
+        {
+            if (JoinRequest.TrySend(host, setup.Port, setup.Secret.JoinCode(), files.Node) is not { } access) continue;
+
+            new SecondServer(paths, files).Install(access, host, setup.KeepFiles, plan: null);
+            return HasChanged = true;
+        }
+
+        return false;
+    }
+
+    // Both nodes may try it at once. The second then finds it done.
+    private string? AddWitness(string address)
+    {
+        try
+        {
+            HasChanged |= new ClusterWitness(paths, "setup").Ensure(address, setup.Secret.WitnessKey());
+            return null;
+        }
+        catch (Exception error) when (error is CommandException or RequestFailedException or NotRunningException)
+        {
+            return $"the same command on the witness {address} ({error.Message})";
+        }
+    }
+}

@@ -1,0 +1,68 @@
+namespace Ha.Core.Contracts;
+
+/// <summary>How an appliance document is applied.</summary>
+/// <param name="DryRun">Whether it is only validated and compared.</param>
+/// <param name="Prune">Whether the objects that its sections omit are deleted.</param>
+/// <param name="Force">As <see cref="OperatorCommand.Force"/>.</param>
+public sealed record ApplyOptions(bool DryRun = false, bool Prune = false, bool Force = false, string? Reason = null)
+{
+    /// <summary>How long the agent waits for the rollouts of one document.</summary>
+    public static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(12);
+}
+
+/// <summary>A request for the agent's sections of the appliance. Without a document, it exports them.</summary>
+/// <param name="WithSecrets">Whether an export has private keys, credentials and private files.</param>
+public sealed record ApplianceRequest(
+    ApplianceDocument? Document = null, ApplyOptions? Options = null, bool WithSecrets = false);
+
+/// <summary>What a document has changed, or would change.</summary>
+/// <param name="Changes">The objects that differ.</param>
+/// <param name="Kept">The objects that the document's sections omit, and that pruning would delete.</param>
+/// <param name="Warnings">What the changes risk.</param>
+public sealed record ApplyResult(
+    ImmutableArray<ObjectChange> Changes, ImmutableArray<string> Kept, ImmutableArray<string> Warnings)
+{
+    /// <summary>Whether any object differs.</summary>
+    public bool Changed => !Changes.IsEmpty;
+}
+
+/// <summary>The change of one object.</summary>
+/// <param name="Name">The section and the object's name, such as <c>services/shop</c>.</param>
+/// <param name="Action">What happens to it.</param>
+/// <param name="Fields">The fields that an update changes, without secrets.</param>
+public sealed record ObjectChange(string Name, ObjectAction Action, ImmutableArray<AuditChange> Fields)
+{
+    /// <summary>For a managed file, the lines that differ.</summary>
+    public FileDifference? File { get; init; }
+}
+
+/// <summary>What applying a document does to an object.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<ObjectAction>))]
+public enum ObjectAction
+{
+    /// <summary>It is new.</summary>
+    Create = 0,
+
+    /// <summary>Its settings change.</summary>
+    Update = 1,
+
+    /// <summary>It is deleted. A managed file stays on disk.</summary>
+    Delete = 2,
+}
+
+/// <summary>
+/// The request of <c>ha-agent apply</c> to the local ha-api, or without a file, that of <c>ha-agent export</c>.
+/// </summary>
+/// <param name="Values">The values of the file's references, by name.</param>
+/// <param name="SecretsDirectory">Makes an export refer to files in this directory, and return their content.</param>
+public sealed record ApplianceCall(byte[]? File = null, Dictionary<string, byte[]>? Values = null,
+    ApplyOptions? Options = null, string? SecretsDirectory = null)
+{
+    /// <summary>In the private directory of ha-api, which only root can enter besides it.</summary>
+    public const string SocketName = "commands.sock";
+}
+
+/// <summary>The response to an <see cref="ApplianceCall"/>.</summary>
+/// <param name="Secrets">The files of an export's references, by their names within the directory.</param>
+public sealed record ApplianceAnswer(string? Export = null, Dictionary<string, byte[]>? Secrets = null,
+    ApplyResult? Result = null, ChangeRejection? Rejection = null);
