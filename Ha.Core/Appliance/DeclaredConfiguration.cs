@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Masking;
 
 namespace Ha.Core.Appliance;
 
@@ -119,11 +120,19 @@ public sealed class DeclaredConfiguration
     private static string InDocument(string name) =>
         ConfigurationObjects.SectionOf(name) is Services or Lists ? name : $"{Other}/{name}";
 
-    private static IEnumerable<AuditChange> Fields(string name, string old, string @new) =>
-        ConfigurationDiff.Between(OpenConflicts.Alone(name, old), OpenConflicts.Alone(name, @new)).Select(
-            static change => new AuditChange(
-                string.Join('/', change.Pointer.Split('/').Skip(2).SkipWhile(static part => part == "0")),
-                Compact(change.Old), Compact(change.New)));
+    // The output ends up in the logs of CI jobs, so it shows no value that an export would mask.
+    private static IEnumerable<AuditChange> Fields(string name, string old, string @new)
+    {
+        ConfigurationDocument[] versions = [OpenConflicts.Alone(name, old), OpenConflicts.Alone(name, @new)];
+        var secrets = versions.Select(static one => JsonSerializer.SerializeToNode(one, ConfigurationText.TypeInfo))
+            .SelectMany(ConfiguredValue.In).Where(static value => value.Masked != value.Value)
+            .Select(static value => $"{value.Pointer}/").ToList();
+        return from change in ConfigurationDiff.Between(versions[0], versions[1])
+            let path = string.Join('/', change.Pointer.Split('/').Skip(2).SkipWhile(static part => part == "0"))
+            select secrets.Exists(secret => secret.StartsWith($"{change.Pointer}/", StringComparison.Ordinal))
+                ? new AuditChange(path, New: change.New is null ? "removed" : "changed")
+                : new(path, Compact(change.Old), Compact(change.New));
+    }
 
     private static string? Compact(string? json) =>
         json is null ? null : string.Join(' ', json.Split('\n', StringSplitOptions.TrimEntries));

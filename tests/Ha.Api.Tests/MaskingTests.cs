@@ -79,7 +79,7 @@ public sealed class MaskingTests : IAsyncLifetime
             .Select(response => $"{response.Key}: {response.Value}"));
         // The canaries do reach these routes, and the reader gets an answer from each.
         Assert.True(withCanary.Count >= 20, string.Join('\n', withCanary));
-        Assert.All(withCanary.Except(["/api/v1/files/diff"]), // it needs the permission configure
+        Assert.All(withCanary.Except(["/api/v1/files/diff", "/api/v1/appliance"]), // they need the permission configure
             path => Assert.Contains("***", seen[path], StringComparison.Ordinal));
     }
 

@@ -46,8 +46,8 @@ internal sealed class ChangeSteps(
         if (ended.Changed != true && Sets.Find(ended.RolloutId ?? "") is { } rollout) ThrowIfFailed(rollout);
         throw new RejectedException(new ChangeRejection
         {
-            // Without a step or a version, another change or a change of the members came between.
-            Kind = ended is { Steps.IsEmpty: true, Changed: not true }
+            // Another change or a change of the members came between. One that was adopted and undone is not retried.
+            Kind = ended is { Steps.IsEmpty: true, Changed: null } || $"{ActiveVersion()}" == command.ExpectedVersion
                 ? ChangeRejectionKind.Outdated : ChangeRejectionKind.Conflict,
             Detail = ended.Detail, IsActive = ended.Changed == true ? true : null,
         });

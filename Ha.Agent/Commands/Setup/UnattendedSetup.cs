@@ -12,7 +12,7 @@ namespace Ha.Agent.Commands.Setup;
 
 /// <summary>
 /// <c>setup --secret-file</c>: one command for all hosts, in any order and repeatedly. Only the node that is listed
-/// first creates the cluster, so hosts that cannot reach each other never create two.
+/// first creates the cluster, so new hosts that cannot reach each other never create two.
 /// </summary>
 internal sealed class UnattendedSetup(AgentPaths paths, NodeFiles files)
 {

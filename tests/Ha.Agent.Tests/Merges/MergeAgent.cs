@@ -54,10 +54,21 @@ internal sealed class MergeAgent : IDisposable
         var generator = new ServiceGenerator(services, static (_, known) => known);
         var planner = new ServicePlanner(services, generator, cluster.Facts);
         Services = new(services, generator, planner, Editor);
-        var effects = new RolloutEffects(Send, Schedule, Post, generator.Generate,
+        var effects = new RolloutEffects(Send, Schedule, Post, Generate,
             new CertificateMerge(cluster.Certificates.Blobs, static _ => Layout).Resolve);
         rollouts = new(new(host.Name, NewId(), new(host.Machine), host.Machine.Service, effects), Assert.Fail);
         merger = new(Editor, cluster.Facts, () => rollouts.Overview.CanMerge);
+
+        // New ticket keys are random, and the generator reads them back. A known blob keeps a seed repeatable.
+        Generation Generate(ConfigurationDocument document, FileSetContent content)
+        {
+            var generated = generator.Generate(document, content);
+            return content.Files.Any(static file => file.Path == Layout.TicketKeysFile) ? generated : generated with
+            {
+                Files = [.. generated.Files.Select(file => file.Path != Layout.TicketKeysFile ? file
+                    : file with { Content = cluster.Certificates.Files[host.Name[^1] - '0'] })],
+            };
+        }
     }
 
     public bool IsRunning => host.Machine.Agent == rollouts;

@@ -107,6 +107,22 @@ public sealed class ApplianceDocumentTests
         }
     }
 
+    [Fact]
+    public void Difference_ShowsOnlyTheValuesThatAreSafe()
+    {
+        const string Text = """
+            { "resources": [{ "id": "a", "type": "exec:/a", "parameters": { "port": "81", "pwd": "kanar1" },
+              "arguments": ["kanar1"] }] }
+            """;
+
+        var change = Assert.Single(DeclaredConfiguration.Compare(Read(Text), Read(Text.Replace('1', '2'))));
+
+        Assert.Equal(["\"81\"", null, null], change.Fields.Select(static one => one.Old));
+        Assert.DoesNotContain("kanar", string.Concat(change.Fields), StringComparison.Ordinal);
+
+        static ConfigurationDocument Read(string text) => ConfigurationText.Read(Encoding.UTF8.GetBytes(text));
+    }
+
     private static string Export(ConfigurationDocument document) =>
         ApplianceText.Write(ApplianceText.ToTree(DeclaredConfiguration.Export(document)));
 
