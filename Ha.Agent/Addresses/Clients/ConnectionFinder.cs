@@ -81,6 +81,8 @@ internal sealed class ConnectionFinder(ConnectionPublisher publisher) : IDisposa
 
     private void ConfirmCandidates(ConnectionTable table, MonotonicTime now)
     {
+        // Set first, so that a query that fails is not repeated at once.
+        roundAt = now + Round;
         List<ClientConnection> opened = [];
         foreach (var (connection, (link, until)) in candidates)
         {
@@ -89,7 +91,7 @@ internal sealed class ConnectionFinder(ConnectionPublisher publisher) : IDisposa
             if (phase != ConnectionPhase.Handshake || now >= until) candidates.Remove(connection);
         }
 
-        roundAt = candidates.Count > 0 ? now + Round : MonotonicTime.Never;
+        if (candidates.Count == 0) roundAt = MonotonicTime.Never;
         if (opened.Count > 0) publisher.Add(opened);
     }
 
