@@ -3,7 +3,11 @@
 #   ./test.sh                      the gate: the tests of 'dotnet test' and a real cluster, within 8 minutes
 #   ./test.sh unit                 the gate's tests of Ha.Core; needs no root
 #   ./test.sh ci                   what CI runs: also the agent, Chromium, more clusters and the installed package
-#   ./test.sh release              everything that CI does not run, with new seeds; it takes hours
+#   ./test.sh release [PART... | --next | --summary]
+#                                  every check, in parts of at most an hour; it resumes with those that have not passed
+#   ./test.sh extended SUITE [K/N] the tests of a suite that CI does not run, or the Kth of N shares of its classes
+#   ./test.sh debian13             CI's tests of the package, on hosts with Debian 13
+#   ./test.sh releases             builds the earlier releases, which the upgrade tests install
 #   ./test.sh full                 every test that needs no virtual machine, the package included
 #   ./test.sh full --skip-gate     the same, without the tests that the gate runs
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven
@@ -31,6 +35,8 @@ cd "$root"
 . packaging/prepare.sh
 # shellcheck source=tests/suites.sh
 . tests/suites.sh
+# shellcheck source=tests/release.sh
+. tests/release.sh
 
 usage() {
     sed -n '2,/^set /s/^# \{0,1\}//p' "$0"
@@ -60,7 +66,7 @@ run_model() {
     need_root
     need_packages apache2-bin haproxy iproute2 mmdebstrap nginx-light
     command -v node >/dev/null || need_packages nodejs
-    newer=$(tests/debian13-haproxy.sh)
+    newer=$(tests/debian13.sh)/haproxy
     step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
     for binary in /usr/sbin/haproxy "$newer"; do
         "$binary" -v | sed -n 1p
@@ -168,6 +174,11 @@ leaks) run_model PathLeakTests "${@:2}" ;;
 model) run_model ServiceOracleTests "${@:2}" ;;
 runtime) run_model RuntimeChangeTests "${@:2}" ;;
 oldest-sdk) exit_with_result build_with_oldest_sdk ;;
+release)
+    run_release "${@:2}"
+    exit
+    ;;
+releases) exit_with_result tests/releases/install.sh ;;
 seeds) run_seeds "${@:2}" ;;
 -h | --help) usage && exit ;;
 esac
@@ -176,7 +187,18 @@ case "$*" in
 "") tier=gate suites=(core simulation api web end-to-end) ;;
 unit) tier=gate suites=(core) ;;
 ci) tier=ci suites=("${usual_suites[@]}" packages) ;;
-release) tier=release suites=("${usual_suites[@]}" packages machines) ;;
+"extended "?*)
+    tier=extended suites=("$2") share=${3:-1/1}
+    if [ $# -gt 3 ] || [ -z "${projects[$2]:-}" ] || ! [[ "$share" =~ ^[1-9]/[1-9]$ ]] ||
+        ((${share%/*} > ${share#*/})); then usage >&2 && exit 2; fi
+    ;;
+debian13)
+    tier=ci suites=(packages)
+    need_root
+    need_packages mmdebstrap
+    HA_LAB_IMAGE=$(tests/debian13.sh)
+    export HA_LAB_IMAGE
+    ;;
 full) tier=whole suites=("${usual_suites[@]}" packages) ;;
 "full --skip-gate") tier=rest suites=("${usual_suites[@]}" packages) ;;
 *)

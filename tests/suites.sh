@@ -10,14 +10,15 @@ usual_suites=(core policy simulation api web agent end-to-end)
 # These only compute, so they run at idle priority beside the others, which mostly wait.
 computing_suites=(core policy simulation)
 
-# The categories are explained in tests/Shared/Category.cs. 'rest' complements the gate, and 'release' complements CI.
+# The categories are explained in tests/Shared/Category.cs. 'rest' complements the gate, and 'extended' complements CI.
 # Both repeat the property tests with more input.
 declare -A filters=([gate]='(Category!=Ci&Category!=Extended&Category!=Benchmark)|Category=Smoke'
     [ci]='(Category!=Extended&Category!=Benchmark)|Category=Smoke|Category=Ci'
     [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Ci|Category=Property'
-    [release]='(Category=Extended&Category!=Smoke&Category!=Ci&Category!=Benchmark)|Category=Property'
+    [extended]='(Category=Extended&Category!=Smoke&Category!=Ci&Category!=Benchmark)|Category=Property'
     [whole]='Category!=Benchmark')
 previous_release=ec1721ea
+share=1/1
 # A suite that hangs fails after this time.
 declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=40m [end-to-end]=45m
     [packages]=60m [machines]=120m)
@@ -65,7 +66,7 @@ install_tools() {
     if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
     if selected agent end-to-end packages; then names+=(bird2 dnsmasq-base frr lego pebble); fi
     if selected end-to-end && is_long; then
-        names+=(mariadb-client-core mariadb-server-core patroni postgresql python3-etcd python3-psycopg2)
+        names+=(iptables mariadb-client-core mariadb-server-core patroni postgresql python3-etcd python3-psycopg2)
     fi
     if selected agent; then names+=(apache2-bin python3-pyftpdlib); fi
     if selected api; then names+=(prometheus python3-aiosmtpd); fi
@@ -119,11 +120,19 @@ prepare() {
     fi
 }
 
+# classes_of_share PROJECT FILTER : a filter for every Nth test class, beginning with the Kth; $share is K/N.
+classes_of_share() {
+    dotnet test "artifacts/bin/$1/release/$1.dll" --nologo --list-tests --filter "$2" |
+        sed -n 's/^    \([^( ]*\.\)[^.(]*\((.*\)\{0,1\}$/FullyQualifiedName~\1/p' | LC_ALL=C sort -u |
+        sed -n "${share/\//\~}p" | paste -sd'|'
+}
+
 # run SUITE [WRAPPER...] : leaves its output, its results, and its exit code and duration in $results.
 run() {
     local suite=$1 began=$SECONDS code=0 project=${projects[$1]} profiled=0 filter=${filters[$tier]}
     # CI runs no test of the machines, and the gate none of the agent or the policy.
     if [ "$suite" = machines ] || [[ "$suite $tier" =~ ^(agent|policy)\ rest$ ]]; then filter=${filters[whole]}; fi
+    if [ "$share" != 1/1 ]; then filter="($filter)&($(classes_of_share "$project" "$filter"))"; fi
     # Profile-guided compilation pays only after some hundred seeds.
     if [ "$suite" = simulation ] && is_long; then profiled=1; fi
     # Test processes call new methods all the time. By default that postpones the optimization of hot ones for ever.
@@ -206,16 +215,6 @@ run_background() {
     done
 }
 
-# run_seeded NAME ARGUMENT... : runs './test.sh NAME ARGUMENT...' as one test, and prints how to repeat it.
-run_seeded() {
-    local began=$SECONDS bad=0
-    echo "[$(elapsed)] running ./test.sh $*"
-    charged_to "$1" ./test.sh "$@" >"$results/$1.log" 2>&1 || bad=1
-    if [ "$bad" -ne 0 ]; then tail -n 100 "$results/$1.log"; fi
-    add_result "$1" $((SECONDS - began)) $((1 - bad)) "$bad"
-    summary[-1]+="  ./test.sh $*"
-}
-
 # end_tree PID : ends a process of this script, and all below it.
 end_tree() {
     local children
@@ -261,17 +260,6 @@ run_suites() {
     for suite in "${background[@]}"; do report "$suite"; done
     if [ -n "${HA_LAB_NATIVE:-}" ]; then summarize native - "the programs and packages, compiled ahead of time"; fi
     if selected packages; then summarize releases - "earlier releases, unless they were cached"; fi
-    if [ "$tier" = release ]; then
-        run_seeded oldest-sdk
-        run_seeded faults --seed $((SRANDOM % 1000000 + 1))
-        run_seeded faults --guarantees all --minutes 60 --seed $((SRANDOM % 1000000 + 1))
-        run_seeded seeds 20000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))
-        run_seeded model 2000
-        run_seeded leaks 2000
-        run_seeded merges 20000 --from $((SRANDOM % 1000000000 + 1))
-        run_seeded keepalived 200 --from $((SRANDOM % 1000000000 + 1))
-        run_seeded seeds 5000 --from $((SRANDOM % 1000000000 + 1))
-    fi
 
     echo
     # Advisories of the package registry, or the fact that it did not answer, break no build, but should be read.

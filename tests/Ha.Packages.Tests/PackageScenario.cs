@@ -27,14 +27,17 @@ public abstract class PackageScenario : IDisposable
 
     protected PackageScenario(int nodes = 2)
     {
-        Lab = new Laboratory(new Dictionary<string, string>(Server.Folders)
+        var folders = new Dictionary<string, string>(Server.Folders)
         {
             // What released versions have stored, their programs, and the .NET that these need.
             ["releases"] = Path.Combine(AppContext.BaseDirectory, "releases"),
             ["released"] = Directory.CreateDirectory(Path.Combine(Programs.RepositoryRoot, "artifacts", "releases"))
                 .FullName,
             ["dotnet"] = Command.DotnetRoot,
-        }, nodes);
+        };
+        // The root directory of another distribution than this machine's.
+        if (Environment.GetEnvironmentVariable("HA_LAB_IMAGE") is { Length: > 0 } image) folders["image"] = image;
+        Lab = new Laboratory(folders, nodes);
         S1 = new Server(Lab.S1);
         S2 = new Server(Lab.S2);
     }

@@ -22,8 +22,10 @@ internal static class HostInit
             Command.Run(["mount", "-o", "loop", disk + LabNode.DiskImage, disk]);
         }
         var first = !Directory.Exists(Path.Combine(disk, "etc-upper"));
-        Overlay(disk, "etc");
-        Overlay(disk, "var");
+        var image = arguments[2..].ToArray().Select(static bind => bind.Split('=', 2))
+            .FirstOrDefault(static bind => bind[1] == "/run/lab/image")?[0];
+        Overlay(image, disk, "etc");
+        Overlay(image, disk, "var");
         Mount("tmpfs", "/run", "tmpfs", 0, "mode=755");
         Directory.CreateDirectory("/run/lock");
         foreach (var bind in arguments[2..])
@@ -75,13 +77,13 @@ internal static class HostInit
         }
     }
 
-    private static void Overlay(string disk, string folder)
+    private static void Overlay(string? image, string disk, string folder)
     {
         var upper = Path.Combine(disk, folder + "-upper");
         var work = Path.Combine(disk, folder + "-work");
         Directory.CreateDirectory(upper);
         Directory.CreateDirectory(work);
-        Mount("overlay", "/" + folder, "overlay", 0, $"lowerdir=/{folder},upperdir={upper},workdir={work}");
+        Mount("overlay", "/" + folder, "overlay", 0, $"lowerdir={image}/{folder},upperdir={upper},workdir={work}");
     }
 
     internal static void Mount(string source, string target, string? type, ulong flags, string? data)

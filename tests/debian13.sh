@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Unpacks Debian 13's HAProxy with its libraries into the user's cache, and prints the path of a script that runs it.
+# Installs Debian 13 into the user's cache, and prints that directory. The script 'haproxy' in it runs its HAProxy here.
 set -euo pipefail
-target=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/debian13-haproxy
+target=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/debian13
 
 if [ ! -x "$target/haproxy" ]; then
     rm -rf "$target"
     mkdir -p "$target"
-    mmdebstrap --quiet --variant=extract --include=haproxy trixie "$target" >&2
+    mmdebstrap --quiet --variant=minbase --include=bird2,ca-certificates,curl,dbus,haproxy,iproute2,iputils-ping,lego \
+        --include=netbase,nftables,openssl,procps,python3,systemd,systemd-sysv trixie "$target" >&2
     libraries=$target/usr/lib/$(uname -m)-linux-gnu
     loader=("$libraries"/ld-linux-*.so.*)
     # HAProxy's master executes its own name again at each reload.
@@ -16,4 +17,4 @@ exec '${loader[0]}' --argv0 "\$0" --library-path '$libraries' '$target/usr/sbin/
 END
     chmod 755 "$target/haproxy"
 fi
-echo "$target/haproxy"
+echo "$target"

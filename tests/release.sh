@@ -1,0 +1,106 @@
+# Runs the checks of a release in parts, and keeps their results for the commit's files. Sourced by test.sh.
+# shellcheck shell=bash disable=SC2154
+
+part_limit=60m
+
+# plan_release : prints a line for each part: its name, and its arguments for test.sh. The seeds are new each time.
+plan_release() {
+    local suite count n
+    echo "ci ci"
+    for suite in core policy simulation api web agent; do echo "$suite extended $suite"; done
+    echo "releases releases"
+    for suite in end-to-end/3 packages/5 machines/3; do
+        count=${suite#*/} suite=${suite%/*}
+        for ((n = 1; n <= count; n++)); do echo "$suite-$n extended $suite $n/$count"; done
+    done
+    echo "debian13 debian13"
+    echo "oldest-sdk oldest-sdk"
+    echo "faults faults --seed $((SRANDOM % 1000000 + 1))"
+    for n in 1 2; do
+        echo "guarantees-$n faults --guarantees all --minutes 30 --seed $((SRANDOM % 1000000 + 1))"
+        echo "guarantee-seeds-$n seeds 10000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))"
+        echo "merges-$n merges 10000 --from $((SRANDOM % 1000000000 + 1))"
+    done
+    for suite in model leaks runtime; do echo "$suite $suite 2000"; done
+    echo "keepalived keepalived 200 --from $((SRANDOM % 1000000000 + 1))"
+    echo "seeds seeds 5000 --from $((SRANDOM % 1000000000 + 1))"
+}
+
+# release_directory : prints where the results of the checked-out files are kept.
+release_directory() {
+    if [ -n "$(git status --porcelain)" ]; then
+        echo "$0: the results would belong to no commit, because files have changed; commit or stash them" >&2
+        return 1
+    fi
+    echo "artifacts/release/$(git rev-parse --short=12 'HEAD^{tree}')"
+}
+
+# has_passed PART : whether its last attempt has. A line of PART.attempts has the seconds, passed and failed tests.
+has_passed() {
+    [ -f "$kept/$1.attempts" ] && [[ "$(tail -n 1 "$kept/$1.attempts")" == *" 0" ]]
+}
+
+# run_part PART : an interrupted attempt leaves no result.
+run_part() {
+    local arguments log=$kept/$1-$EPOCHSECONDS.log began=$SECONDS code=0 ok=0 bad=1
+    read -ra arguments < <(awk -v part="$1" '$1 == part { $1 = ""; print }' "$kept/plan")
+    echo "$1: running ./test.sh ${arguments[*]} >$log"
+    timeout --kill-after=1m "$part_limit" ./test.sh "${arguments[@]}" </dev/null >"$log" 2>&1 &
+    # timeout has its own process group, which Ctrl+C does not reach.
+    trap 'kill $!; wait; exit 130' INT TERM
+    wait $! || code=$?
+    trap - INT TERM
+    if [ "$(release_directory)" != "$kept" ]; then
+        echo "$0: the result of $1 is discarded, because the code has changed; run it again" >&2
+        exit 1
+    fi
+    if [[ "$(tail -n 1 "$log")" =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
+        ok=${BASH_REMATCH[1]} bad=${BASH_REMATCH[2]}
+    fi
+    if ((bad == 0 && (code != 0 || ok == 0))); then bad=1; fi
+    if ((code == 124)); then echo "The part has exceeded $part_limit." >>"$log"; fi
+    if ((bad > 0)); then tail -n 40 "$log"; fi
+    echo "$((SECONDS - began)) $ok $bad" >>"$kept/$1.attempts"
+}
+
+# A part that has not run counts as one failure.
+summarize_release() {
+    local part arguments seconds ok bad state passed=0 failed=0
+    while read -r part arguments; do
+        seconds=0 ok=0 bad=1 state="not run"
+        if [ -f "$kept/$part.attempts" ]; then
+            read -r seconds ok bad < <(tail -n 1 "$kept/$part.attempts")
+            if ((bad > 0)); then state=FAILED
+            elif grep -qv ' 0$' "$kept/$part.attempts"; then state=flaky
+            else state=passed; fi
+        fi
+        passed=$((passed + ok)) failed=$((failed + bad))
+        printf '%-18s %-7s %5d s %6d ok %4d bad  ./test.sh %s\n' "$part" "$state" "$seconds" "$ok" "$bad" "$arguments"
+    done <"$kept/plan"
+    echo "$passed passed, $failed failed"
+    ((failed == 0))
+}
+
+# run_release [--summary | --next | PART...]
+run_release() {
+    local kept part parts due=()
+    kept=$(release_directory)
+    mkdir -p "$kept"
+    # A repeated part keeps its seeds, so that a failure cannot vanish by chance.
+    [ -s "$kept/plan" ] || plan_release >"$kept/plan"
+    mapfile -t parts < <(cut -d' ' -f1 "$kept/plan")
+    case "$*" in
+    --summary) ;;
+    --next) for part in "${parts[@]}"; do [ -f "$kept/$part.attempts" ] || { due=("$part") && break; }; done ;;
+    "") for part in "${parts[@]}"; do has_passed "$part" || due+=("$part"); done ;;
+    *) due=("$@") ;;
+    esac
+    for part in "${due[@]}"; do
+        if [[ " ${parts[*]} " != *" $part "* ]]; then
+            echo "$0: '$part' is not a part of the release run; the parts are: ${parts[*]}" >&2
+            exit 2
+        fi
+    done
+    for part in "${due[@]}"; do run_part "$part"; done
+    summarize_release
+}
