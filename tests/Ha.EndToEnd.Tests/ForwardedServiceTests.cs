@@ -149,6 +149,24 @@ public sealed class ForwardedServiceTests(ITestOutputHelper output) : Forwarding
     }
 
     [Fact]
+    public void DropPolicyOfIptables_IsReported_UntilItHasTheManualsRemedy()
+    {
+        Start();
+        foreach (var node in Lab.Nodes) node.Run("iptables", "-P", "FORWARD", "DROP");
+        Put(Service);
+        AwaitFinding(Standby, ServiceFinding.ForwardingAtRisk);
+
+        var remedy = File.ReadLines(Path.Join(Programs.RepositoryRoot, "docs/operating/forwarded-services.md"))
+            .Single(static line => line.StartsWith("iptables ", StringComparison.Ordinal));
+        foreach (var node in Lab.Nodes) node.Run("sh", "-c", remedy);
+
+        var clients = Open();
+        foreach (var node in Cluster.Nodes) AwaitFinding(node, null);
+        Active.Node.Die();
+        Assert.Empty(clients.DescribeLost());
+    }
+
+    [Fact]
     public void ServersWithoutARouteForTheirReplies_AreReported()
     {
         Start();

@@ -192,6 +192,26 @@ public sealed class MirroringTests(ITestOutputHelper output) : ForwardingScenari
     }
 
     [Fact]
+    public void ConnectionsThatOpenFasterThanTheLinkCopiesThem_AreReported_DisturbNothing_AndAreCopiedLater()
+    {
+        Start();
+        Put(Service);
+        var (busy, view) = (Open(), Active.Snapshot!.View!.Id);
+        var relieve = Lab.Switch.Disturb(
+            $"oifname \"{Standby.Node.Port}\" udp dport 694 meta length > 530 limit rate over 10/second drop");
+
+        var crowd = Open(5000, kinds: Conversation.Idle);
+
+        Await(() => Health.Mirroring == MirrorState.Lagging, "the standby counts as in sync");
+        Assert.Empty(busy.DescribeLost());
+        relieve();
+        AwaitSync();
+        Assert.Equal(view, Active.Snapshot!.View!.Id);
+        Active.Node.Die();
+        Assert.Empty(busy.DescribeLost().Concat(crowd.DescribeLost()));
+    }
+
+    [Fact]
     public void WithoutMirroring_ConnectionsDrainInASwitchover_AndAreResetAfterAPowerLoss()
     {
         Start();

@@ -115,6 +115,14 @@ public sealed class ReportingRuleTests
     }
 
     [Theory]
+    [InlineData(8, 41, 0)]
+    [InlineData(5, 20, 1)]
+    [InlineData(20, 45, 1)]
+    public void Resolution_MayBeRepeatedOnlyByANodeThatCannotKnowOfIt(double first, double second, int violations) =>
+        Assert.Equal(violations, CheckAlerts([Health("s2", 10, 40, Down) with { Members = ["s2"] }],
+            Alert(1, "s1", Opened, "a"), Alert(first, "s1", Resolved, "a"), Alert(second, "s2", Resolved, "a")).Count);
+
+    [Theory]
     [InlineData(EventSeverity.Warning, false, 1)]
     [InlineData(EventSeverity.Warning, true, 0)]
     [InlineData(EventSeverity.Info, false, 0)]

@@ -108,9 +108,15 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
     {
         var services = JsonNode.Parse(File.ReadAllText(
             Path.Combine(Programs.RepositoryRoot, "tests/Ha.Packages.Tests/every-service-field.json")))!.AsArray();
-        services[0]!["clientAuthorities"] =
+        var authority =
             S1.Shell("openssl req -x509 -newkey rsa:2048 -noenc -keyout /run/ca.key -subj /CN=clients -days 3650");
-        Assert.Empty(UnusedFields(typeof(ServiceDefinition), [.. services]));
+        var byId = services.ToDictionary(static service => (string)service!["id"]!, static service => service!);
+        byId["portal"]["clientAuthorities"] = authority;
+        byId["wiki"]["pathRules"]![0]!["clientAuthorities"] = authority;
+        byId["grpc"]["serverAuthorities"] = authority;
+        var fields = Fields(typeof(ServiceDefinition), [.. services]).ToLookup(one => one.IsUsed, one => one.Name);
+        Assert.Empty(fields[false].Except(fields[true]));
+        Run(S1, "ha-agent access-list set staff --allow 192.168.0.0/16 --wait");
         Run(S1, "ha-agent certificate add portal --self-signed --domain portal.example.test --wait");
         foreach (var service in services)
         {
@@ -123,13 +129,13 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
             .Contains("/moved", StringComparison.Ordinal), S1.StatusText);
     }
 
-    private static IEnumerable<string> UnusedFields(Type type, List<JsonNode?> samples) =>
+    private static IEnumerable<(string Name, bool IsUsed)> Fields(Type type, List<JsonNode?> samples) =>
         HaJson.Default.GetTypeInfo(type)!.Properties.SelectMany(property =>
         {
             List<JsonNode?> values = [.. samples.Select(sample => sample![property.Name]).OfType<JsonNode>()
                 .SelectMany(static value => value is JsonArray items ? items.AsEnumerable() : [value])];
-            return values.Count == 0 ? [$"{type.Name}.{property.Name}"] : UnusedFields(
-                property.PropertyType.GenericTypeArguments.FirstOrDefault(property.PropertyType), values);
+            return Fields(property.PropertyType.GenericTypeArguments.FirstOrDefault(property.PropertyType), values)
+                .Append(($"{type.Name}.{property.Name}", values.Count > 0));
         });
 
     private void AddWitness()

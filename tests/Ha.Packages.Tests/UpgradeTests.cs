@@ -82,6 +82,8 @@ public sealed class UpgradeTests : PackageScenario
         AddService(S1, 8001);
         AddService(S2, 8002);
         Assert.NotEqual(0, S2.Try("ha-agent", "service", "set", "shop", "--compression", "on", "--wait").ExitCode);
+        Assert.NotEqual(0, S2.Try("ha-agent", "service", "add", "db", "--mode", "forward",
+            "--listen", "192.168.1.100:5432", "--server", "192.168.1.2:80", "--wait").ExitCode);
         Upgrade(S1);
         Assert.Equal(Version(S2), Version(S1));
 

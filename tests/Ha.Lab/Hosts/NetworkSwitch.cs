@@ -47,9 +47,6 @@ public sealed class NetworkSwitch
     /// </summary>
     public void Cut(LabHost host) => Add($"iifname \"{host.Port}\" drop", $"oifname \"{host.Port}\" drop");
 
-    /// <summary>Nothing that the host sends arrives anywhere.</summary>
-    public void CutSending(LabHost host) => Add($"iifname \"{host.Port}\" drop");
-
     /// <summary>Nothing arrives at the host.</summary>
     public void CutReceiving(LabHost host) => Add($"oifname \"{host.Port}\" drop");
 

@@ -8,6 +8,9 @@ internal static class AlertRule
     /// <summary>The time for the sides of a partition to merge their incidents after they have rejoined.</summary>
     private const double MergeSeconds = 2;
 
+    /// <summary>The time from a partition until a node has noticed it, with setup's timers.</summary>
+    private const double DetectionSeconds = 3;
+
     /// <summary>The ended incident of a service stays open for minutes, in case the service is flapping.</summary>
     internal static bool AwaitsRelapse(Incident incident) =>
         incident is { IsClosed: false, EndedAt: not null, Problems: [{ Problem.Service: not null }, ..] };
@@ -25,8 +28,11 @@ internal static class AlertRule
             openings.Take(later.Index).Any(earlier => !AreFromTwoSides(earlier, later.Item, health)));
         if (openings.Count == 0 || isRepeated)
             yield return $"the receiver got {openings.Count} openings of incident {incident.Id}";
-        if (received[ReceivedAlert.Resolved].Count() is var resolutions and not 1
-            && (resolutions > 1 || !AwaitsRelapse(incident)))
+        // A resolution that falls due during a partition is sent by each side.
+        var resolved = received[ReceivedAlert.Resolved].OrderBy(alert => alert.At).ToList();
+        var resolutions = resolved.Index().Count(later => later.Index == 0
+            || !resolved.Take(later.Index).All(earlier => WasUnknown(earlier, later.Item, health)));
+        if (resolutions != 1 && (resolutions > 1 || !AwaitsRelapse(incident)))
             yield return $"the receiver got {resolutions} resolutions of incident {incident.Id}";
     }
 
@@ -40,6 +46,15 @@ internal static class AlertRule
         .DistinctBy(incident => incident.Id)
         .Select(incident => $"incident {incident.Id} ({incident.Severity}) began at {incident.StartedAt:HH:mm:ss.fff}, "
             + $"when nothing was wrong: {incident.Title}");
+
+    // The later sender was cut off from the time of the earlier alert until its own.
+    private static bool WasUnknown(ReceivedAlert earlier, ReceivedAlert later, IReadOnlyList<HealthPeriod> health)
+    {
+        bool IsApart(Period during) => health.Any(report =>
+            report.Node == later.Sender && report.Period.Overlaps(during) && !report.Members.Contains(earlier.Sender));
+        return IsApart(new(earlier.At, earlier.At.AddSeconds(DetectionSeconds)))
+            && IsApart(new(later.At.AddSeconds(-MergeSeconds), later.At));
+    }
 
     private static bool AreFromTwoSides(ReceivedAlert earlier, ReceivedAlert later, IReadOnlyList<HealthPeriod> health)
     {
