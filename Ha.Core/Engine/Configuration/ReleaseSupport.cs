@@ -1,12 +1,14 @@
 namespace Ha.Core.Engine.Configuration;
 
-/// <summary>Rejects a configuration that a member's release cannot read: that member could not take over.</summary>
+/// <summary>Rejects a configuration that a node's release cannot read: that node could not take over.</summary>
 internal static class ReleaseSupport
 {
-    public static CommandRejection? Reject(
-        IEnumerable<Peer> peers, ActiveConfiguration present, Func<ActiveConfiguration> wanted)
+    /// <param name="ignoresAbsent">Otherwise an absent node is expected back with the release that it had.</param>
+    public static CommandRejection? Reject(IEnumerable<Peer> peers, ActiveConfiguration present,
+        Func<ActiveConfiguration> wanted, bool ignoresAbsent = false)
     {
-        foreach (var peer in peers.Where(static peer => peer is { IsAlive: true, Product: NodeProduct.HaAppliance }))
+        foreach (var peer in peers.Where(peer =>
+            peer.Product == NodeProduct.HaAppliance && (peer.IsAlive || !ignoresAbsent)))
         {
             // The check type came with the same release as encryption.
             if (peer.Heartbeats.CannotDecrypt && !HasServiceCheck(present) && HasServiceCheck(wanted()))
@@ -31,7 +33,8 @@ internal static class ReleaseSupport
             ? Unreadable(older, "one change of both the configuration and files or certificates") : null;
 
     private static CommandRejection Unreadable(Peer older, string feature) => new(RejectionCode.InvalidConfiguration,
-        $"the release on {older.Name} cannot read {feature}; nothing was changed; upgrade {older.Name}, "
+        $"the release on {older.Name} cannot read {feature}; nothing was changed; "
+        + $"{(older.IsAlive ? "upgrade" : "remove, or start and upgrade")} {older.Name}, "
         + "then submit the configuration again");
 
     private static bool HasServiceCheck(ActiveConfiguration configuration) =>

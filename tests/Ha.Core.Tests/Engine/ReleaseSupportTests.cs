@@ -12,8 +12,8 @@ public sealed class ReleaseSupportTests
     [Theory]
     [InlineData(true, NodeState.Online, true)]
     [InlineData(false, NodeState.Online, false)]
-    [InlineData(true, NodeState.Left, false)]
-    public void FirstService_IsRejectedWhileAnOlderReleaseRuns(bool isOlder, NodeState state, bool isRejected)
+    [InlineData(true, NodeState.Left, true)]
+    public void FirstService_IsRejectedWhileANodeHasAnOlderRelease(bool isOlder, NodeState state, bool isRejected)
     {
         var options = new ScenarioCluster().Options("s1", 1);
         var peers = new NodeTable(options).Peers;
@@ -43,7 +43,7 @@ public sealed class ReleaseSupportTests
         ActiveConfiguration With(CheckKind kind) =>
             options.Configuration with { Checks = [new CheckDefinition { Id = "check", Kind = kind }] };
 
-        var rejection = ReleaseSupport.Reject(peers, With(present), () => With(wanted));
+        var rejection = ReleaseSupport.Reject(peers, With(present), () => With(wanted), ignoresAbsent: true);
 
         Assert.Equal(isRejected ? RejectionCode.InvalidConfiguration : null, rejection?.Code);
     }
