@@ -91,7 +91,14 @@ internal sealed class SettingsPlanner(
         {
             if (name == request.Node && !isRunning) continue;
             if (!cluster.Nodes.Any(node => node.Name == name && node.State == NodeState.Online))
-                return $"Node {name} is not online, so it would miss the change. Start it, or remove it first.";
+            {
+                // Its removal would be blocked by the other absent node in turn.
+                var remedy = cluster.Nodes.Count(static node => node.State != NodeState.Online) > 1
+                    ? "let a new host with its name and address join through 'ha-agent setup --invite'"
+                    : "remove it first";
+                return $"Node {name} is not online, so it would miss the change. Start it, or {remedy}.";
+            }
+
             if (settings.MissingNodes.Contains(name))
             {
                 return $"Node {name} does not respond. Retry if it is restarting. Otherwise upgrade it, or replace a "

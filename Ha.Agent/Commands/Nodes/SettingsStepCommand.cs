@@ -194,9 +194,11 @@ internal sealed class SettingsStepCommand(AgentPaths paths, StepOrder order, Act
         return code;
     }
 
+    private Inviting NewInviting() => new(paths, files) { Addresses = [.. request.Addresses.Select(IPAddress.Parse)] };
+
     private void Admit(JoinCode code, TimeSpan time, bool defers = false)
     {
-        var inviting = new Inviting(paths, files);
+        var inviting = NewInviting();
         report(StepResult.Running with { JoinCommand = inviting.JoinCommand(code) });
         if (!inviting.Admit(code, [request.Node!], Invitation.Port, time, defers) && !HasJoined())
             throw new SetupException($"{request.Node} did not join within {ValueText.Duration(time)}");
@@ -206,7 +208,7 @@ internal sealed class SettingsStepCommand(AgentPaths paths, StepOrder order, Act
     {
         if (HasJoined()) return;
         var waiting = request.Kind == SettingsChangeKind.AddNode ? JoinCode.Read(File.ReadAllText(CodeFile)) : null;
-        var (inviting, code, node) = (new Inviting(paths, files), waiting ?? NewCode(), request.Node!);
+        var (inviting, code, node) = (NewInviting(), waiting ?? NewCode(), request.Node!);
         Admit(code, waiting is null ? Invitation.Lifetime : ReadyTimeout);
 
         // The command can fail on the new host, and is then run again.

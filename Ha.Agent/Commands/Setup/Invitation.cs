@@ -36,6 +36,9 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
     /// <summary>Whether a node that proves the code gets no files yet, and has to retry.</summary>
     public bool Defers { get; init; }
 
+    /// <summary>The addresses to which the nodes send the new host's heartbeats; empty if they are unknown.</summary>
+    public IReadOnlyCollection<IPAddress> Addresses { get; init; } = [];
+
     public void Open(IPAddress address, int port)
     {
         listener = new TcpListener(address, port);
@@ -133,6 +136,14 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
                     ? $"run `ha-agent setup --to-keepalived` on the other node, and repeat with --peer {request.Node}"
                     : "repeat the setup with its real name"), null, null));
             throw new InvalidDataException($"it is called {request.Node}, not {expectedNames}");
+        }
+
+        if (client.Client.RemoteEndPoint is IPEndPoint { Address: var from } && Addresses.Count > 0
+            && !Addresses.Any(known => known.GetAddressBytes().SequenceEqual(from.GetAddressBytes())))
+        {
+            var cause = $"its address is {from}, but the change names {string.Join(", ", Addresses)}";
+            Send(tls, new JoinResponse($"{cause}; cancel the change, and repeat it with {from}", null, null));
+            throw new InvalidDataException(cause);
         }
 
         if (Defers)

@@ -15,6 +15,9 @@ namespace Ha.Agent.Commands.Setup;
 /// <summary>A configured server lets another join: prints the line that is run there, and waits.</summary>
 internal sealed class Inviting(AgentPaths paths, NodeFiles files)
 {
+    /// <summary>If there are any, <see cref="Admit"/> requires one of them of the new host.</summary>
+    public IReadOnlyCollection<IPAddress> Addresses { get; init; } = [];
+
     public int Run(int port)
     {
         var (access, configuration, here) = Prepare();
@@ -61,7 +64,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         var (access, configuration, here) = Prepare();
         using var invitation = new Invitation(code, nodes, request => Complete(access, configuration, request))
         {
-            IsUnattended = true, Defers = defers,
+            IsUnattended = true, Defers = defers, Addresses = here is null ? [] : Addresses,
         };
         Open(invitation, here, port);
         if (invitation.Await(time, static text => Console.Error.WriteLine($"ha-agent: {text}")) is not { } joined)

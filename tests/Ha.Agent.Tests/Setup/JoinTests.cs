@@ -82,6 +82,21 @@ public sealed class JoinTests : IDisposable
     }
 
     [Fact]
+    public async Task ServerWithAnotherAddressThanTheNodesWereGiven_IsNotAdmitted()
+    {
+        IPAddress[] addresses = [IPAddress.Parse("192.0.2.4")];
+        using var addressed = new Invitation(code, ["s2"], grant) { Addresses = addresses };
+        addressed.Open(IPAddress.Loopback, port: 0);
+        var waiting = Task.Run(() => addressed.Await(Limit, reported.Add));
+
+        Assert.Throws<SetupException>(() => JoinRequest.Send("127.0.0.1", addressed.OpenPort, code, "s2"));
+
+        addresses[0] = IPAddress.Loopback;
+        JoinRequest.Send("127.0.0.1", addressed.OpenPort, code, "s2");
+        Assert.Equal("s2", await waiting);
+    }
+
+    [Fact]
     public async Task ConnectionWithoutAWord_UsesNothingUp()
     {
         var waiting = Wait(Limit);
