@@ -16,6 +16,7 @@ using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Administration;
 
@@ -56,7 +57,8 @@ internal sealed class ConfigurationFeature : Feature
     public override void Register(FeatureRoutes routes)
     {
         routes.OnRequestAsync(ControlMethod.Command, call =>
-            ServerGuard.Refuse(call.Request.Command, agent.Cluster, FindService) is { } outage
+            (ServerGuard.Refuse(call.Request.Command, agent.Cluster, FindService)
+                ?? MissingRoutes.Refuse(call.Request.Command, agent.Cluster)) is { } outage
                 ? Task.FromResult(call.Refuse(outage)) : commands.RespondAsync(call));
         routes.OnRequestAsync(ControlMethod.CheckConfiguration,
             call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));

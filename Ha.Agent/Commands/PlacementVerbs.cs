@@ -15,7 +15,7 @@ internal static class PlacementVerbs
     };
 
     private static readonly Option<bool> Force =
-        Flag("--force", "Proceed even if the target's configuration differs, or the service needs this node's vote");
+        Flag("--force", "Proceed even if the target's files or routes differ, or the service needs this node's vote");
 
     public static IEnumerable<Command> Build()
     {

@@ -20,6 +20,11 @@ public static class HostMessages
     public static Message HostRaiseConntrackLimit(string node) =>
         Message.Of($"raise the sysctl net.netfilter.nf_conntrack_max on {node}");
 
+    public static Message HostLacksDefaultRoute(string node, string family, string other) =>
+        Message.Of($"{node} has no {family} default route, unlike {other}, so it cannot reply to remote clients");
+
+    public static Message HostRestoreDefaultRoute(string node) => Message.Of($"restore the default route on {node}");
+
     public static Message HostApiDown(string node) =>
         Message.Of($"ha-api on {node} is not running, so that node has no REST API and sends no alerts");
 

@@ -206,6 +206,9 @@ public sealed record NodeSnapshot
     /// <summary>The node's last reported MAC addresses, for example <c>02:00:00:00:00:01</c>.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The source addresses of its IPv4 and IPv6 default routes; null if they are unknown.</summary>
+    public ImmutableArray<string>? DefaultRouteSources { get; init; }
+
     /// <summary>Why the node is in this state; empty if it is healthy.</summary>
     public required string Reason { get; init; }
 

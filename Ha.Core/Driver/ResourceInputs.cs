@@ -99,3 +99,12 @@ public sealed class AddressesMapped(ImmutableArray<AddressMapping> mappings) : C
 {
     public ImmutableArray<AddressMapping> Mappings { get; } = mappings;
 }
+
+/// <summary>The host's MAC addresses or default routes have changed.</summary>
+public sealed class HostNetworkSeen(ImmutableArray<string> hardware, ImmutableArray<string>? defaultRouteSources)
+    : ClusterInput
+{
+    public ImmutableArray<string> Hardware { get; } = hardware;
+
+    public ImmutableArray<string>? DefaultRouteSources { get; } = defaultRouteSources;
+}

@@ -109,6 +109,9 @@ internal sealed record NodeReport
     /// <summary>MAC addresses, by which peers identify this node on the link.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The source addresses of the default routes; null if they are unknown.</summary>
+    public ImmutableArray<string>? DefaultRouteSources { get; init; }
+
     /// <summary>The observed owner of each virtual IP, by resource; only for links that this node sees.</summary>
     public ImmutableArray<AddressMapping> Mappings { get; init => field = value.IsDefault ? [] : value; } = [];
 

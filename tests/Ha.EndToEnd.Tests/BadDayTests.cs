@@ -4,6 +4,7 @@ using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
+using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
 using Xunit.Abstractions;
 
@@ -135,6 +136,7 @@ public sealed class BadDayTests(ITestOutputHelper output) : ClusterScenario(outp
             && (one.Fact("node"), one.Fact("interfaceName")) is ("s1", "eth0")), "s1 does not report the cause");
 
         S1.Node.Run("ip", "link", "set", "eth0", "up");
+        TopologyNetwork.AddDefaultRoute(S1.Node);
         WaitUntil(() => Cluster.Nodes.All(node => CheckIs("healthy", node)), "the uplinks are not well again");
         Settle();
         var calm = LabClock.Now;

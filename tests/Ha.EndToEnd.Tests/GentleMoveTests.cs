@@ -19,6 +19,12 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0, "HAProxy does not run on the standby");
+        // As when a bond changes its active port.
+        const string hardware = "02:00:00:cc:cc:01";
+        S2.Node.Run("ip", "link", "set", "eth0", "address", hardware);
+        S1.Node.Run("ip", "neighbour", "flush", "all");
+        WaitUntil(() => S1.Snapshot!.Nodes.Any(static node => node.Hardware.Contains(hardware)),
+            "s1 does not learn the new MAC address");
         var begun = LabClock.Now;
         CommandResult? download = null;
         var downloading = new Thread(() => download = Cluster.Lab.Client.Try(

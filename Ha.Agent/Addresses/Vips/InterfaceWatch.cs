@@ -26,6 +26,8 @@ internal sealed class InterfaceWatch
     private readonly EventRateLimit rateLimit = new();
     private readonly Dictionary<int, Interface> known = [];
     private readonly HashSet<(int Interface, IPAddress Address)> addresses = [];
+    private HostNetworkSeen? reported;
+    private bool mayHaveChanged = true;
 
     /// <param name="media">Interfaces that heartbeats go over, one for each medium in the order of ha.cf.</param>
     public InterfaceWatch(RouteSocket routes, IEnumerable<string> media, KeeperCallbacks callbacks)
@@ -55,6 +57,7 @@ internal sealed class InterfaceWatch
 
     public void Receive(in NetworkChange change, ManagedAddress[] managed)
     {
+        mayHaveChanged |= change.Kind is not (NetworkChangeKind.Address or NetworkChangeKind.AddressGone);
         switch (change.Kind)
         {
             case NetworkChangeKind.Link or NetworkChangeKind.LinkGone:
@@ -100,6 +103,7 @@ internal sealed class InterfaceWatch
 
     public void Advance(MonotonicTime now)
     {
+        if (mayHaveChanged) ReportNetwork();
         foreach (var one in known.Values)
         {
             if (!one.Flapping || now < one.ChangedAt + Calm) continue;
@@ -144,6 +148,15 @@ internal sealed class InterfaceWatch
             InterfaceMessages.InterfaceFlapping(one.Name, one.Changes, Calm));
     }
 
+    private void ReportNetwork()
+    {
+        mayHaveChanged = false;
+        var network = new HostNetworkSeen(HostHardware.Read(routes), DefaultRoutes.ReadSources(routes));
+        if (reported is null || !reported.Hardware.SequenceEqual(network.Hardware)
+            || !(reported.DefaultRouteSources ?? [""]).SequenceEqual(network.DefaultRouteSources ?? [""]))
+            callbacks.Post(reported = network);
+    }
+
     private void ReportCarrier(string name, bool works)
     {
         for (var medium = 0; medium < media.Length; medium++)
@@ -173,6 +186,8 @@ internal sealed class InterfaceWatch
         var there = change.Kind == NetworkChangeKind.Address;
         var key = (change.InterfaceIndex, address);
         if (there ? !addresses.Add(key) : !addresses.Remove(key)) return;
+        // The kernel removes the routes of an address without a notification.
+        mayHaveChanged = true;
         if (!known.TryGetValue(change.InterfaceIndex, out var on)
             || Array.Exists(managed, vip => vip.Settings.Address.Equals(address))
             || !rateLimit.Allows(EventKind.NetworkChanged, on.Name, out var repeats)) return;

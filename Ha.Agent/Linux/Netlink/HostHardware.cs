@@ -18,7 +18,7 @@ internal static class HostHardware
         }
         catch (NetlinkException)
         {
-            // The addresses are only used in messages.
+            // Peers keep the addresses that they know.
             return [];
         }
     }

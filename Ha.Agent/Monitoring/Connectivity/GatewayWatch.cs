@@ -19,10 +19,6 @@ internal sealed class GatewayWatch : IDisposable
     /// <summary>The wait for the reply of a lost gateway, whose return would otherwise be seen a step later.</summary>
     private static readonly TimeSpan ReplyWait = TimeSpan.FromMilliseconds(20);
 
-    // Addresses reserved for documentation, which only the default route covers. Nothing is sent to them.
-    private static readonly IPAddress FarV4 = IPAddress.Parse("203.0.113.1");
-    private static readonly IPAddress FarV6 = IPAddress.Parse("2001:db8::1");
-
     private readonly RouteSocket routes = new();
     private readonly byte[] buffer = new byte[256];
     private readonly GatewayPings pings = new();
@@ -99,7 +95,7 @@ internal sealed class GatewayWatch : IDisposable
             .FirstOrDefault(static vip => vip is not null);
         if (!IPAddress.TryParse(vip?.Address, out var address)
             || routes.FindRoute(address) is not { IsConnected: true } network) return null;
-        var far = address.AddressFamily == AddressFamily.InterNetwork ? FarV4 : FarV6;
+        var far = address.AddressFamily == AddressFamily.InterNetwork ? DefaultRoutes.FarV4 : DefaultRoutes.FarV6;
         if (routes.FindNextHop(far, network.InterfaceIndex)?.Neighbour is not { } hop || hop.Equals(far)) return null;
         return hop.IsIPv6LinkLocal ? new IPAddress(hop.GetAddressBytes(), network.InterfaceIndex) : hop;
     }

@@ -30,6 +30,7 @@ internal sealed class ResourceExecutor
         this.step = step;
         this.events = events;
         this.running = running;
+        Network = new(options.Hardware, defaultRouteSources: null);
         Resources = new LocalResourceSet(running.Active.Groups);
         Files = new ServiceFiles(step, nodes, events, running, Resources);
         applied = new AppliedIntents(options, step, running, Resources);
@@ -41,6 +42,8 @@ internal sealed class ResourceExecutor
     public LocalResourceSet Resources { get; }
 
     public ServiceFiles Files { get; }
+
+    public HostNetworkSeen Network { get; private set; }
 
     public ClusterIntents Intents => applied.Current;
 
@@ -97,6 +100,11 @@ internal sealed class ResourceExecutor
                 break;
             case AddressesMapped mapped:
                 claims.Note(mapped);
+                break;
+            case HostNetworkSeen network:
+                Network = network;
+                step.RequestReport();
+                step.RequestSnapshot();
                 break;
             case LoopStalled:
                 checks.DiscountStall();
@@ -156,7 +164,8 @@ internal sealed class ResourceExecutor
         ServiceConfigurations = Files.Own,
         FileSets = Files.Installed.IsEmpty ? null : Files.Installed,
         Mappings = claims.Mappings,
-        Hardware = options.Hardware,
+        Hardware = Network.Hardware,
+        DefaultRouteSources = Network.DefaultRouteSources,
     };
 
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => snapshot with { Checks = checks.Read() };

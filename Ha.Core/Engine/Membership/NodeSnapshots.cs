@@ -36,7 +36,8 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         Uuid = options.Uuid,
         DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
         LastHeardAt = null,
-        Hardware = options.Hardware,
+        Hardware = executor.Network.Hardware,
+        DefaultRouteSources = executor.Network.DefaultRouteSources,
         Reason = nodes.View is null && !nodes.IsLeaving ? WhyNotJoined().Text : "",
         Links = [],
     };
@@ -65,6 +66,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         HostRespondedAt = stalled.ServedAt,
         ClockOffsetSeconds = peer.Heartbeats.ClockOffset,
         Hardware = peer.Hardware,
+        DefaultRouteSources = peer.Report?.DefaultRouteSources,
         MayStillServe = MayStillServe(peer),
         IsDeaf = peer.IsDeaf,
         Reason = transport.Identity.DuplicateOf(peer) is { } other

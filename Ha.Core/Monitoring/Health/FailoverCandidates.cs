@@ -22,7 +22,7 @@ public sealed record FailoverCandidate(string Node, Message? Obstacle)
     /// <summary>Whether the obstacle is the result of an operator's action, and not of a failure.</summary>
     public bool IsPlanned { get; init; }
 
-    /// <summary>Whether a forced switchover overrides the obstacle: differing or invalid service files.</summary>
+    /// <summary>Whether a forced switchover overrides the obstacle, such as differing service files.</summary>
     public bool CanBeForced { get; init; }
 }
 
@@ -44,6 +44,7 @@ public static class FailoverCandidates
                 .Select(part => Files(part, group.ActiveOn, node.Name) ?? Servers(cluster, part, group, node.Name))
                 .FirstOrDefault(static found => found is not null)
             ?? Listeners(cluster, group, node.Name) ?? Provider(cluster, group, node.Name)
+            ?? MissingRoutes.OfStandby(cluster, group, node.Name)
             ?? clones.Prepend(group).Select(part => Checks(cluster, part, node.Name))
                 .FirstOrDefault(static found => found is not null)
             ?? new FailoverCandidate(node.Name, null);

@@ -34,6 +34,7 @@ public static class VerdictRules
             .Concat(backends.Empty().Where(IsGenuine))
             .Concat(cluster.Checks.Select(check => ClientProblems.Check(cluster, check))).OfType<VerdictProblem>());
         foreach (var (group, condition) in conditions) Probes(problems, cluster, group, condition);
+        problems.AddRange(MissingRoutes.OfOwners(cluster));
         Configuration(problems, cluster);
         problems.AddRange(FindingProblems.Of(cluster)
             .Where(found => !hostFaults.Exists(fault => fault.Id == found.Id)));
@@ -299,6 +300,8 @@ public static class VerdictRules
 
     private static VerdictProblem Remedied(VerdictProblem problem, ClusterSnapshot cluster, GroupSnapshot group) =>
         Standstill.Remedy(cluster) is { } command ? problem.WithRemedy(command)
+        : cluster.Maintenance
+            ? problem.WithRemedy(RemedyEndMaintenance()) with { Action = VerdictAction.EndMaintenance }
         : group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())
         : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
             is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby
