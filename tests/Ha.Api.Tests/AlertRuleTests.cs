@@ -30,6 +30,21 @@ public sealed class AlertRuleTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Relapse_EscalatesOnce_IfTheReceiverWasToldOfTheRecovery(bool wasTold)
+    {
+        var chat = Receiver(WebhookFormat.Slack);
+        var outage = new ServiceOutage("vip", Now, null) { Service = "shop" };
+        var failing = Open with { AlertSeverity = EventSeverity.Critical, Outages = [outage] };
+        var recovered = failing with { Outages = [outage with { To = Now }] };
+        Deliver(chat, wasTold ? recovered : failing);
+
+        Assert.Equal(wasTold ? ["a/escalated/relapse"] : [],
+            new[] { recovered, failing, recovered, failing }.SelectMany(state => Deliver(chat, state)).ToList());
+    }
+
+    [Theory]
     [InlineData(EventSeverity.Error, 1, 2, 2)]
     [InlineData(EventSeverity.Critical, 1, 2, 0)]
     [InlineData(EventSeverity.Error, 2, 1, 0)]

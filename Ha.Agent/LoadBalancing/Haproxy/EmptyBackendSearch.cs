@@ -58,9 +58,7 @@ internal sealed class EmptyBackendSearch
                 && (hasHadClients || backend.Traffic.SessionsTotal > last.SessionsTotal);
             if (isService) CountFailures(backend, now);
             (last, wasEmpty) = (backend.Traffic, !backend.IsUp);
-            // HAProxy shows the first failed checks as "UP 2/3".
-            if (failingReadings == 0 && backend.Servers.Any(static server => server.Status is "UP" or "no check"))
-                healthyAt = now;
+            if (failingReadings == 0 && backend.Servers.Any(IsHealthy)) healthyAt = now;
             // A backend of the user's own files that is disabled on purpose, beside one that serves, gets no clients.
             var isFailing = backend.IsUp
                 ? failingReadings >= MinFailingReadings : isService || !isOneLeft || hasHadClients;
@@ -71,6 +69,10 @@ internal sealed class EmptyBackendSearch
                     ?? (int)Math.Clamp((now - healthyAt).TotalSeconds, 0, MaxDetectionSeconds),
             };
         }
+
+        // HAProxy shows "UP 2/3" after a failed check, but also after the first passed one of a new worker or server.
+        private static bool IsHealthy(HaproxyServer server) => server is { Status: "UP" or "no check" }
+            or { State: HaproxyServerState.Up, Check.Result: "L4OK" or "L6OK" or "L7OK" };
 
         // The probes do not reach a service's servers, and its check may be absent or only open a connection.
         private void CountFailures(HaproxyBackend backend, DateTimeOffset now)

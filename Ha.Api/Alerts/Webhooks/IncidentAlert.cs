@@ -5,11 +5,14 @@ namespace Ha.Api.Alerts.Webhooks;
 /// <param name="KnownAs">The id under which the receiver knows the incident: its own, or a merged one.</param>
 internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string KnownAs)
 {
+    /// <summary>Whether it escalates because a service fails again after an alert has reported its recovery.</summary>
+    public bool IsRelapse { get; init; }
+
     public EventSeverity Severity => Incident.AlertSeverity ?? Incident.Severity;
 
     /// <summary>The same on every node and in every attempt.</summary>
     public string MessageId => Stage == AlertStage.Escalated
-        ? $"{KnownAs}/{StageName}/{SeverityName}" : $"{KnownAs}/{StageName}";
+        ? $"{KnownAs}/{StageName}/{(IsRelapse ? "relapse" : SeverityName)}" : $"{KnownAs}/{StageName}";
 
     public string StageName => Stage.ToString().ToLowerInvariant();
 
@@ -43,6 +46,11 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
         {
             yield return new(AlertStage.Escalated, incident, open[0]);
         }
+        else if (isWanted && open.Count > 0 && HasFailedService(incident)
+            && delivered(RecoveryOf(open[0])) is { IsResolved: false })
+        {
+            yield return new(AlertStage.Escalated, incident, open[0]) { IsRelapse = true };
+        }
 
         if (!incident.IsClosed) yield break;
         // PagerDuty has one alert for each id that was triggered. Other receivers need one resolution for all.
@@ -58,8 +66,19 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
         return ids.Select(id => new LedgerEntry(receiver.Id, id, now + LedgerEntry.IncidentLifetime)
         {
             Severity = Severity, IsResolved = isResolved,
-        });
+        }).Concat(IsRelapse || ReportsRecovery()
+            ? [new(receiver.Id, RecoveryOf(KnownAs), now + LedgerEntry.IncidentLifetime) { IsResolved = IsRelapse }]
+            : []);
     }
+
+    private static string RecoveryOf(string incident) => $"{incident}/recovery";
+
+    private static bool HasFailedService(Incident incident) =>
+        incident.Outages.Any(static outage => outage is { Service: not null, To: null });
+
+    // A lasting relapse would escalate any lower severity.
+    private bool ReportsRecovery() => Incident is { IsClosed: false, Outages: [{ Service: not null }, ..] }
+        && Severity == EventSeverity.Critical && !HasFailedService(Incident);
 }
 
 /// <summary>What an alert reports about an incident. The names are part of the signed payload.</summary>

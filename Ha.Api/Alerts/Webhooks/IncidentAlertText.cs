@@ -50,6 +50,7 @@ internal static class IncidentAlertText
         (AlertStage.Resolved, IncidentKind.Failure) => "Resolved",
         (AlertStage.Resolved, IncidentKind.Drill) => "Drill ended",
         (AlertStage.Resolved, _) => "Planned work ended",
+        (AlertStage.Escalated, _) when alert.IsRelapse => "Failed again",
         (AlertStage.Escalated, IncidentKind.Failure) => $"Escalated to {alert.SeverityName}",
         (_, IncidentKind.Failure) => alert.Severity.ToString(),
         (_, IncidentKind.Drill) => "Drill",

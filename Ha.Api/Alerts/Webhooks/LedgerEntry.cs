@@ -5,7 +5,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>What one receiver has been sent about one subject.</summary>
 /// <param name="Receiver">The webhook id.</param>
-/// <param name="Subject">An incident id, an event id or <see cref="LastSuccess"/>.</param>
+/// <param name="Subject">An incident id, also with a suffix, an event id or <see cref="LastSuccess"/>.</param>
 internal sealed record LedgerEntry(string Receiver, string Subject, DateTimeOffset KeptUntil) : IReplicated
 {
     /// <summary>The subject of the entry that every successful incident alert or test renews.</summary>

@@ -24,6 +24,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private DateTimeOffset? undoneAt;
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
+    private DateTimeOffset? unmanagedFrom;
     private FailingCheck? failingCheck;
     private Lapse? lapse;
     private bool isRunning;
@@ -51,7 +52,11 @@ internal sealed class GroupGaps(OutageCauses causes)
         var hasJumped = runs && isRunning && condition.Node != holder && Current is null;
         FollowResources(cluster, group, runs, now);
         var isConfirmed = !runs && condition.IsConfirmedAfter(switchedAt ?? runningChangedAt);
-        if (!runs && !isConfirmed && condition.Fault is null && IsUnknown(cluster, group)) return;
+        if (!runs && !isConfirmed && condition.Fault is null && IsUnknown(cluster, group))
+        {
+            if (cluster.Maintenance) unmanagedFrom ??= now;
+            return;
+        }
 
         var isServed = isConfirmed || (runs && condition.Fault is null);
         // A service that another node runs, or that has outlived the agent, has probably been running all the time.
@@ -67,9 +72,11 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
             gaps[^1] = open with { Addresses = [.. open.Addresses, .. more] };
         if (runs && holder is not null && condition.Node != holder) movedAt = now;
-        holder = condition.Node ?? holder;
+        (holder, unmanagedFrom) = (condition.Node ?? holder, null);
 
-        OutageCause Dated(OutageCause cause) => failingCheck?.Explain(cause, now) ?? cause;
+        OutageCause Dated(OutageCause cause) => unmanagedFrom < cause.From && condition.Fault is null
+            ? cause with { From = unmanagedFrom.Value, IsUpperBound = true }
+            : failingCheck?.Explain(cause, now) ?? cause;
     }
 
     /// <summary>
@@ -133,12 +140,18 @@ internal sealed class GroupGaps(OutageCauses causes)
         (holder, Interruption) = (null, null);
     }
 
-    // Reports are missing after a view change or a restart of the agent, and states are stale in maintenance mode.
-    private bool IsUnknown(ClusterSnapshot cluster, GroupSnapshot group) => cluster.Maintenance || cluster.Nodes
-        .Where(node => node.Name == (holder ?? node.Name)
-            && node.State is NodeState.Online or NodeState.Joining or NodeState.Leaving)
-        .Any(node => Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources).Any(resource =>
-            resource.Nodes.Any(there => there.Node == node.Name && there.State == ResourceState.Unknown)));
+    // Reports are missing after a view change or a restart of the agent. In maintenance mode, an absent agent may have
+    // left its resources running.
+    private bool IsUnknown(ClusterSnapshot cluster, GroupSnapshot group)
+    {
+        var states = cluster.Nodes.Where(node => node.Name == (holder ?? node.Name)
+                && node.State is NodeState.Online or NodeState.Joining or NodeState.Leaving)
+            .SelectMany(node => Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources)
+                .SelectMany(static resource => resource.Nodes).Where(there => there.Node == node.Name))
+            .Select(static there => there.State).ToHashSet();
+        return states.Contains(ResourceState.Unknown)
+            || (cluster.Maintenance && !states.SetEquals([ResourceState.Stopped]));
+    }
 
     private void FollowResources(ClusterSnapshot cluster, GroupSnapshot group, bool runs, DateTimeOffset now)
     {

@@ -74,7 +74,8 @@ internal sealed class OutageCauses(TimeSpan deadping)
         ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition, string? holder, DateTimeOffset now)
     {
         var cause = Isolation(cluster, now)
-            ?? (condition.Node is null && !cluster.Maintenance ? Stopped(cluster, group, holder, now) : null)
+            ?? (condition.Node is null && (!cluster.Maintenance || condition.Fault is null)
+                ? Stopped(cluster, group, holder, now) : null)
             ?? OutageCause.Of(condition.Fault, condition.LastSuccess ?? now, condition.IsSymptom ? OutageEvidence.Probe
                 : condition.IsOfHost ? OutageEvidence.Host : OutageEvidence.Failure);
         var from = condition.LastSuccess < cause.From - Precision ? condition.LastSuccess.Value : cause.From;

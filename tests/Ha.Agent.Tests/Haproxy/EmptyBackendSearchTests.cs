@@ -29,6 +29,15 @@ public sealed class EmptyBackendSearchTests
     }
 
     [Fact]
+    public void ServerThatHasPassedOneCheckSinceAReload_DoesNotLengthenTheNextOutage()
+    {
+        Read(Service("UP"));
+        Read(Service("UP 2/3", check: "L4OK"));
+
+        Assert.Equal(2, Assert.Single(Read(Service("DOWN"))).DetectionSeconds);
+    }
+
+    [Fact]
     public void EveryRequestFailsAlthoughTheCheckPasses_IsFoundUntilOneSucceeds()
     {
         int Found(int failed, int served) => Read(Service("UP", failed, served)).Count;
@@ -38,15 +47,16 @@ public sealed class EmptyBackendSearchTests
                 Found(6, 3), Found(7, 4)]);
     }
 
-    private static HaproxyStatus Service(string status, int failed = 0, int served = 0)
+    private static HaproxyStatus Service(string status, int failed = 0, int served = 0, string check = "L4CON")
     {
         var live = Live(failed + served, ("ha.shop", status != "DOWN"), ("other", true));
         var backend = live.Backends[0];
+        var server = WithServers(status).Backends[0].Servers[0] with { Check = new(check, "", "", null, 0, 0, 0) };
         return live with
         {
             Backends = live.Backends.SetItem(0, backend with
             {
-                Servers = [backend.Servers[0] with { Status = status }],
+                Servers = [server],
                 Traffic = backend.Traffic with { ConnectionErrors = failed, Responses = [0, served, 0, 0, failed, 0] },
             }),
         };

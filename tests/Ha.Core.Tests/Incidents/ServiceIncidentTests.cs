@@ -249,6 +249,26 @@ public sealed class ServiceIncidentTests
         Assert.Equal([16, 1], tracked.IncidentsOf("s1").Select(static incident => incident.Problems.Length));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void OwnerReturnsInMaintenanceModeWithoutProbes_HasHadAnOutageOnlyIfItRebooted(bool reboots)
+    {
+        tracked.Cluster["s2"].Ask(HaproxyCluster.Ask(CommandKind.Maintenance) with { Enabled = true });
+        tracked.Run(5);
+        tracked.Cluster["s1"].Stop();
+        tracked.Run(1);
+        if (reboots) tracked.PowerOff("s1");
+        tracked.Run(20);
+        tracked.Heal();
+        tracked.Run(20);
+        tracked.Cluster["s2"].Ask(HaproxyCluster.Ask(CommandKind.Maintenance) with { Enabled = false });
+        tracked.Run(30);
+
+        Assert.Equal(reboots ? 41 : 0, tracked["s2"].State.Incidents.SelectMany(static incident => incident.Outages)
+            .Sum(static outage => (outage.To!.Value - outage.From).TotalSeconds), tolerance: 3);
+    }
+
     [Fact]
     public void NodeInStandbyFails_AFailureFollowsTheMaintenance()
     {
