@@ -27,6 +27,9 @@ public static class CommandResultMessages
     public static Message CommandResultStillRunning(string group, string node, string reason) =>
         Message.Of($"{group} is still running on {node}: {reason:text}");
 
+    public static Message CommandResultBroughtOnline(string node) =>
+        Message.Of($"{node} was brought online before its connections had drained");
+
     public static Message CommandResultNotRunning(string group, string node, string reason) =>
         Message.Of($"{group} is not running on {node}: {reason:text}");
 

@@ -40,6 +40,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// <summary>A command is about to change the intents.</summary>
     public void NoteStart(string id, Command command)
     {
+        if (command is Command.Online online) CancelStandby(online.Node);
         ForgetEnded();
         wantedBefore[id] = intents.Current;
         switchovers.Begin(id, command);
@@ -205,6 +206,14 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         && sharing.Agreement?.IsInProgress(command.Id) != true
         && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
             && !switchovers.IsRolledBack(command.Id)))];
+
+    private void CancelStandby(string node)
+    {
+        if (!cluster.HasClientsLeft(node)) return;
+        foreach (var standby in All.FindAll(other =>
+            other is { State: CommandState.Running, Kind: CommandKind.Standby } && other.Command?.Node == node))
+            End(standby.Id, CommandState.Failed, CommandResultMessages.CommandResultBroughtOnline(node));
+    }
 
     private void ForgetEnded() => switchovers.Forget(
         id => !All.Exists(operation => operation.Id == id && operation.State == CommandState.Running));

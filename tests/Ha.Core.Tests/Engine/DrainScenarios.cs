@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Tests.ClusterConfiguration;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
@@ -73,6 +74,22 @@ public sealed class DrainScenarios
         cluster.Run(Second);
         Assert.False(S1.Runs(Haproxy));
         Assert.Equal(CommandState.Succeeded, AskedState());
+    }
+
+    [Fact]
+    public void OnlineDuringTheDrain_EndsTheStandbyCommand()
+    {
+        S1.Clients = 12;
+        S2.Ask(Ask(CommandKind.Standby) with { Node = "s1" });
+        cluster.Run(Long);
+
+        S2.Ask(Ask(CommandKind.Online) with { Node = "s1" });
+        cluster.Run(Long);
+
+        Assert.Equal([CommandState.Succeeded, CommandState.Failed],
+            S2.Snapshot.Operations.Take(2).Select(static operation => operation.State));
+        Assert.Equal(CommandResultMessages.CommandResultBroughtOnline("s1").Text, S2.Snapshot.Operations[1].Detail);
+        Assert.True(S1.Runs(Haproxy));
     }
 
     [Fact]
