@@ -33,7 +33,8 @@ internal static class RestartCommand
     /// <param name="isGuarded">Whether to refuse a restart that would stop the service.</param>
     public static int Run(AgentPaths paths, bool isGuarded = false)
     {
-        var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
+        var reading = CheckConfig.WithCluster(
+            BootstrapFiles.Read(paths.ConfigDirectory, paths.Node), paths.ConfigDirectory, paths.StateDirectory);
         if (reading.Configuration is not { } configuration)
         {
             CheckConfig.WriteFindings(reading.Findings, Console.Error);

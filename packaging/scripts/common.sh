@@ -61,6 +61,8 @@ needs_restart() {
 after_upgrade() {
     if needs_restart ha-agent.service; then
         TERM=dumb ha-agent restart || echo "ha-appliance: the old agent keeps running; fix the error above, then run: ha-agent restart"
+    elif has_systemd && systemctl --quiet is-failed ha-agent.service; then
+        echo "ha-appliance: the agent has failed earlier, and is not running. Start it with: systemctl start ha-agent"
     fi
     for unit in ha-api.service ha-web.service ha-witness.service; do
         if needs_restart "$unit"; then

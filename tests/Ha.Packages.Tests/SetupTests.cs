@@ -54,6 +54,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
 
         AssertHeartbeatCommandsSwitchOverWithoutDroppingConnections();
         AssertSlowPlannedRestartKeepsTheVirtualIp();
+        AssertUnreadableConfigurationPreventsARestart();
         AssertFrozenAgentLosesTheVirtualIpBeforeTheFailover();
         AssertBlockedBackendOnTheActiveNodeFailsOver();
         AssertReplacementNodeReceivesAllItNeeds();
@@ -161,6 +162,17 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
         Assert.Equal("", Lab.Vip.Ownership.Since(from));
         S1.Shell($"rm -r {dropIn}; systemctl daemon-reload");
         WaitUntilPlaced(S1, "haproxy-clone: s1 s2 | vip: s1");
+    }
+
+    // As after a downgrade.
+    private void AssertUnreadableConfigurationPreventsARestart()
+    {
+        const string file = "/var/lib/ha-appliance/cluster.json";
+        var before = S1.Run("systemctl", "show", "--property=MainPID", "ha-agent");
+        S1.Run("sed", "--in-place=.old", """0,/{/s//{"laterSetting": 1,/""", file);
+        Assert.Equal(6, S1.Try("ha-agent", "restart").ExitCode);
+        S1.Run("mv", $"{file}.old", file);
+        Assert.Equal(before, S1.Run("systemctl", "show", "--property=MainPID", "ha-agent"));
     }
 
     private void AssertFrozenAgentLosesTheVirtualIpBeforeTheFailover()

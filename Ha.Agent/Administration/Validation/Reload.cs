@@ -29,7 +29,8 @@ internal static class Reload
                 + "(its groups switch over during the restart)";
         }
 
-        var reading = BootstrapFiles.Read(paths.ConfigDirectory, node);
+        var reading = CheckConfig.WithCluster(
+            BootstrapFiles.Read(paths.ConfigDirectory, node), paths.ConfigDirectory, paths.StateDirectory);
         if (reading.Configuration is not { } configuration)
         {
             var first = reading.Findings.First(finding => finding.Severity == Ha.Core.Primitives.FindingSeverity.Error);
