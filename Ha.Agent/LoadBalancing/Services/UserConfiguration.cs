@@ -30,6 +30,9 @@ internal sealed class UserConfiguration
     /// <summary>The value of <c>maxconn</c>.</summary>
     public int? MaxConnections { get; private set; }
 
+    /// <summary>The value of <c>tune.bufsize</c>.</summary>
+    public int? BufferSize { get; private set; }
+
     /// <summary>The value of <c>localpeer</c>.</summary>
     public string? LocalPeer { get; private set; }
 
@@ -90,6 +93,8 @@ internal sealed class UserConfiguration
             ForbidsTickets |= words[0] == "ssl-default-bind-options" && words.Contains("no-tls-tickets");
             LimitsOldWorkers |= words[0] == "mworker-max-reloads";
             if (words is ["localpeer", var name]) LocalPeer = name;
+            if (words is ["tune.bufsize", var size])
+                BufferSize = Unsigned.Parse<int>(size) ?? (Unsigned.Parse<int>(size.TrimEnd('k', 'K')) << 10);
             if (words is ["maxconn", var text] && Unsigned.Parse<int>(text) is > 0 and var max) MaxConnections = max;
         }
         else if (words is ["bind", var addresses, ..])

@@ -21,6 +21,9 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
     /// <summary>The <c>maxconn</c> of the user's <c>global</c> section; null if HAProxy derives it.</summary>
     public int? MaxConnections { get; init; }
 
+    /// <summary>The <c>tune.bufsize</c> of the user's <c>global</c> section; null if it has none.</summary>
+    public int? BufferSize { get; init; }
+
     /// <summary>The HAProxies that share their stick tables.</summary>
     public ImmutableArray<TablePeer> Peers { get; init; } = [];
 

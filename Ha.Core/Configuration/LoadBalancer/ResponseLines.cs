@@ -8,6 +8,8 @@ internal sealed class ResponseLines(ServiceBackend backend, HaproxyWriter output
     /// <summary>Set for a CORS preflight that has passed without credentials.</summary>
     public const string PreflightVariable = "txn.ha_preflight";
 
+    private const int MaxCookies = 8;
+
     // Without text/event-stream, whose events must not wait in a buffer.
     private const string CompressedTypes = "text/html text/plain text/css text/csv text/xml text/javascript "
         + "application/javascript application/json application/xml application/xhtml+xml image/svg+xml";
@@ -23,8 +25,7 @@ internal sealed class ResponseLines(ServiceBackend backend, HaproxyWriter output
     /// <summary>Follows the service's own response headers, because a replacement ends the rules.</summary>
     public void Write()
     {
-        if (backend.Zones.Exists(static zone => zone.Access.ForwardAuth is not null))
-            output.Line("http-response lua.ha_set_cookies if { var(txn.ha_cookies) -m found }");
+        if (backend.Zones.Exists(static zone => zone.Access.ForwardAuth is not null)) WriteRefreshedCookies();
         if (backend.Zones.Exists(static zone => zone.Access.AllowPreflight == true)) WritePreflight();
         if (!service.ErrorPages.IsEmpty) WriteErrorPages();
         if (service.Compression != true) return;
@@ -36,6 +37,13 @@ internal sealed class ResponseLines(ServiceBackend backend, HaproxyWriter output
     public void WritePage(int status, string html) => output.Line(
         $"http-error status {status} content-type 'text/html; charset=utf-8' "
         + $"file {Quote(output.AddSharedFile($"pages/{backend.Owner.Id}", "html", html))} hdr Cache-Control no-store");
+
+    // These rules also apply to HAProxy's own responses, such as redirects and error pages.
+    private void WriteRefreshedCookies()
+    {
+        foreach (var cookie in Enumerable.Range(1, MaxCookies).Select(static number => $"var(txn.ha_cookie{number})"))
+            output.Line($"http-after-response add-header Set-Cookie %[{cookie}] if {{ {cookie} -m found }}");
+    }
 
     // Some applications respond to OPTIONS as to GET.
     private void WritePreflight()

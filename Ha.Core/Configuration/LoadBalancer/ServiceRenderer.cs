@@ -11,6 +11,8 @@ public static class ServiceRenderer
     /// <summary>Below the number of old workers at which the master of HAProxy 2.6 loses the current one.</summary>
     private const int MaxReloads = 150;
 
+    private const int DefaultBufferSize = 16384, HeaderReserve = 16384, SmallHeaders = 512, HeaderOverhead = 8;
+
     /// <summary>Whether a service has a stick table, which the nodes share.</summary>
     public static bool HasTable(ServiceDefinition service) =>
         service.Persistence == SessionPersistence.Source || service.RateLimit is not null
@@ -80,6 +82,13 @@ public static class ServiceRenderer
     private static bool HasOwnLogging(ServiceDefinition service) => service.FrontendLines.Concat(service.BackendLines)
         .Any(static line => line.Split(' ', '\t').Any(static word => word is "log" or "set-log-level"));
 
+    // When a body fills a buffer, HAProxy has 1,024 bytes left for all added headers, and otherwise responds with 500.
+    private static bool AddsLargeHeaders(ServiceDefinition service) => AuthServer.Of(service) is not null
+        || Math.Max(SizeOf(service.RequestHeaders), SizeOf(service.ResponseHeaders)) > SmallHeaders;
+
+    private static int SizeOf(ImmutableArray<ServiceHeader> headers) =>
+        headers.Sum(static header => header.Value is null ? 0 : $"{header.Name}{header.Value}".Length + HeaderOverhead);
+
     private static bool HasDnsName(ServiceDefinition service) =>
         ServiceBackend.ServersIn(service).Select(static entry => entry.Server)
             .Concat(AuthServer.Of(service)?.AnonymousCheck.Servers ?? [])
@@ -117,10 +126,17 @@ public static class ServiceRenderer
         var forbidsResumption = ClientVerification.ForbidsResumption(services);
         var access = services.SelectMany(AccessRules.In).Select(static entry => entry.Access)
             .Where(AccessRules.HasCredentials).ToList();
-        if (context.LimitsOldWorkers && !forbidsResumption && access.Count == 0) return;
+        var addsMuch = services.Any(AddsLargeHeaders);
+        if (context.LimitsOldWorkers && !forbidsResumption && access.Count == 0 && !addsMuch) return;
         output.Begin("global");
         if (!context.LimitsOldWorkers) output.Line($"mworker-max-reloads {MaxReloads}");
         if (forbidsResumption) output.Line("tune.ssl.cachesize 0");
+        if (addsMuch)
+        {
+            output.Line($"tune.bufsize {(context.BufferSize ?? DefaultBufferSize) + HeaderReserve}");
+            output.Line($"tune.maxrewrite {HeaderReserve}");
+        }
+
         if (access.Exists(static rule => rule.ForwardAuth is not null)) output.LoadScript("forward-auth");
         if (access.TrueForAll(static rule => rule.BasicAuth is null)) return;
         output.Line(".if feature(LUA)");

@@ -78,7 +78,7 @@ local function admit(txn, headers, identity)
     for name in identity:gmatch("[^,]+") do
         for _, value in ipairs(headers[name] or {}) do txn.http:req_add_header(name, value) end
     end
-    if headers["set-cookie"] then txn:set_var("txn.ha_cookies", table.concat(headers["set-cookie"], "\n")) end
+    for number, cookie in ipairs(headers["set-cookie"] or {}) do txn:set_var("txn.ha_cookie" .. number, cookie) end
     txn:set_var("txn.ha_admitted", 1)
 end
 
@@ -105,8 +105,3 @@ core.register_action("ha_authenticate", { "http-req" }, function(txn, relay, lim
     reply:set_body(body)
     txn:done(reply)
 end, 5)
-
--- The authentication server has refreshed the session.
-core.register_action("ha_set_cookies", { "http-res" }, function(txn)
-    for cookie in txn:get_var("txn.ha_cookies"):gmatch("[^\n]+") do txn.http:res_add_header("set-cookie", cookie) end
-end)

@@ -51,6 +51,45 @@ public sealed class ForwardAuthTests : HaproxyScenario
     }
 
     [Fact]
+    public void LargeTokensAndCookies_Arrive_WithAnyBodyAndAnyResponse()
+    {
+        var (value, body) = (new string('v', 3900), Cluster.Folder.File("body"));
+        File.WriteAllText(body, new string('b', 400_000));
+        StartNginx(9600, $$"""
+            location /oauth2/auth {
+                add_header X-Auth-Request-User {{value}};
+                add_header Set-Cookie a={{value}}; add_header Set-Cookie b={{value}};
+                return 200;
+            }
+            location /body { alias {{body}}; }
+            location /upload { return 200 $http_x_auth_request_user; }
+            """);
+        Start(Site("app", 80, 9600) with
+        {
+            ForwardAuth = new() { Url = "http://127.0.0.1:9600", Provider = AuthProvider.Oauth2Proxy },
+            ErrorPages = [new() { Status = 404, Html = "gone" }],
+        });
+
+        Assert.EndsWith($"\n{value}", Haproxy.Get("http://a.test/upload", "--data-binary", $"@{body}").Text);
+        Assert.All(["body", "missing"], path => Assert.Contains($"set-cookie: a={value}\r\nset-cookie: b={value}",
+            Haproxy.Get($"http://a.test/{path}", "-H", "Accept: text/html").Text));
+    }
+
+    [Fact]
+    public void LargeConfiguredHeader_ArrivesWithALargeBody()
+    {
+        var (value, body) = (new string('v', 1000), Cluster.Folder.File("body"));
+        File.WriteAllText(body, new string('b', 400_000));
+        StartNginx(9600, $"location /body {{ alias {body}; }}");
+        Start(Site("app", 80, 9600) with
+        {
+            ResponseHeaders = [new() { Name = "X-A", Value = value }, new() { Name = "X-B", Value = value }],
+        });
+
+        Assert.Equal(value, Haproxy.Get("http://a.test/body").Header("x-b"));
+    }
+
+    [Fact]
     public async Task Reloads_FailNoRequest_OnOpenOrNewConnections()
     {
         File.WriteAllText(Cluster.MainFile, "global\n nbthread 2\n maxconn 1000\n");
