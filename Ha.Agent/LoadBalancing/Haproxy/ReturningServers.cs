@@ -25,9 +25,12 @@ internal static class ReturningServers
 
     /// <summary>The commands that admit waiting servers, because new overrides take out all others.</summary>
     public static IEnumerable<string> Release(IEnumerable<ServerIntent> added, Func<string, SocketResponse> query) =>
-        from intent in added
-        where intent.State is not null || intent.Weight == 0
-        group intent.Server by intent.Backend into leaving
+        Release(added.Where(static intent => intent.State is not null || intent.Weight == 0)
+            .ToLookup(static intent => intent.Backend, static intent => intent.Server), query);
+
+    /// <param name="servers">The names of those that will take no more clients, by backend.</param>
+    public static IEnumerable<string> Release(ILookup<string, string> servers, Func<string, SocketResponse> query) =>
+        from leaving in servers
         let backend = Read(leaving.Key, query)
         where backend is not null && !IsDatabase(backend)
         let others = backend.Servers.ExceptBy(leaving, static server => server.Name).ToList()

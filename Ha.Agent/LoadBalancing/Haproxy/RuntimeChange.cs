@@ -25,6 +25,9 @@ internal sealed class RuntimeChange
     /// <summary>Whether it only rotates the keys of TLS tickets, which no operator has requested.</summary>
     public bool IsRotation => ticketKey is not null && certificates.Count == 0 && !Servers.All.Any();
 
+    private ILookup<string, string> Leaving => Servers.Reweighted.Where(static server => server.Weight == 0)
+        .Concat(Servers.Removed).ToLookup(static server => server.Backend, static server => server.Name);
+
     /// <param name="loaded">The files that HAProxy has read.</param>
     /// <returns>Null if a reload is needed.</returns>
     public static RuntimeChange? Of(IEnumerable<GeneratedChange> changes, GeneratedLayout layout, HaproxyFiles loaded)
@@ -66,6 +69,7 @@ internal sealed class RuntimeChange
     private IEnumerable<Command> Commands(Func<string, SocketResponse> query) =>
         certificates.SelectMany(Replace)
             .Concat(Servers.Added.GroupBy(static server => server.Backend).SelectMany(added => Add(added, query)))
+            .Concat(ReturningServers.Release(Leaving, query).Select(static text => new Command(text)))
             .Concat(Servers.Reweighted.OrderByDescending(static server => server.Weight)
                 .Select(static server => new Command($"set server {server.FullName} weight {server.Weight}")))
             .Concat(Servers.Removed.SelectMany(Remove))

@@ -42,6 +42,9 @@ internal sealed class ServerIntents
             var refusal = reply.Text.Trim();
             if (refusal.Length == 0) continue;
             var response = refusal.Split('\n')[0];
+            // The override has ended with its server.
+            if (response.StartsWith("No such", StringComparison.Ordinal)
+                && !wanted.Any(intent => Do(intent, disabled).Contains(command))) continue;
             if (reported.Add((command, response)))
                 problems.Add(HaproxyMessages.HaproxyOverrideRejection(command, response));
         }

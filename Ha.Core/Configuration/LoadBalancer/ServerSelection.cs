@@ -36,6 +36,7 @@ public sealed class ServerSelection
 
         var usable = all.FindAll(candidate => candidate.Weight > 0 && !Excluded.Contains(candidate.Id));
 
+        if (usable.Count == 0 && !service.UsesOneServer) usable = LastResort(all, backend);
         // A node that is cut off finds one server after the other down, and later up. That must cost no connection.
         var hasAlternative = usable.Exists(static candidate => candidate.IsHealthy);
         var evicted = all.FindAll(candidate => candidate.IsOut || (candidate.IsDown && hasAlternative));
@@ -52,6 +53,14 @@ public sealed class ServerSelection
         SelectedServers Result(IEnumerable<Candidate> targets) => new(service,
             [.. targets.Select(static target => target.Server with { Weight = Math.Max(1, target.Weight) })],
             [.. evicted.Select(static candidate => candidate.Id)]);
+    }
+
+    // An unchecked server is better than none. So is a former one, while only HAProxy knows its successor.
+    private static List<Candidate> LastResort(List<Candidate> all, HaproxyBackend? backend)
+    {
+        var isChanging = backend?.Servers.Length > all.Count(static one => one.State is not null);
+        return all.FindAll(one => one.TakesClients
+            || (isChanging && one is { Server.Weight: > 0, IsDown: false, State.Admin: HaproxyServerAdmin.Ready }));
     }
 
     // HAProxy appends a count, as in "UP 1/3", while the last checks contradict a status.

@@ -19,6 +19,9 @@ public sealed class ServerSelectionTests
     [InlineData("DOWN L7STS,DOWN,DOWN", "", "0")]
     [InlineData("DOWN,UP,UP;", "1", "")]
     [InlineData("DOWN,UP,UP;INI,INI,INI", "1", "")]
+    [InlineData("MAINT,UP,DOWN;INI,DRAIN,DOWN", "0", "")]
+    [InlineData("DRAIN,DOWN,DOWN", "", "")]
+    [InlineData("DRAIN,DOWN,DOWN,UP", "0", "")]
     public void Connections_EndOnlyOnAServerThatIsCertainlyOut(string states, string targets, string evicted) =>
         Assert.Equal((targets, evicted), Select(BalanceMethod.RoundRobin, states));
 

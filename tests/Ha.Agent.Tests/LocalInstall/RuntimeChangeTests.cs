@@ -1,3 +1,4 @@
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
@@ -31,6 +32,9 @@ public sealed class RuntimeChangeTests : IDisposable
         {
             Change(random, port: (random.Next(4) == 0 ? 9200 : 9100) + step);
             node.Install();
+            var servers = node.Servers;
+            if (servers.Any(static server => server is { Weight: > 0, IsBackup: false, Admin: HaproxyServerAdmin.Ready }
+                && server.Address.Contains(":91"))) Assert.Contains(servers, ReturningServers.Serves);
         }
 
         var changed = node.ReadState();
@@ -65,6 +69,25 @@ public sealed class RuntimeChangeTests : IDisposable
         Assert.False(node.Install());
 
         Assert.NotEqual(HaproxyServerState.Up, node.Servers[1].State);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void NewServerThatAwaitsItsCheck_TakesOver_WhenTheLastOtherOneLeaves(bool isRemoved)
+    {
+        node.Service = node.Service with { Check = node.Service.Check! with { Interval = "1h" } };
+        node.Install();
+        node.Service = node.Service with { Servers = [Server(9100), Server(9101)] };
+        node.Install();
+
+        node.Service = node.Service with
+        {
+            Servers = isRemoved ? [Server(9101)] : [Server(9100) with { Weight = 0 }, Server(9101)],
+        };
+        node.Install();
+
+        Assert.Equal(HaproxyServerState.Up, node.Servers[^1].State);
     }
 
     [Fact]
