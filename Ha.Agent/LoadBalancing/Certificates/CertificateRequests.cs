@@ -1,4 +1,5 @@
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Certificates;
@@ -66,9 +67,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
                 when sources.FindLego() is { } lego && !LegoProviders.IsUsable(lego, provider) =>
                 CertificateMessages.CertificateProviderMissing(sources.Node, provider),
-            { Source: CertificateSource.Upload } when CertificateFacts
-                .Parse(Encoding.ASCII.GetBytes(edits.PemOf(SettingsValidation.Name(message.Name))!)).LacksIssuer =>
-                CertificateMessages.CertificateLacksChain(),
+            { Source: CertificateSource.Upload } when FactsOf(edits, SettingsValidation.Name(message.Name)).LacksIssuer
+                => CertificateMessages.CertificateLacksChain(),
             _ => null,
         };
         return new(warning is null ? [] : [$"{warning.Text}."]);
@@ -116,11 +116,35 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 break;
         }
 
+        if (mayReplace) RequireHostsStayCovered(inventory, edits);
         return edits;
 
         StoredCertificate Existing() => inventory.Find(SettingsValidation.Name(message.Name))
             ?? throw new CertificateException(ChangeRejectionKind.NotFound, $"there is no certificate {message.Name}");
     }
+
+    private void RequireHostsStayCovered(CertificateInventory inventory, CertificateEdits edits)
+    {
+        var before = inventory.All.Where(static stored => !stored.Facts.IsPlaceholder)
+            .ToDictionary(static stored => stored.Name, static stored => stored.Acme?.Names ?? stored.Facts.Names);
+        var after = before.ToDictionary(static old => old.Key, old => edits.RecordOf(old.Key)?.Names
+            ?? (edits.ReplacesPem(old.Key) ? FactsOf(edits, old.Key).Names : old.Value));
+        foreach (var service in sources.Services())
+        {
+            if (service.Hosts.FirstOrDefault(host => Covers(before, host) && !Covers(after, host)) is not { } lost)
+                continue;
+            throw new CertificateException(ChangeRejectionKind.Conflict, $"the new certificate does not cover {lost}, "
+                + $"so the clients of service {service.Id} would reject it; remove that host name from the service "
+                + "first, or add the certificate under another name");
+
+            bool Covers(Dictionary<string, ImmutableArray<string>> names, string host) => service.Certificates
+                .SelectMany(name => names.GetValueOrDefault(name, []))
+                .Intersect([host, CertificateChoice.WildcardOf(host)], StringComparer.OrdinalIgnoreCase).Any();
+        }
+    }
+
+    private static CertificateFacts FactsOf(CertificateEdits edits, string name) =>
+        CertificateFacts.Parse(Encoding.ASCII.GetBytes(edits.PemOf(name)!));
 
     private void CreateAll(
         CertificateInventory inventory, CertificateEdits edits, ImmutableArray<NamedCertificate> batch, bool mayReplace)

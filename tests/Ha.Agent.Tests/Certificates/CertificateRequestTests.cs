@@ -100,6 +100,19 @@ public sealed class CertificateRequestTests : IDisposable
     }
 
     [Fact]
+    public void Replacement_MustCoverTheHostsThatItsPredecessorCovers()
+    {
+        ChangeRejectionKind? Put(CertificateSettings settings) =>
+            Node.Send(CertificateAction.Put, settings).Rejection?.Kind;
+        Node.Send(CertificateAction.Add, SelfSigned);
+        cluster.Services.Add(new() { Id = "site", Hosts = ["a.example.test", "other.test"], Certificates = ["shop"] });
+
+        Assert.Equal(ChangeRejectionKind.Conflict, Put(SelfSigned with { Names = ["example.test"] }));
+        Assert.Equal(ChangeRejectionKind.Conflict, Put(Acme(name: "b.example.test")));
+        Assert.Null(Put(SelfSigned with { Names = ["A.example.test"] }));
+    }
+
+    [Fact]
     public void MacKey_IsWriteOnly_AndKeptForItsIdentifier()
     {
         Node.Send(CertificateAction.Add, Acme(Http with { EabKeyId = "id", EabMacKey = "a+b/cw==" }));
