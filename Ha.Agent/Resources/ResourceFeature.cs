@@ -18,7 +18,7 @@ internal sealed class ResourceFeature : Feature
     private readonly WatchedUnits units;
     private readonly StartedScripts started;
     private readonly LocalResources operations;
-    private readonly BootUnitWatch bootUnits;
+    private readonly HostPitfallWatch pitfalls;
 
     public ResourceFeature(AgentContext agent, VirtualIps virtualIps, HaproxyInstances haproxies, CloudFeature cloud,
         Action<OperationCompleted> completed)
@@ -31,7 +31,7 @@ internal sealed class ResourceFeature : Feature
         var scripts = new HeartbeatService(new HeartbeatScript(environment, programs), environment, started, Warn);
         var classes = new AgentClasses(environment, programs, haproxies, scripts, Warn, units) { Cloud = cloud };
         operations = new(virtualIps, classes, completed, agent.Shortages);
-        bootUnits = new(agent.View.Configuration, reports.OfResource, reports.OfResolved);
+        pitfalls = new(agent.View.Configuration, reports.OfResource, reports.OfResolved);
     }
 
     public override void Register(FeatureRoutes routes)
@@ -42,14 +42,14 @@ internal sealed class ResourceFeature : Feature
     }
 
     public override ClusterSnapshot Complete(ClusterSnapshot snapshot) =>
-        started.Unwatched.Concat(bootUnits.Warnings).ToList() is [_, ..] warnings
+        started.Unwatched.Concat(pitfalls.Warnings).ToList() is [_, ..] warnings
             ? snapshot with { Warnings = [.. snapshot.Warnings, .. warnings] } : snapshot;
 
     public override void Halt(bool isClean) => operations.Dispose();
 
     public override void Dispose()
     {
-        bootUnits.Dispose();
+        pitfalls.Dispose();
         units.Dispose();
     }
 

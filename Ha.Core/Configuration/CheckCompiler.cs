@@ -21,6 +21,8 @@ internal static class CheckCompiler
     public static TimeSpan Timeout(ConfiguredCheck check) => check.Timeout
         ?? (Presets.Timeout < Interval(check) ? Presets.Timeout : Interval(check));
 
+    public static int Fall(ConfiguredCheck check) => check.Fall ?? PresetsOf(check).Fall;
+
     private static CheckDefinition PresetsOf(ConfiguredCheck check) =>
         check.Type == CheckKind.Service ? ServicePresets : Presets;
 
@@ -60,7 +62,7 @@ internal static class CheckCompiler
             Interval = Interval(check),
             Timeout = Timeout(check),
             Rise = check.Rise ?? presets.Rise,
-            Fall = check.Fall ?? presets.Fall,
+            Fall = Fall(check),
             StartAs = check.StartAs ?? presets.StartAs,
             HoldDown = check.HoldDown ?? presets.HoldDown,
             Nodes = check.Nodes,

@@ -83,7 +83,7 @@ internal static class CheckConfig
                     .. FindUnmonitored(reading.LocalNode, configDirectory, bootstrap, start),
                     .. FindInsecurePrograms(reading.LocalNode, configDirectory, bootstrap, start),
                     .. CheckArbiter(reading.LocalNode, stateDirectory, bootstrap, start),
-                    .. BootUnits.Findings(start.Active),
+                    .. new HostPitfalls().Find(start.Active),
                     .. MetaUnits.Findings(resources),
                     .. UnreadDirectory.Findings(resources),
                 ],

@@ -60,6 +60,12 @@ internal static class RestoreCommand
             Warn($"the backup has no files of {node}: its ha.cf is derived from {manifest.Node}'s, and its audit log "
                 + "starts empty");
 
+        if (ControlClient.TryReadSnapshot(paths)?.View?.Members.Remove(node) is [_, ..] running)
+        {
+            Warn($"the newer configuration and files of {string.Join(" and ", running)} will replace the backup's; to "
+                + "return to the backup, stop ha-agent on all nodes, and then restore each");
+        }
+
         using var host = new HostChange();
         StopServices(host, paths);
         host.KeepOwnFiles(paths);

@@ -2,6 +2,7 @@ using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Appliance;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
@@ -55,6 +56,8 @@ internal sealed class DeclaredServices(
         var changed = topology.Services.Where(service => !unchanged.ContainsKey(service.Id)).ToList();
         return after.LossesSince(before)
             .Concat(after.ChangedSince(before).SelectMany(id => after.Exposures(id, includesOtherHosts: true)))
+            .Concat(changed.SelectMany(risks.ReviewOf(new(present), topology).Of))
+            .Concat(changed.SelectMany(service => ServiceCheckTiming.Warnings(service, next)))
             .Concat(from service in changed
                 group service by topology.HaproxyOf(service)! into served
                 let warnings = files(served.Key) is { } content ? generator.WarningsOf(topology, content) : null

@@ -1,3 +1,4 @@
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -20,6 +21,8 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
         var warnings = review.LossesSince(new(old.Services))
             .Concat(changed.SelectMany(service => review.Exposures(service.Id, includesOtherHosts: true)))
             .Concat(changed.SelectMany(ServiceWarnings.OfAccess))
+            .Concat(changed.SelectMany(ReviewOf(old, next).Of))
+            .Concat(changed.SelectMany(service => ServiceCheckTiming.Warnings(service, after)))
             .Concat(request.Address is { CloseOld: true, From: var closed }
                 ? [$"Clients that still use {closed} will be refused. Wait until its DNS records have expired."] : [])
             .Concat(request.Service is { } input ? ServiceWarnings.OfInput(input) : [])
@@ -30,7 +33,34 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
     /// <summary>The warnings that only asking the servers of a service reveals. Blocks.</summary>
     public IEnumerable<string> OfServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next) =>
         ForwardingRisks.Of(service, old.Services.FirstOrDefault(known => known.Id == service.Id))
-            .Concat(OfProxiedServers(service, old, next));
+            .Concat(OfProxiedServers(service, old, next)).Concat(OfUncheckedServers(service, old, next));
+
+    /// <summary>Compares services with the state of their servers in the cluster.</summary>
+    public ServerReview ReviewOf(ServiceTopology old, ServiceTopology next)
+    {
+        var cluster = host.Cluster();
+        var overrides = (cluster?.Groups ?? []).SelectMany(static group => group.Resources)
+            .SelectMany(static resource => resource.ServerIntents ?? []);
+        return new(old.Services, next.Services, overrides, cluster?.DownServers ?? []);
+    }
+
+    // New servers await their first check only while an earlier one serves.
+    private IEnumerable<string> OfUncheckedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
+    {
+        if (old.Services.FirstOrDefault(known => known.Id == service.Id) is not { Servers.IsEmpty: false } earlier
+            || !ServicePreviews.CanBeChecked(service)) return [];
+        var isReplaced = !earlier.Servers.Any(was => service.Servers.Any(server => server.Address == was.Address));
+        var resource = next.HaproxyOf(service)!;
+        if ((!isReplaced && ServiceEquality.AreEqual(service, service with { Check = earlier.Check }))
+            || host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return [];
+        var results = host.CheckServers(haproxy, service, files.ContextOf(next, haproxy, content));
+        var failing = results.Where(static server => server.State == HaproxyServerState.Down).ToList();
+        if (failing.Count > 0 && failing.Count == results.Length) return [ServicePreviews.NoServerPasses(host.Node)];
+        return from server in failing
+               where isReplaced
+               select $"Server {server.Name} fails its health check, but gets clients at first, because no earlier "
+                   + $"server of {service.Id} stays. Add new servers before you remove the old ones.";
+    }
 
     private IEnumerable<string> OfProxiedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
     {

@@ -14,6 +14,13 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
     /// <summary>Each can take seconds.</summary>
     private const int MaxCheckedBackends = 2;
 
+    public static bool CanBeChecked(ServiceDefinition service) =>
+        service is { Maintenance: not true, Servers.IsEmpty: false } && service.Check?.Type != ServerCheckType.None
+        && ForwardedService.AgentCheckOf(service) is null;
+
+    public static string NoServerPasses(string node) => $"No server passes the health check from {node}, so clients "
+        + "will get errors. Check the servers, and the check's path, statuses and interval.";
+
     /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
     /// <param name="service">The service after the change, or the one that it removes.</param>
     /// <param name="isRestricted">Whether values are masked.</param>
@@ -38,8 +45,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         {
             service = kept;
             warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
-            if (errors.IsEmpty && service is { Maintenance: not true, Servers.IsEmpty: false }
-                && service.Check?.Type != ServerCheckType.None && ForwardedService.AgentCheckOf(service) is null)
+            if (errors.IsEmpty && CanBeChecked(service))
             {
                 var results = ServiceBackend.Of(service).Take(MaxCheckedBackends)
                     .Select(backend => host.CheckServers(haproxy, backend.Settings, context)).ToList();
@@ -78,10 +84,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         if (servers.IsEmpty)
             yield return "The health check cannot run in advance, for example because a raw line needs other sections.";
         else if (servers.All(static server => server.State == HaproxyServerState.Down))
-        {
-            yield return $"No server passes the health check from {host.Node}, so clients will get errors. Check the "
-                + "servers, and the check's path, statuses and interval.";
-        }
+            yield return NoServerPasses(host.Node);
     }
 
     private IEnumerable<string> SelinuxWarning()

@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Contracts;
 
@@ -44,10 +45,20 @@ internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEd
         ControlReply Submit(Func<RequestedChange, FileChange> build)
         {
             RejectedException.ThrowIf(sets.Unavailable());
-            var (rollout, rejection) = sets.Submit(build(new RequestedChange(sets, request, actor)));
+            var change = build(new RequestedChange(sets, request, actor));
+            var (rollout, rejection) = sets.Submit(change);
+            if (rollout is not null && FindRisks(change) is [_, ..] risks) rollout = rollout with { Warnings = risks };
             return reply with { Rollout = rollout, Rejection = rejection };
         }
     }
+
+    public static ImmutableArray<string> FindRisks(FileChange change) =>
+    [
+        .. change.Edits.Select(static edit => Path.GetDirectoryName(edit.File?.Path)).OfType<string>().Distinct()
+            .Select(ForeignWriter.On).OfType<ForeignWriter>().Distinct()
+            .Select(static writer => $"{writer.Why}, so a link there could redirect the agent's writes. "
+                + $"Run '{writer.Command}' on every node."),
+    ];
 
     private Rollout Find(FileRequest request) =>
         findEdit?.Invoke(request.RolloutId ?? "") ?? sets.Find(request.RolloutId ?? "") ?? throw RequestedSet.NotFound(

@@ -35,7 +35,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         from warning in Exposures(pair.Closed, pair.Open, includesOtherHosts).Take(1)
         select warning).Distinct().Take(MaxWarnings);
 
-    /// <summary>The protection that a change removes, also by leaving a path to another one.</summary>
+    /// <summary>The protection that a change removes, also by leaving a path to another one, or delays.</summary>
     public IEnumerable<string> LossesSince(AccessReview before) => (
         from entrance in ChangedSince(before).SelectMany(id => before.ByService[id].Concat(ByService[id]))
         from port in entrance.Ports
@@ -64,8 +64,15 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
             : before.Satisfy != SatisfyMode.Any && after.Satisfy == SatisfyMode.Any
                 ? "more than " + (after with { AccessList = null }).Describe()
             : old.ClientAuthorities is not null && next.Zone.ClientAuthorities is null ? "a certificate" : null;
-        return lost is null ? null : $"Clients of {site} no longer need {lost}.";
+        if (lost is not null) return $"Clients of {site} no longer need {lost}.";
+        return Revokes(before, after)
+            ? "A client that loses access keeps its open connections, and can send one more request on each." : null;
     }
+
+    // HAProxy's old worker serves its connections by the old rules.
+    private static bool Revokes(AccessRule before, AccessRule after) =>
+        before.Allow.Except(after.Allow).Any() || after.Deny.Except(before.Deny).Any()
+        || (before.BasicAuth?.Users ?? []).Except(after.BasicAuth?.Users ?? []).Any();
 
     private IEnumerable<string> Exposures(Entrance closed, Entrance open, bool includesOtherHosts)
     {

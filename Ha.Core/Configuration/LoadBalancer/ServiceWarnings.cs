@@ -35,6 +35,12 @@ public sealed class ServiceWarnings(
                 + "client's address and the host name in X-Real-IP, X-Forwarded-For and X-Forwarded-Host.";
         }
 
+        if (service.AcceptProxy == true)
+        {
+            yield return "With the PROXY protocol, any client can claim any address, and so pass address lists and "
+                + "rate limits. Let only the upstream proxy reach this port.";
+        }
+
         if (service is { RedirectTo: { } url, RedirectExact: null }
             && HttpUrl.TryParse(url)?.Path.Split('/')[^1].Contains('.', StringComparison.Ordinal) == true)
             yield return $"The redirect appends each path, so / leads to {url}/. For one page, make it exact.";

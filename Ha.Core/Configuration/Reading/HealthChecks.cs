@@ -26,6 +26,7 @@ internal sealed class HealthChecks
         var checks = new HealthChecks(names);
         for (var i = 0; i < document.Checks.Length; i++) checks.Check(i, document.Checks[i]);
         checks.Load(document.Checks);
+        checks.Timing(document);
     }
 
     private void Check(int index, ConfiguredCheck check)
@@ -139,6 +140,19 @@ internal sealed class HealthChecks
             names.Findings.Error(at + "/holdDown",
                 "the hold-down is too short: a group could return immediately to the node where this check failed",
                 "set `holdDown`, the time for which that node is excluded, to at least `\"1s\"`");
+        }
+    }
+
+    private void Timing(ConfigurationDocument document)
+    {
+        foreach (var (index, check) in document.Checks.Index())
+        {
+            if (check is { Type: not CheckKind.Service } or { Fall: null, Interval: null }) continue;
+            var fall = ServiceCheckTiming.SafeFall(check, document.Services);
+            if (fall <= CheckCompiler.Fall(check)) continue;
+            names.Findings.Warning(Pointer.To("/checks", index),
+                "the group can move before the other nodes notice that they have the same fault",
+                $"set `fall` to at least {fall}");
         }
     }
 

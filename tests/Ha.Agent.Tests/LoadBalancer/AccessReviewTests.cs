@@ -41,6 +41,16 @@ public sealed class AccessReviewTests : IDisposable
     }
 
     [Fact]
+    public void RevokedAccess_WarnsOfOpenConnections_UnlikeGrantedAccess()
+    {
+        cluster.Put(Admin);
+
+        Assert.Empty(Warnings(Admin with { Allow = [.. Admin.Allow, "192.0.2.7"] }));
+        Assert.Single(Warnings(Admin));
+        Assert.Single(Warnings(Admin with { Deny = ["10.0.0.7"] }));
+    }
+
+    [Fact]
     public void AllAddressesOrAPassword_IsPublic()
     {
         var site = WithPassword("secret") with { Allow = ["10.0.0.0/8"], Satisfy = SatisfyMode.Any };
@@ -122,7 +132,7 @@ public sealed class AccessReviewTests : IDisposable
         cluster.Adopt(cluster.Document with { Services = [With(50)] });
 
         Assert.Equal(ChangeRejectionKind.Invalid, cluster.TryPut(With(51))?.Kind);
-        Assert.Contains("user0", Assert.Single(Warnings(With(49))));
+        Assert.Single(Warnings(With(49)), static warning => warning.Contains("user0"));
     }
 
     [Fact]

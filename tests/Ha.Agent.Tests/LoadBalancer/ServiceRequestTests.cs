@@ -179,6 +179,12 @@ public sealed class ServiceRequestTests : IDisposable
         Assert.Single(Preview(Site("shop")).Warnings);
         Assert.Empty(Preview(service with { Maintenance = true }).Servers);
 
+        cluster.Put(Site("replaced", 81, 9003));
+        Assert.Single(Preview(Site("replaced", 81, 9001, 9002)).Warnings);
+        Assert.Empty(Preview(Site("replaced", 81, 9001, 9003)).Warnings);
+        Assert.Single(cluster.Send(new() { Action = ServiceAction.Put, Service = Site("replaced", 81) })
+            .Rollout!.Warnings ?? []);
+
         Directory.CreateDirectory(cluster.Folder.File("selinux/booleans"));
         File.WriteAllText(cluster.Folder.File("selinux/enforce"), "1");
         File.WriteAllText(cluster.Folder.File("selinux/booleans/haproxy_connect_any"), "0 0");

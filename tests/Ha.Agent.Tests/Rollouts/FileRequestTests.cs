@@ -49,6 +49,18 @@ public sealed class FileRequestTests : IDisposable
     }
 
     [Fact]
+    public void DirectoryThatOthersCanWrite_IsARiskOfTheChange()
+    {
+        var file = new ManagedFile { Path = Path.Join(_root, "new/site.conf"), Hash = "", Size = 0 };
+        var change = new FileChange("nginx", "anna", "", [new(file.Path, file)]);
+        Assert.Empty(FileRequests.FindRisks(change));
+
+        File.SetUnixFileMode(_root, File.GetUnixFileMode(_root) | UnixFileMode.OtherWrite);
+
+        Assert.Single(FileRequests.FindRisks(change));
+    }
+
+    [Fact]
     public void PutOverAnUnmanagedFile_CanBeComparedAndRolledBack_OnAnyNode()
     {
         Disk("s1")[Main] = Disk("s2")[Main] = "old\n";

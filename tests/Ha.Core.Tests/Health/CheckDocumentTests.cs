@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Ha.Core.Configuration;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 using Ha.Core.Tests.ClusterConfiguration;
@@ -218,6 +220,23 @@ public class CheckDocumentTests
         Assert.Equal((FindingSeverity.Warning, "/checks"), (finding.Severity, finding.Pointer));
         Assert.Matches(@"\b6\b.*\b4\b", finding.Problem);
     }
+
+    [Theory]
+    [InlineData(3, 1)]
+    [InlineData(4, 0)]
+    public void ServiceCheckThatIsFasterThanTheReports_IsAWarning(int fall, int warnings) => Assert.Equal(warnings,
+        Documents.Read($$$"""
+            {"resources":[{"id":"vip","type":"builtin:vip","parameters":{"address":"192.0.2.1"}}],
+             "checks":[{"id":"x","type":"service","fall":{{{fall}}},"effect":{"group":"vip"}}]}
+            """).Findings.Count(static found => found is { Severity: FindingSeverity.Warning, Pointer: "/checks/0" }));
+
+    [Theory]
+    [InlineData("10s", 0)]
+    [InlineData("30s", 1)]
+    public void ServerCheckThatOutlastsTheServiceCheck_IsAWarning(string interval, int warnings) => Assert.Equal(
+        warnings, ServiceCheckTiming.Warnings(
+            new() { Id = "shop", Check = new() { Type = ServerCheckType.Tcp, Interval = interval } },
+            new() { Checks = [new() { Id = "x", Type = CheckKind.Service }] }).Count());
 
     [Fact]
     public void ShortHttpsTimeout_IsAWarning()

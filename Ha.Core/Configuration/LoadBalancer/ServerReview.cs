@@ -1,0 +1,57 @@
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>Finds changes that conflict with the overrides, the health or the choice of the servers.</summary>
+public sealed class ServerReview(ImmutableArray<ServiceDefinition> before, ImmutableArray<ServiceDefinition> after,
+    IEnumerable<ServerIntent> overrides, IEnumerable<DownServer> down)
+{
+    private readonly HashSet<(string, string)> disabled = [.. overrides
+        .Where(static intent => intent.State is not null || intent.Weight == 0)
+        .Select(static intent => (intent.Backend, intent.Server))];
+
+    private readonly HashSet<(string, string)> failed = [.. down.Select(static one => (one.Backend, one.Server))];
+
+    /// <param name="service">After the change.</param>
+    public IEnumerable<string> Of(ServiceDefinition service)
+    {
+        if (PredecessorOf(service) is not { } earlier) yield break;
+        var (old, next) = (ServersOf(earlier), ServersOf(service));
+        foreach (var gone in old.ExceptBy(next.Select(static one => one.Key), static one => one.Key).Where(IsDisabled))
+        {
+            if (next.Find(one => one.Server.Address == gone.Server.Address && !IsDisabled(one)
+                && !old.Exists(known => known.Key == one.Key)) is not { } renamed) continue;
+            yield return $"Server {gone.Server.Address} is out of service, but gets clients under its new name. Give "
+                + $"it the weight 0, or run `ha-agent haproxy maint {renamed.Backend}/{renamed.Key.Server}`.";
+        }
+
+        if (service.Maintenance != true && next.GroupBy(static one => one.Backend)
+            .Any(left => !left.Any(Serves) && old.Exists(one => one.Backend == left.Key && Serves(one))))
+        {
+            yield return $"The remaining servers of {service.Id} are down, drained or have the weight 0, so clients "
+                + "will get errors. Enable or add a server.";
+        }
+
+        if (ServiceRenderer.UsesOneServer(earlier) && old.Count > 1
+            && (earlier.Id, earlier.Mode) != (service.Id, service.Mode))
+        {
+            yield return $"With a new name or mode, {service.Id} starts with its first healthy server, while open "
+                + "connections can stay on another. List the server in use first, or clients may write to both.";
+        }
+
+        bool Serves(Entry one) => !IsDisabled(one) && !(failed.Contains(one.Key) && old.Contains(one));
+    }
+
+    private static List<Entry> ServersOf(ServiceDefinition service) => [.. ServiceBackend.Of(service)
+        .SelectMany(static backend => backend.Settings.Servers.Select(server => new Entry(backend.Name, server)))];
+
+    private ServiceDefinition? PredecessorOf(ServiceDefinition service) =>
+        before.FirstOrDefault(known => known.Id == service.Id) ?? before.FirstOrDefault(known =>
+            known.Listen.Intersect(service.Listen).Any() && known.Hosts.SequenceEqual(service.Hosts)
+            && !after.Any(kept => kept.Id == known.Id));
+
+    private bool IsDisabled(Entry entry) => entry.Server.Weight == 0 || disabled.Contains(entry.Key);
+
+    private sealed record Entry(string Backend, ServiceServer Server)
+    {
+        public (string Backend, string Server) Key { get; } = (Backend, ProxyNames.Server(Server));
+    }
+}
