@@ -74,9 +74,6 @@ public sealed record ActiveConfiguration
 
     public ImmutableArray<ForwardedService> Forwarded { get; init; } = [];
 
-    /// <summary>The servers of all services, by HAProxy's names.</summary>
-    public ImmutableArray<(string Backend, string Server)> ServiceServers { get; init; } = [];
-
     public bool HasServices => !Services.IsEmpty;
 
     public ImmutableArray<VirtualServer> VirtualServers { get; init; } = [];

@@ -40,8 +40,6 @@ public static class DocumentCompiler
             Checks = CheckCompiler.Compile(document),
             Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
             Forwarded = ForwardedService.In(document),
-            ServiceServers = [.. document.Services.SelectMany(ServiceBackend.Of).SelectMany(static backend =>
-                backend.Settings.Servers.Select(server => (backend.Name, ProxyNames.Server(server))))],
             LaterServiceSetting = ServiceTopology.FindLaterSetting(document.Services),
             LatestServiceSetting = ServiceTopology.FindLatestSetting(document),
             VirtualServers = document.VirtualServers,

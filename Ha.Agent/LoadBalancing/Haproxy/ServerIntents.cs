@@ -42,7 +42,7 @@ internal sealed class ServerIntents
             var refusal = reply.Text.Trim();
             if (refusal.Length == 0) continue;
             var response = refusal.Split('\n')[0];
-            // The override has ended with its server.
+            // A server that is gone needs no undo.
             if (response.StartsWith("No such", StringComparison.Ordinal)
                 && !wanted.Any(intent => Do(intent, disabled).Contains(command))) continue;
             if (reported.Add((command, response)))

@@ -13,8 +13,15 @@ public sealed class ServerReview(ImmutableArray<ServiceDefinition> before, Immut
     /// <param name="service">After the change.</param>
     public IEnumerable<string> Of(ServiceDefinition service)
     {
-        if (PredecessorOf(service) is not { } earlier) yield break;
-        var (old, next) = (ServersOf(earlier), ServersOf(service));
+        var earlier = PredecessorOf(service);
+        var (old, next) = (earlier is null ? [] : ServersOf(earlier), ServersOf(service));
+        foreach (var (backend, server) in
+            next.Select(static one => one.Key).Except(old.Select(static one => one.Key)).Where(disabled.Contains))
+        {
+            yield return $"Server {server} gets no clients, because an earlier override still applies. End it with "
+                + $"`ha-agent haproxy ready {backend}/{server}`, or restore its weight.";
+        }
+
         foreach (var gone in old.ExceptBy(next.Select(static one => one.Key), static one => one.Key).Where(IsDisabled))
         {
             if (next.Find(one => one.Server.Address == gone.Server.Address && !IsDisabled(one)
@@ -30,7 +37,7 @@ public sealed class ServerReview(ImmutableArray<ServiceDefinition> before, Immut
                 + "will get errors. Enable or add a server.";
         }
 
-        if (ServiceRenderer.UsesOneServer(earlier) && old.Count > 1
+        if (earlier is not null && ServiceRenderer.UsesOneServer(earlier) && old.Count > 1
             && (earlier.Id, earlier.Mode) != (service.Id, service.Mode))
         {
             yield return $"With a new name or mode, {service.Id} starts with its first healthy server, while open "

@@ -10,8 +10,6 @@ namespace Ha.Core.Engine.Controller;
 internal sealed class IntentStore(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
     ResourceExecutor executor)
 {
-    private ImmutableArray<(string Backend, string Server)> knownServers = [];
-
     /// <summary>When the next intent expires.</summary>
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
@@ -68,14 +66,10 @@ internal sealed class IntentStore(EngineStep step, NodeTable nodes, EventLog eve
         else Change(left);
     }
 
-    /// <summary>Removes the overrides of HAProxy resources and of servers that are no longer configured.</summary>
+    /// <summary>Removes the overrides of HAProxy resources that are no longer configured.</summary>
     public void DropObsoleteServers()
     {
         var left = ServerIntentRules.WithoutUnknown(Current, running.Active.Groups);
-        // An override may precede its server, so only a removal ends it.
-        var servers = running.Active.ServiceServers;
-        if (servers != knownServers) left = ServerIntentRules.Without(left, [.. knownServers.Except(servers)]);
-        knownServers = servers;
         if (!left.SameAs(Current)) Change(left);
     }
 

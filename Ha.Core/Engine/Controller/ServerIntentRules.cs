@@ -74,10 +74,6 @@ internal static class ServerIntentRules
         return unknown.Count == 0 ? intents : intents with { Servers = intents.Servers.RemoveRange(unknown) };
     }
 
-    public static ClusterIntents Without(ClusterIntents intents, HashSet<(string Backend, string Server)> removed) =>
-        intents.Servers.Keys.Aggregate(intents, (left, resource) => With(left, resource,
-            left.ServersOf(resource).Where(intent => !removed.Contains((intent.Backend, intent.Server)))));
-
     public static DateTimeOffset? NextEnd(ClusterIntents intents) =>
         intents.Servers.Keys.SelectMany(one => intents.ServersOf(one))
             .SelectMany(intent => new[] { intent.Until, intent.WeightUntil }).Min();

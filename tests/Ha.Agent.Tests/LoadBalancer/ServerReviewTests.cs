@@ -25,6 +25,10 @@ public sealed class ServerReviewTests
     }
 
     [Fact]
+    public void ReturnOfAServerThatIsStillDrained_IsAWarning() =>
+        Assert.Contains("ha.shop/127.0.0.1:9002", Assert.Single(Warnings(Site("shop", 80, 9001), Shop)));
+
+    [Fact]
     public void RemovalOfTheLastServingServer_IsAWarning()
     {
         Assert.Single(Warnings(Shop, Site("shop", 80, 9002)));

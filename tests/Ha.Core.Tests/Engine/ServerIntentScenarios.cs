@@ -38,30 +38,6 @@ public sealed class ServerIntentScenarios
     }
 
     [Fact]
-    public void RemovalOfAServer_EndsItsOverride_ButNotThatOfAFutureServer()
-    {
-        var cluster = Warm();
-        Configure("old");
-        Drain(cluster, "s1", "ha.shop/old");
-        Drain(cluster, "s1", "ha.shop/future");
-
-        Configure("new");
-
-        Assert.Equal("ha.shop/future", Only(cluster).Item1);
-
-        void Configure(string server)
-        {
-            var shop = new ServiceDefinition
-            {
-                Id = "shop", Listen = ["192.168.1.100:80"], Servers = [new() { Name = server, Address = "a.test:80" }],
-            };
-            var present = cluster["s1"].History.Current!.Document;
-            ConfiguredCluster.Configure(cluster, "s1", present with { Services = [shop] });
-            cluster.Run(Long);
-        }
-    }
-
-    [Fact]
     public void NodeStartsHaproxyAgain_IsNotifiedAgain()
     {
         var cluster = Warm();
