@@ -44,12 +44,12 @@ public sealed class ConnectionFinderTests : IDisposable
         Watch(address);
         var clients = hosts.Connect(30, address);
         Advance();
-        clients[..20].ForEach(Reset);
+        Reset(clients[..20], address, remaining: 10);
 
         Advance();
         Assert.Equal(10, published.Count);
 
-        clients[20..].ForEach(Reset);
+        Reset(clients[20..], address, remaining: 0);
         Advance(milliseconds: 60_000);
         Assert.Equal(0, published.Count);
     }
@@ -87,7 +87,17 @@ public sealed class ConnectionFinderTests : IDisposable
             + $"{{ {ClientConnection.Show(last.Client)} . {last.ClientPort} . {last.OwnPort} }}\n"));
     });
 
-    private static void Reset(Socket client) => client.Close(timeout: 0);
+    // A process that a parallel test forks keeps a closed socket open until it executes its program.
+    private void Reset(List<Socket> clients, string address, int remaining)
+    {
+        clients.ForEach(static client => client.Close(timeout: 0));
+        Wait.Until(() =>
+        {
+            HashSet<ClientConnection> open = [];
+            hosts.S1.Host.Run(() => table.Read(new HashSet<UInt128> { Connections.Number(address) }, open, max: 100));
+            return open.Count == remaining;
+        }, "the resets arrive");
+    }
 
     private void Watch(string address)
     {
