@@ -12,6 +12,9 @@ namespace Ha.Agent.Daemon;
 /// <param name="prepareRestart">Blocks until the agent may be killed.</param>
 internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
 {
+    /// <summary>How long <c>systemctl restart</c> waits for the drain that it has caused.</summary>
+    private static readonly TimeSpan RestartDrain = TimeSpan.FromSeconds(10);
+
     private bool stopping;
     private volatile bool returns;
 
@@ -27,8 +30,8 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
         // Reading files and asking systemd must not block the signal thread.
         if (signal == PosixSignal.SIGHUP)
             ThreadPool.UnsafeQueueUserWorkItem(static requests => requests.Restart(), this, preferLocal: false);
-        else if (signal == PosixSignal.SIGTERM && SystemdNotice.IsSupervised && IsDraining)
-            ThreadPool.UnsafeQueueUserWorkItem(static requests => requests.StopInDrain(), this, preferLocal: false);
+        else if (signal == PosixSignal.SIGTERM && SystemdNotice.IsSupervised)
+            _ = TerminateAsync();
         else
             Leave(signal);
     }
@@ -47,19 +50,22 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
         agent.Inputs.TryPost(ShutdownRequested.Instance);
     }
 
-    // `systemctl restart` sends the same signal as a shutdown, which would cut the draining connections.
-    private void StopInDrain()
+    private async Task TerminateAsync()
     {
-        if (HostServices.IsRestarting("ha-agent.service")
-            && Reload.FindObstacle(agent.Paths, agent.Node, out var isUnnoticed) is null && isUnnoticed
-            && !Interlocked.Exchange(ref stopping, true))
-        {
-            agent.Reports.Log(LogLevel.Info,
-                $"SIGTERM: node {agent.Node} keeps its resources during the restart, because connections are draining");
-            ExitWithoutHandover();
-        }
-
+        if (IsDraining) await Task.Run(SpareDrain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Leave(PosixSignal.SIGTERM);
+        await Task.Delay(RestartDrain);
+        SpareDrain();
+    }
+
+    // `systemctl restart` sends the same signal as a shutdown, which would cut the draining connections.
+    private void SpareDrain()
+    {
+        if (!IsDraining || !HostServices.IsRestarting("ha-agent.service")
+            || Reload.FindObstacle(agent.Paths, agent.Node, out var isUnnoticed) is not null || !isUnnoticed) return;
+        agent.Reports.Log(LogLevel.Info,
+            $"SIGTERM: node {agent.Node} keeps its resources during the restart, because connections are draining");
+        ExitWithoutHandover();
     }
 
     private void Restart()

@@ -36,6 +36,8 @@ public sealed class GentleMoveTests(ITestOutputHelper output) : ClusterScenario(
         {
             MoveTo(S2);
             WaitUntil(() => ClientsLeftOn(S1) == Count + 1, "nobody tells of the clients of s1");
+            // As systemd-networkd does when it reconfigures the interface.
+            S1.Node.Run("ip", "addr", "del", $"{Laboratory.VirtualAddress}/24", "dev", "eth0");
             GoesOn(clients, S1);
             // Those of the first node stay through a second move, and so do those of the second.
             using var later = new ConnectedClients(Cluster.Lab, Count);

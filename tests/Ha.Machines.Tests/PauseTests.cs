@@ -54,7 +54,7 @@ public sealed class PauseTests(ITestOutputHelper output) : MachineScenario(outpu
         machine.Shell($"""
             systemd-run --quiet systemd-socket-activate --listen {Port} --accept --inetd /bin/sh /run/serve
             ip route replace default via {Rack.ClientAddress}
-            modprobe -a nf_tables nft_fwd_netdev tcp_diag
+            modprobe -a nf_tables nft_fwd_netdev nft_dup_netdev nft_limit tcp_diag
             """);
     }
 }

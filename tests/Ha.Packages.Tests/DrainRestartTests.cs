@@ -16,8 +16,13 @@ public sealed class DrainRestartTests : PackageScenario
         using (var clients = new ConnectedClients(Lab, count: 5))
         {
             Eventually(() => clients.Answers > 0, () => clients.Problem);
-            S1.Run("ha-agent", "switchover", "--to", "s2");
 
+            // The first restart switches over, and so begins the drain.
+            AssertRestartCutsNothing(clients, S1, "systemctl restart ha-agent");
+            AssertRestartCutsNothing(clients, S2, """
+                ha-agent maintenance on --wait; systemctl stop ha-agent; sleep 1; systemctl start ha-agent
+                timeout 30 sh -c 'until ha-agent maintenance off --wait; do sleep 1; done'
+                """);
             AssertRestartCutsNothing(clients, S1, "systemctl restart ha-agent");
             AssertRestartCutsNothing(clients, S1, "systemctl try-restart ha-agent");
             AssertRestartCutsNothing(clients, S2, "/etc/needrestart/restart.d/ha-agent.service");

@@ -73,9 +73,11 @@ internal sealed class ConnectionDrains(
         events.PostDrainProgress(vip, vip.Left, now);
         if (count > 0)
         {
+            var isCutShort = callbacks.Peers.IsLeaving() && vip.Settings.Drain > MaxShutdownDrain;
             events.ReportDrain(vip, EventSeverity.Info, isUnplanned
                 ? DrainMessages.DrainStartedWithoutTimeout(vip.AddressText, to, count)
-                : DrainMessages.DrainStarted(vip.AddressText, to, count, vip.Settings.Drain));
+                : DrainMessages.DrainStarted(vip.AddressText, to, count,
+                    isCutShort ? MaxShutdownDrain : vip.Settings.Drain));
         }
 
         return OperationResult.Succeeded();
@@ -116,13 +118,14 @@ internal sealed class ConnectionDrains(
         forwarding.EndLostDrain(vip);
     }
 
-    // At shutdown, because no later agent would continue the drain.
-    public void ForgetClients()
+    // At shutdown. An address that stays in maintenance mode keeps forwarding, which needs only the kernel.
+    public void ForgetClients(bool leavesAddresses)
     {
         foreach (var vip in addresses.All)
         {
             if (vip.Phase == AddressPhase.Draining) resource.Run(vip, OperationKind.Stop);
-            if (vip.PassedOn is not null) forwarding.EndForwarding(vip);
+            if (vip.PassedOn is { } passed && (!leavesAddresses || passed.IsEarly || vip.Phase != AddressPhase.Held))
+                forwarding.EndForwarding(vip);
             if (vip.Left is not { } left) continue;
             vip.Left = null;
             filter.RemoveRules(left);
@@ -159,9 +162,8 @@ internal sealed class ConnectionDrains(
         var isOrphaned = !left.IsTaken && now - left.Since >= TakeoverTimeout;
         var isNeeded = left.EndedBecause is null
             && (left.Count > 0 || !left.IsSilent || vip.ForwardsToThirdNode(left));
-        // The connections outlast a lease that has expired in a pause, and the next renewal restores the address.
-        var awaitsRenewal = vip.Renewal is not null && now - vip.RenewedAt - vip.Lease is { Ticks: >= 0 } late
-            && late < TakeoverTimeout;
+        // The connections outlast a pause or a network daemon that removes the address: the next renewal restores it.
+        var awaitsRenewal = vip.Renewal is not null && now - vip.RenewedAt - vip.Lease < TakeoverTimeout;
         if (isNeeded && now < left.Until && !isOrphaned && (awaitsRenewal || resource.Find(vip) is not null))
         {
             filter.RedirectLocalClients(vip, left);

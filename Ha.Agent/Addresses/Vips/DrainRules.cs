@@ -115,7 +115,11 @@ internal sealed class DrainRules(IPAddress vip)
             .Select(packets => $"insert rule netdev {Forwarding.Name} incoming {packets} accept\n"))
         // After a switchover and a failback both nodes forward: a packet that neither knows must not circle.
         + $"add rule netdev {Forwarding.Name} incoming {ToAddress} ether saddr != {hardware} "
-        + $"ether saddr set {link.HardwareText} ether daddr set {hardware} fwd to \"{link.Name}\"\n";
+        + $"ether saddr set {link.HardwareText} ether daddr set {hardware} fwd to \"{link.Name}\"\n"
+        // Either node may have sent the packet that was too big. The limit ends a circle among three nodes.
+        + $"add rule netdev {Forwarding.Name} incoming {Ip} daddr {address} {TooBig} ether saddr != {hardware} "
+        + $"limit rate 1000/second burst 100 packets ether saddr set {link.HardwareText} ether daddr set {hardware} "
+        + $"dup to \"{link.Name}\" ether daddr set {link.HardwareText}\n";
 
     /// <summary>The set of <see cref="Tracking"/>.</summary>
     public FilterSet Tracked => new(Forwarding.Name, "met");
@@ -154,6 +158,8 @@ internal sealed class DrainRules(IPAddress vip)
                 """,
         };
     }
+
+    private string TooBig => isFour ? "icmp type destination-unreachable icmp code 4" : "icmpv6 type packet-too-big";
 
     private string ToAddress => $"{Ip} daddr {address} meta l4proto tcp";
 

@@ -307,7 +307,7 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         prepared.KeepOnly([]);
         handovers.EndAll();
-        drains.ForgetClients();
+        drains.ForgetClients(leavesAddresses: leaving);
         returning.End();
         while (moves.TryDequeue(out var move)) move();
         if (leaving) leases.MakePermanent();

@@ -107,6 +107,28 @@ public sealed class GentleMoveTests : TwoKeepers
         AssertSpeaks(late, servedByNext);
     }
 
+    [Theory]
+    [InlineData("10.77.0.100", ProtocolType.Icmp, 3, 4)]
+    [InlineData("fd77::100", ProtocolType.IcmpV6, 2, 0)]
+    public void ReportOfASmallerMtu_ReachesBothNodes(string address, ProtocolType icmp, byte type, byte code)
+    {
+        var (vip, nodes) = (IPAddress.Parse(address), new[] { former, next });
+        former.Do(address, OperationKind.Start);
+        using var early = Connect(address);
+        using var served = former.Accept();
+        former.Do(address, OperationKind.Stop, counterpart: "2");
+        next.Do(address, OperationKind.Start, counterpart: "1");
+        Wait.Until(() => former.Tables.Contains("ha_silent_", StringComparison.Ordinal), "the former is silent");
+        Array.ForEach(nodes, node => node.Host.Execute("nft", "add table inet t; add chain inet t in { type filter "
+            + $"hook input priority 0; }}; add rule inet t in meta l4proto {(int)icmp} @th,0,8 {type} counter"));
+        using var router = client.Run(() => new Socket(vip.AddressFamily, SocketType.Raw, icmp));
+
+        router.SendTo([type, code, .. new byte[54]], new IPEndPoint(vip, 0));
+
+        Wait.Until(() => nodes.All(static node => node.Host.Execute("nft", "list table inet t")
+            .Contains("packets 1 ", StringComparison.Ordinal)), "each node has got it once");
+    }
+
     [Fact]
     public void ServiceHasClosedWhileASlowClientStillReads_TheEndOfTheAnswerArrives()
     {
