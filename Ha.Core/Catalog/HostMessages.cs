@@ -23,7 +23,8 @@ public static class HostMessages
     public static Message HostLacksDefaultRoute(string node, string family, string other) =>
         Message.Of($"{node} has no {family} default route, unlike {other}, so it cannot reply to remote clients");
 
-    public static Message HostRestoreDefaultRoute(string node) => Message.Of($"restore the default route on {node}");
+    public static Message HostRestoreDefaultRoute(string node) =>
+        Message.Of($"restore the default route on {node}, and until then run the services on another node");
 
     public static Message HostApiDown(string node) =>
         Message.Of($"ha-api on {node} is not running, so that node has no REST API and sends no alerts");

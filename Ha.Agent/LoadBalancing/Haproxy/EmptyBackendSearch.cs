@@ -46,7 +46,7 @@ internal sealed class EmptyBackendSearch
         private HaproxyTraffic last = first;
         private DateTimeOffset healthyAt = since, failedAt;
         private int failingReadings;
-        private bool wasEmpty, hasHadClients;
+        private bool wasEmpty, hasHadClients, isHealthy;
 
         public EmptyBackend? Finding { get; private set; }
 
@@ -58,7 +58,9 @@ internal sealed class EmptyBackendSearch
                 && (hasHadClients || backend.Traffic.SessionsTotal > last.SessionsTotal);
             if (isService) CountFailures(backend, now);
             (last, wasEmpty) = (backend.Traffic, !backend.IsUp);
-            if (failingReadings == 0 && backend.Servers.Any(IsHealthy)) healthyAt = now;
+            isHealthy = backend.Servers.Any(server =>
+                IsHealthy(server) || (isHealthy && server is { State: HaproxyServerState.Up, Check.Result: "INI" }));
+            if (failingReadings == 0 && isHealthy) healthyAt = now;
             // A backend of the user's own files that is disabled on purpose, beside one that serves, gets no clients.
             var isFailing = backend.IsUp
                 ? failingReadings >= MinFailingReadings : isService || !isOneLeft || hasHadClients;

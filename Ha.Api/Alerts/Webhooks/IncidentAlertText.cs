@@ -1,4 +1,5 @@
 using Ha.Api.Alerts.Webhooks.Services;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -8,6 +9,8 @@ internal static class IncidentAlertText
 {
     private const int MaxServices = 10;
 
+    private static readonly string ResetCode = Message.CodeOf(nameof(IncidentMessages.IncidentClientsReset));
+
     public static AlertText Of(IncidentAlert alert, string cluster, string link)
     {
         var incident = alert.Incident;
@@ -16,6 +19,8 @@ internal static class IncidentAlertText
         [
             ("Effect", incident.Effect),
             ("Details", DetailOf(incident)),
+            ("Connections", incident.Problems.Select(static entry => entry.Problem).LastOrDefault(problem =>
+                problem.Code == ResetCode && problem.Sentence != incident.Title)?.Sentence),
             ("Flapping", incident.IsFlapping ? "the service has failed and recovered repeatedly" : null),
             (incident.Services.Length == 1 ? "Service" : "Services",
                 string.Join(", ", incident.Services.Take(MaxServices))

@@ -17,7 +17,9 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
     private const int MaxServerId = (1 << 20) - 1;
 
     private readonly ServiceDefinition service = backend.Settings;
-    private readonly CheckLines check = new(backend.Settings);
+    // If path rules take all requests, the failure of these servers must raise no alarm.
+    private readonly CheckLines check = new(backend.Prefixes.Count > 0 ? backend.Settings
+        : backend.Settings with { Check = new() { Type = ServerCheckType.None } });
     private readonly ForwardingLines forwarding = new(backend, output);
     private readonly ResponseLines responses = new(backend, output);
     private readonly bool keepsPort = ServiceListener.Of(backend.Settings).Any(static listener => listener.IsRange);

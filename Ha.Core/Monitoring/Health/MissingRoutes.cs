@@ -10,8 +10,7 @@ public static class MissingRoutes
         return cluster.Groups
             .Select(group => TargetsOf(command, cluster, group).Select(to => OfStandby(cluster, group, to)).ToList())
             .FirstOrDefault(static faults => faults.Count > 0 && !faults.Contains(null)) is [{ } first, ..]
-            ? new(RejectionCode.ServiceWouldStop,
-                $"{first.Against}; {StandstillMessages.StandstillCanBeForced(first.Remedy!).Text}")
+            ? new(RejectionCode.ServiceWouldStop, $"{first.Against}; restore the route, or use --force")
             : null;
     }
 

@@ -300,6 +300,8 @@ public static class VerdictRules
 
     private static VerdictProblem Remedied(VerdictProblem problem, ClusterSnapshot cluster, GroupSnapshot group) =>
         Standstill.Remedy(cluster) is { } command ? problem.WithRemedy(command)
+        : cluster.Maintenance && cluster.Nodes.Any(static node => node.State == NodeState.Left)
+            ? problem.WithRemedy(RemedyStartAgents())
         : cluster.Maintenance
             ? problem.WithRemedy(RemedyEndMaintenance()) with { Action = VerdictAction.EndMaintenance }
         : group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())

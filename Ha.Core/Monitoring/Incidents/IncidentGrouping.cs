@@ -76,8 +76,10 @@ internal static class IncidentGrouping
             .Where(part => part.Level == VerdictLevel.Down || !isCritical
                 || incident.Severity != EventSeverity.Critical)
             .ToList();
+        var hasAlertedOfOne = isCritical && incident is { AlertSeverity: EventSeverity.Critical, Services.Length: 1 };
         return parts.Exists(part => part.Topic == topic && at - Flapping.QuietOf(incident) <= part.Period.To)
-            || (parts.Count > 0 && (at - parts.Min(static part => part.Period.From)).Duration() <= Quiet);
+            || (parts.Count > 0 && !hasAlertedOfOne
+                && (at - parts.Min(static part => part.Period.From)).Duration() <= Quiet);
     }
 
     private static IEnumerable<Period> Critical(Incident incident) => incident.Problems

@@ -28,7 +28,7 @@ internal static class IncidentSummary
             EndedAt = end == Period.Open ? null : end,
             Severity = SeverityOf(incident, now),
             Title = TitleOf(incident) ?? incident.Title,
-            Effect = EffectOf(incident, isActive: end == Period.Open).Text,
+            Effect = EffectOf(incident, cluster, isActive: end == Period.Open).Text,
             Remedy = active.Select(static problem => problem.Remedy).OfType<string>().FirstOrDefault(),
             Nodes = Sorted(incident.Problems.Select(static entry => entry.Problem.Node)
                 .Concat(incident.Outages.SelectMany(static outage => new[] { outage.Before, outage.After }))),
@@ -78,7 +78,7 @@ internal static class IncidentSummary
             .Select(static entry => entry.Problem.Brief()))
         .Select(FailoverCandidates.OneLine).FirstOrDefault(static text => text.Length > 0);
 
-    private static Message EffectOf(Incident incident, bool isActive)
+    private static Message EffectOf(Incident incident, ClusterSnapshot cluster, bool isActive)
     {
         if (incident.Outages.Where(static outage => outage.To is null).ToList() is [var first, ..] lasting)
             return EffectUnavailable(NameOf(lasting), first.From, first.IsUpperBound);
@@ -90,10 +90,17 @@ internal static class IncidentSummary
                 : incident.IsHarmless ? EffectNone(isActive) : EffectUnverified(isActive);
         }
 
-        var longest = incident.Outages.GroupBy(SubjectOf)
-            .Max(static same => same.Sum(static outage => (outage.To!.Value - outage.From).Ticks));
-        return EffectInterrupted(NameOf(incident.Outages), TimeSpan.FromTicks(longest),
-            last.After == last.Before ? null : last.After, incident.Outages.Any(static outage => outage.IsUpperBound));
+        var totals = incident.Outages.GroupBy(SubjectOf)
+            .Select(static same => same.Sum(static outage => (outage.To!.Value - outage.From).Ticks)).ToList();
+        var isUpperBound = totals.Max() - totals.Min() > TimeSpan.TicksPerSecond
+            || incident.Outages.Any(static outage => outage.IsUpperBound);
+        var haveAllMoved = incident.Outages.Where(static outage => outage.Service is null).GroupBy(SubjectOf)
+            .Select(static same => same.Last()).All(final => final.After == last.After && final.After != final.Before);
+        // A later switchover without an interruption leaves no outage.
+        var hasMovedOn = incident is { IsClosed: false, Kind: IncidentKind.Maintenance } && cluster.Groups
+            .Any(group => group.Id == last.Group && group.ActiveOn is [var owner] && owner != last.After);
+        return EffectInterrupted(NameOf(incident.Outages), TimeSpan.FromTicks(totals.Max()),
+            haveAllMoved && !hasMovedOn ? last.After : null, isUpperBound);
     }
 
     private static string NameOf(IReadOnlyList<ServiceOutage> outages)

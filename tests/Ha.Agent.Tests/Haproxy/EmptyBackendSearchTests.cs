@@ -29,10 +29,11 @@ public sealed class EmptyBackendSearchTests
     }
 
     [Fact]
-    public void ServerThatHasPassedOneCheckSinceAReload_DoesNotLengthenTheNextOutage()
+    public void FirstChecksAfterAReload_DoNotLengthenTheNextOutage()
     {
         Read(Service("UP"));
         Read(Service("UP 2/3", check: "L4OK"));
+        Read(Service("UP 1/3", check: "INI"));
 
         Assert.Equal(2, Assert.Single(Read(Service("DOWN"))).DetectionSeconds);
     }

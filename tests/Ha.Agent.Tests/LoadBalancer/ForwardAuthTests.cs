@@ -107,14 +107,27 @@ public sealed class ForwardAuthTests : HaproxyScenario
     }
 
     [Fact]
+    public void DeadServerThatNoPathLeadsTo_IsNoFaultOfTheService()
+    {
+        Start(Site("app", 80, 4180) with { PathRules = [new() { Path = "/", Servers = Site("app").Servers }] });
+
+        Assert.Equal(200, Status("/"));
+        Assert.Empty(FindEmptyBackends());
+    }
+
+    [Fact]
     public void DeadProvider_Gives503_AndIsAFaultOfTheService()
     {
         Start(Site("app") with { ForwardAuth = new() { Url = "http://127.0.0.1:4180" } });
 
         Assert.Equal(503, Status("/"));
+        Assert.Equal("app", ProxyNames.ServiceOf(Assert.Single(FindEmptyBackends()).Backend));
+    }
+
+    private List<EmptyBackend> FindEmptyBackends()
+    {
         Wait.Until(() => !Haproxy.Ask("show stat").Contains("INI,"), "the first checks", 60);
         var status = StatusText.Read(Haproxy.Ask("show info") + Haproxy.Ask("show stat"), 0, HaproxySamples.Live(0));
-        var empty = Assert.Single(new EmptyBackendSearch().In([status], DateTimeOffset.UnixEpoch));
-        Assert.Equal("app", ProxyNames.ServiceOf(empty.Backend));
+        return new EmptyBackendSearch().In([status], DateTimeOffset.UnixEpoch);
     }
 }

@@ -36,12 +36,20 @@ public sealed class SingleServiceIncidentTests
     [Fact]
     public void SitesFailTogetherAndAnotherLater_TheFirstShareAnIncident_AndTheLastHasItsOwn()
     {
-        Down(2, 1);
         Down(30, 1, 2);
         Down(10, 1, 2, 3);
 
         Assert.Equal(["site1 site2", "site3"],
             tracked.IncidentsOf("s1").Select(static incident => string.Join(' ', incident.Services)));
+        Assert.Equal(2, tracked.Alerts.Count);
+    }
+
+    [Fact]
+    public void SiteFailsJustAfterTheAlertOfAnother_GetsItsOwnAlert()
+    {
+        Down(6, 1);
+        Down(10, 1, 2);
+
         Assert.Equal(2, tracked.Alerts.Count);
     }
 
