@@ -12,12 +12,17 @@ internal sealed record CertificateFacts(
     /// <summary>The first line of a file that waits for its first ACME order.</summary>
     public const string PlaceholderMark = "# ha-appliance: placeholder\n";
 
+    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+
     public bool IsSelfSigned { get; init; }
 
     public bool IsPlaceholder { get; init; }
 
     /// <summary>Whether an authority has signed it, and the file has no further certificate.</summary>
     public bool LacksIssuer { get; init; }
+
+    /// <summary>Whether its extended key usage omits TLS servers.</summary>
+    public bool ExcludesServers { get; init; }
 
     public TimeSpan Lifetime => NotAfter - NotBefore;
 
@@ -30,6 +35,8 @@ internal sealed record CertificateFacts(
             IsSelfSigned = text.StartsWith(SelfSignedMark, StringComparison.Ordinal),
             IsPlaceholder = text.StartsWith(PlaceholderMark, StringComparison.Ordinal),
             LacksIssuer = leaf.Subject != leaf.Issuer && text.AsSpan().Count("-----BEGIN CERTIFICATE-----") == 1,
+            ExcludesServers = leaf.Extensions.OfType<X509EnhancedKeyUsageExtension>()
+                .Any(static usage => usage.EnhancedKeyUsages[ServerAuthentication] is null),
         };
     }
 

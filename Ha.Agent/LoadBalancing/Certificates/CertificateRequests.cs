@@ -24,8 +24,17 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 return reply with { CertificatePreview = Preview(message) };
             if (message.Action == CertificateAction.DnsProviders)
                 return reply with { DnsProviders = LegoProviders.Describe(RequireLego(), message.Name) };
-            var result = sources.Submit(Edit(message).ToChange(sources.Blobs, actor, message.Reason ?? ""));
-            return reply with { Rollout = result.Rollout, Rejection = result.Rejection };
+            var edits = Edit(message);
+            ImmutableArray<string> warnings = [.. from used in ReplacedInUse(edits)
+                where FactsOf(edits, used).LacksIssuer
+                select $"{used}: {CertificateMessages.CertificateLacksChain().Text}."];
+            var result = sources.Submit(edits.ToChange(sources.Blobs, actor, message.Reason ?? ""));
+            return reply with
+            {
+                Rollout = result.Rollout is { } rollout && !warnings.IsEmpty
+                    ? rollout with { Warnings = warnings } : result.Rollout,
+                Rejection = result.Rejection,
+            };
         }
         catch (CertificateException rejected)
         {
@@ -116,6 +125,12 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 break;
         }
 
+        if (ReplacedInUse(edits).FirstOrDefault(name => FactsOf(edits, name).ExcludesServers) is { } unsuitable)
+        {
+            throw new CertificateException(ChangeRejectionKind.Conflict, $"the new certificate {unsuitable} is not "
+                + "valid for TLS servers, so clients would reject it; use one with the key usage serverAuth");
+        }
+
         if (mayReplace) RequireHostsStayCovered(inventory, edits);
         return edits;
 
@@ -142,6 +157,9 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 .Intersect([host, CertificateChoice.WildcardOf(host)], StringComparer.OrdinalIgnoreCase).Any();
         }
     }
+
+    private IEnumerable<string> ReplacedInUse(CertificateEdits edits) =>
+        sources.Services().SelectMany(static service => service.Certificates).Distinct().Where(edits.ReplacesPem);
 
     private static CertificateFacts FactsOf(CertificateEdits edits, string name) =>
         CertificateFacts.Parse(Encoding.ASCII.GetBytes(edits.PemOf(name)!));

@@ -44,8 +44,8 @@ internal sealed class ServiceComparison
     {
         if (responding.Find(service => !Enumerable.Range(0, Attempts).Any(_ => Responds(service))) is { } silent)
         {
-            return $"service {silent.Id} stopped serving {silent.Url} after the change; limit the change to its own "
-                + "service, for example with backend lines in place of frontend lines";
+            return $"service {silent.Id} stopped serving {silent.Url} after the change; check its servers, or limit "
+                + "the change to its own service, for example with backend lines in place of frontend lines";
         }
 
         for (var clock = Stopwatch.StartNew(); clock.Elapsed < CheckLimit; Thread.Sleep(PollInterval))

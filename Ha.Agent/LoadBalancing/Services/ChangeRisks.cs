@@ -44,22 +44,30 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
         return new(old.Services, next.Services, overrides, cluster?.DownServers ?? []);
     }
 
-    // New servers await their first check only while an earlier one serves.
+    // New servers await their first check only while an earlier, checked one serves.
     private IEnumerable<string> OfUncheckedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
     {
         if (old.Services.FirstOrDefault(known => known.Id == service.Id) is not { Servers.IsEmpty: false } earlier
             || !ServicePreviews.CanBeChecked(service)) return [];
-        var isReplaced = !earlier.Servers.Any(was => service.Servers.Any(server => server.Address == was.Address));
+        var areAllUnchecked = !ServicePreviews.CanBeChecked(earlier)
+            || !earlier.Servers.Any(was => service.Servers.Any(server => TargetOf(server) == TargetOf(was)));
+        var checkedAsBefore = service with
+        {
+            Check = earlier.Check, ServerAuthorities = earlier.ServerAuthorities, SendProxy = earlier.SendProxy,
+            ServerProtocol = earlier.ServerProtocol,
+        };
         var resource = next.HaproxyOf(service)!;
-        if ((!isReplaced && ServiceEquality.AreEqual(service, service with { Check = earlier.Check }))
+        if ((!areAllUnchecked && ServiceEquality.AreEqual(service, checkedAsBefore))
             || host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return [];
         var results = host.CheckServers(haproxy, service, files.ContextOf(next, haproxy, content));
         var failing = results.Where(static server => server.State == HaproxyServerState.Down).ToList();
         if (failing.Count > 0 && failing.Count == results.Length) return [ServicePreviews.NoServerPasses(host.Node)];
         return from server in failing
-               where isReplaced
-               select $"Server {server.Name} fails its health check, but gets clients at first, because no earlier "
-                   + $"server of {service.Id} stays. Add new servers before you remove the old ones.";
+               where areAllUnchecked
+               select $"Server {server.Name} fails its health check, but gets clients for one interval, because "
+                   + $"HAProxy has checked no server of {service.Id} yet. Repair or drain it first.";
+
+        static ServiceServer TargetOf(ServiceServer server) => server with { Weight = null, Backup = null };
     }
 
     private IEnumerable<string> OfProxiedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)

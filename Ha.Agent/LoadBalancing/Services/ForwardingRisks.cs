@@ -14,6 +14,8 @@ internal static class ForwardingRisks
         if (before is not null && isForwarded != (before.Mode == ServiceMode.Forward))
             yield return "The change of the mode can reset open connections, and refuse new ones during its rollout.";
         if (!isForwarded) yield break;
+        if (before is { Mode: ServiceMode.Forward } && (before.Mirror ?? true) != (service.Mirror ?? true))
+            yield return "The change of mirroring applies to new connections. A switchover can reset the open ones.";
         if (before?.Mode != ServiceMode.Forward && service.Allow.IsEmpty && HasInputFirewall())
         {
             yield return "Forwarded clients bypass the input chain of this node's firewall. If that restricts the "

@@ -97,7 +97,8 @@ internal sealed class ServiceGenerator(
     {
         try
         {
-            return [.. Check(document, earlier, files), .. ReviewAccess(document, earlier ?? document)];
+            return [.. Check(document, earlier, files), .. FindRenamed(document, earlier ?? document),
+                .. ReviewAccess(document, earlier ?? document)];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -172,6 +173,17 @@ internal sealed class ServiceGenerator(
             .. rendered.Sections.Any(section => section.Text.Contains(layout.TicketKeysFile, StringComparison.Ordinal))
                 ? [TicketKeys.Of(content, layout.TicketKeysFile, host.Blobs)] : ImmutableArray<GeneratedFile>.Empty,
         ];
+
+    private IEnumerable<DocumentFinding> FindRenamed(ConfigurationDocument next, ConfigurationDocument earlier)
+    {
+        var (before, after) = (new ServiceTopology(earlier).Haproxies, new ServiceTopology(next).Haproxies);
+        return from gone in before.Except(after)
+               where after.Except(before).Any()
+                   && host.Committed(gone)?.Files.Any(static file => file.Origin != FileOrigin.User) == true
+               select new DocumentFinding(FindingSeverity.Error, "/resources",
+                   $"under another id, {gone} would lose its certificates, managed files and server overrides",
+                   $"keep the id {gone}");
+    }
 
     private static IEnumerable<DocumentFinding> ReviewAccess(ConfigurationDocument next, ConfigurationDocument earlier)
     {

@@ -44,7 +44,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         where old is { Zone.IsProtected: true }
         let next = Find(port, host, entrance.Prefix)
         where next is { IsRedirect: false }
-        select Loss(old.Zone, next, Show(port, host, entrance.Prefix))).OfType<string>().Distinct().Take(MaxWarnings);
+        select Loss(old, next, Show(port, host, entrance.Prefix))).OfType<string>().Distinct().Take(MaxWarnings);
 
     /// <summary>The ids of the services that are added, changed or removed.</summary>
     public IEnumerable<string> ChangedSince(AccessReview before) => ByService.Concat(before.ByService)
@@ -54,8 +54,9 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     private static string Show(HostPort port, string host, string prefix) =>
         (host.Length == 0 ? $"{port}" : port.Port is 80 or 443 ? host : $"{host}:{port.Port}") + prefix.TrimEnd('/');
 
-    private static string? Loss(ServiceZone old, Entrance next, string site)
+    private static string? Loss(Entrance earlier, Entrance next, string site)
     {
+        var old = earlier.Zone;
         if (!next.Zone.IsProtected)
             return $"This site becomes public: anyone can use {site} through service {next.Service.Id}.";
         var (before, after) = (old.Access, next.Zone.Access);
@@ -65,7 +66,10 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
                 ? "more than " + (after with { AccessList = null }).Describe()
             : old.ClientAuthorities is not null && next.Zone.ClientAuthorities is null ? "a certificate" : null;
         if (lost is not null) return $"Clients of {site} no longer need {lost}.";
-        return Revokes(before, after)
+        if (earlier.Service.TrustedProxies is not null && next.Service.TrustedProxies is null
+            && after is not { Allow.IsEmpty: true, Deny.IsEmpty: true })
+            return $"The address lists of {site} apply to a proxy itself, and no longer to its clients.";
+        return Revokes(before, after) || (old.ClientAuthorities is { } known && known != next.Zone.ClientAuthorities)
             ? "A client that loses access keeps its open connections, and can send one more request on each." : null;
     }
 

@@ -88,7 +88,7 @@ public sealed record ForwardedService(
         && !Denied.Any(network => network.Contains(client))
         && (Allowed.IsEmpty || Allowed.Any(network => network.Contains(client)));
 
-    private static IPNetwork ParseNetwork(string text)
+    internal static IPNetwork ParseNetwork(string text)
     {
         var parts = text.Split('/');
         var address = IPAddress.Parse(parts[0]);

@@ -35,6 +35,12 @@ public sealed class ServiceWarnings(
                 + "client's address and the host name in X-Real-IP, X-Forwarded-For and X-Forwarded-Host.";
         }
 
+        if (FindAllowedProxy(service) is { } proxy)
+        {
+            yield return $"The trusted proxy {proxy} is in an allow list, so a request for which it names no client "
+                + "is admitted. Add the proxy to the deny list, which then applies only to such requests.";
+        }
+
         if (service.AcceptProxy == true)
         {
             yield return "With the PROXY protocol, any client can claim any address, and so pass address lists and "
@@ -44,6 +50,15 @@ public sealed class ServiceWarnings(
         if (service is { RedirectTo: { } url, RedirectExact: null }
             && HttpUrl.TryParse(url)?.Path.Split('/')[^1].Contains('.', StringComparison.Ordinal) == true)
             yield return $"The redirect appends each path, so / leads to {url}/. For one page, make it exact.";
+    }
+
+    private static string? FindAllowedProxy(ServiceDefinition service)
+    {
+        return service.TrustedProxies?.Networks.FirstOrDefault(proxy => ServiceZone.Of(service)
+            .Exists(zone => Lists(zone.Access.Allow, proxy) && !Lists(zone.Access.Deny, proxy)));
+
+        static bool Lists(ImmutableArray<string> networks, string proxy) => networks.Any(network =>
+            ForwardedService.ParseNetwork(network).Contains(ForwardedService.ParseNetwork(proxy).BaseAddress));
     }
 
     /// <summary>A certificate of the service that has expired, or is served for a name that it lacks.</summary>

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
@@ -110,6 +112,28 @@ public sealed class CertificateRequestTests : IDisposable
         Assert.Equal(ChangeRejectionKind.Conflict, Put(SelfSigned with { Names = ["example.test"] }));
         Assert.Equal(ChangeRejectionKind.Conflict, Put(Acme(name: "b.example.test")));
         Assert.Null(Put(SelfSigned with { Names = ["A.example.test"] }));
+    }
+
+    [Theory]
+    [InlineData("1.3.6.1.5.5.7.3.1", null, 1)]
+    [InlineData("1.3.6.1.5.5.7.3.2", ChangeRejectionKind.Conflict, null)]
+    public void ReplacementInUse_WarnsOfAMissingChain_AndMustBeForServers(
+        string usage, ChangeRejectionKind? rejection, int? warnings)
+    {
+        Node.Send(CertificateAction.Add, SelfSigned);
+        cluster.Services.Add(new() { Id = "site", Certificates = ["shop"] });
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=a.example.test", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], critical: false));
+        using var leaf = request.Create(new X500DistinguishedName("CN=issuer"),
+            X509SignatureGenerator.CreateForECDsa(key), cluster.Now, cluster.Now.AddDays(90), [1]);
+
+        var reply = Node.Send(CertificateAction.Put, new()
+        {
+            Source = CertificateSource.Upload, Pem = $"{leaf.ExportCertificatePem()}\n{key.ExportPkcs8PrivateKeyPem()}",
+        });
+
+        Assert.Equal((rejection, warnings), (reply.Rejection?.Kind, reply.Rollout?.Warnings?.Length));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
@@ -51,12 +52,36 @@ public sealed class AccessReviewTests : IDisposable
     }
 
     [Fact]
+    public void ProxyThatLendsItsAccessToClients_IsAWarning()
+    {
+        var proxied = Admin with { TrustedProxies = new() { Networks = ["10.0.0.7"] } };
+
+        Assert.Empty(Warnings(proxied with { Deny = ["10.0.0.7"] }));
+        Assert.Contains("10.0.0.7", Assert.Single(Warnings(proxied)));
+        Assert.Single(Warnings(Admin));
+    }
+
+    [Fact]
     public void AllAddressesOrAPassword_IsPublic()
     {
         var site = WithPassword("secret") with { Allow = ["10.0.0.0/8"], Satisfy = SatisfyMode.Any };
         var before = Warnings(site);
 
         Assert.Contains(Vip, Assert.Single(Warnings(site with { Allow = ["0.0.0.0/0"] }).Except(before)));
+    }
+
+    [Fact]
+    public void NewIdOfAnHaproxyWithACertificate_IsRejected()
+    {
+        cluster.AddCertificate("a.test");
+        var (present, id) = (cluster.Document, new ServiceTopology(cluster.Document).Haproxies[0]);
+        var renamed = present with
+        {
+            Resources = [.. present.Resources.Select(one => one.Id == id ? one with { Id = "renamed" } : one)],
+        };
+
+        var generator = new ServiceGenerator(cluster.Host, static (_, peers) => peers);
+        Assert.Equal("/resources", Assert.Single(generator.CheckIfReadable(renamed, present)).Pointer);
     }
 
     [Fact]
