@@ -91,6 +91,8 @@ public abstract class KeeperOnAHost : IDisposable
 
     private void Post(ClusterInput input)
     {
+        // It describes the host, and is no report about an address.
+        if (input is HostNetworkSeen) return;
         if (input is not AddressesMapped mapped) posted.Enqueue(input);
         else foreach (var mapping in mapped.Mappings) mappings.Enqueue(mapping);
     }
