@@ -54,6 +54,19 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
+    public void SitesOfOneIncidentRecoverApart_ItsDurationIsAnUpperBound()
+    {
+        Down(5, 1, 2);
+        Down(10, 1);
+        Down(5);
+
+        var incident = Assert.Single(tracked.IncidentsOf("s1"));
+        var longest = incident.Outages.Max(static outage => outage.To!.Value - outage.From);
+        Assert.EndsWith(IncidentMessages.EffectInterrupted("", longest, null, isUpperBound: true).Text, incident.Effect,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void FailoverWhileASiteIsDown_GetsItsOwnAlert_AndTheSitesOutageContinues()
     {
         Down(20, 3);
