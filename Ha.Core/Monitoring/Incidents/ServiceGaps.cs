@@ -41,18 +41,19 @@ internal sealed class ServiceGaps
             Open(at, new(fault.Group, Period.Earlier(fault.LastSuccess ?? now - fault.Age, now), null)
             {
                 Service = service.Id, Cause = fault.Cause, Before = fault.Node, IsPlanned = cluster.Maintenance,
-            }, now);
+            }, fault.LastSuccess, now);
         }
 
         foreach (var removed in last.Values) Close(removed, now);
     }
 
-    private void Open(int? at, ServiceOutage gap, DateTimeOffset now)
+    private void Open(int? at, ServiceOutage gap, DateTimeOffset? lastSuccess, DateTimeOffset now)
     {
         if (at is { } index && Gaps[index] is var last)
         {
             var end = last.To ?? now;
-            if (last.IsPlanned == gap.IsPlanned && now - end <= Relapse)
+            var hasRecovered = lastSuccess > last.To;
+            if (last.IsPlanned == gap.IsPlanned && now - end <= Relapse && !hasRecovered)
             {
                 Gaps[index] = last with { To = null, After = null };
                 return;

@@ -103,6 +103,20 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
+    public void PortFailsJustAfterTheServerHasRecovered_TheOutagesStayApart()
+    {
+        Down(20, 1);
+        Down(2);
+        var refused = new ServiceProbe("s2", Group, "s1", Vip, 80, "refused") { Since = tracked.Now };
+        tracked.Observations = cluster =>
+            cluster with { Services = Services, ServiceProbes = [refused, Probe("s2") with { Port = 81 }] };
+        tracked.Run(10);
+
+        Assert.Equal(2, tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages)
+            .Count(static outage => outage.Service == "site1"));
+    }
+
+    [Fact]
     public void PortsOfAnAddressReturnASecondApart_NoServiceGetsAnOutage()
     {
         var since = tracked.Now;
