@@ -7,7 +7,7 @@ if [ ! -x "$target/haproxy" ]; then
     rm -rf "$target"
     mkdir -p "$target"
     mmdebstrap --quiet --variant=minbase --include=bird2,ca-certificates,curl,dbus,haproxy,iproute2,iputils-ping,lego \
-        --include=netbase,nftables,openssl,procps,python3,systemd,systemd-sysv trixie "$target" >&2
+        --include=netbase,nftables,openssl,procps,python3,python3-apt,systemd,systemd-sysv trixie "$target" >&2
     libraries=$target/usr/lib/$(uname -m)-linux-gnu
     loader=("$libraries"/ld-linux-*.so.*)
     # HAProxy's master executes its own name again at each reload.
