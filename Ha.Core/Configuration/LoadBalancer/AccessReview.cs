@@ -35,7 +35,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         from warning in Exposures(pair.Closed, pair.Open, includesOtherHosts).Take(1)
         select warning).Distinct().Take(MaxWarnings);
 
-    /// <summary>The protection that a change removes, also by leaving a path to another one, or delays.</summary>
+    /// <summary>The protection that a change removes, also by rerouting a path, and late revocations.</summary>
     public IEnumerable<string> LossesSince(AccessReview before) => (
         from entrance in ChangedSince(before).SelectMany(id => before.ByService[id].Concat(ByService[id]))
         from port in entrance.Ports
@@ -70,7 +70,8 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
             && after is not { Allow.IsEmpty: true, Deny.IsEmpty: true })
             return $"The address lists of {site} apply to a proxy itself, and no longer to its clients.";
         return Revokes(before, after) || (old.ClientAuthorities is { } known && known != next.Zone.ClientAuthorities)
-            ? "A client that loses access keeps its open connections, and can send one more request on each." : null;
+            ? "A client that loses access keeps its TCP and WebSocket connections until they close, and can send one "
+                + "more request on each idle HTTP connection." : null;
     }
 
     // HAProxy's old worker serves its connections by the old rules.

@@ -35,12 +35,6 @@ public sealed class ServiceWarnings(
                 + "client's address and the host name in X-Real-IP, X-Forwarded-For and X-Forwarded-Host.";
         }
 
-        if (FindAllowedProxy(service) is { } proxy)
-        {
-            yield return $"The trusted proxy {proxy} is in an allow list, so a request for which it names no client "
-                + "is admitted. Add the proxy to the deny list, which then applies only to such requests.";
-        }
-
         if (service.AcceptProxy == true)
         {
             yield return "With the PROXY protocol, any client can claim any address, and so pass address lists and "
@@ -81,6 +75,12 @@ public sealed class ServiceWarnings(
 
     public static IEnumerable<string> OfAccess(ServiceDefinition service)
     {
+        if (FindAllowedProxy(service) is { } proxy)
+        {
+            yield return $"The trusted proxy {proxy} is in an allow list, so a request for which it names no client "
+                + "is admitted. Add the proxy to the deny list, which then applies only to such requests.";
+        }
+
         var users = PasswordHashes.UserLists([service]).SelectMany(static list => list.Users).ToList();
         if (users.Count > 0 && service is { Certificates.IsEmpty: true, TrustedProxies: null })
             yield return "Passwords cross the network unencrypted, because the service has no certificate. Add one.";

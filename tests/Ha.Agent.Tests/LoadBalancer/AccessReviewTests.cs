@@ -58,6 +58,8 @@ public sealed class AccessReviewTests : IDisposable
 
         Assert.Empty(Warnings(proxied with { Deny = ["10.0.0.7"] }));
         Assert.Contains("10.0.0.7", Assert.Single(Warnings(proxied)));
+        Assert.Single(ServiceWarnings.OfAccess(proxied with { Allow = ["10.0.0.1/8"] }));
+        Assert.Single(Warnings(proxied with { Allow = ["10.0.0.0/8, 192.0.2.7"] }));
         Assert.Single(Warnings(Admin));
     }
 
