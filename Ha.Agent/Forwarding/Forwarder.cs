@@ -169,7 +169,7 @@ internal sealed class Forwarder : IDisposable
         situation = new(addresses, new(owned, own, byServer)
         {
             IsReady = kernel.Rules.Error is null,
-            InUse = [.. selection.InUse.Where(id => Decides(byServer[id]))],
+            InUse = [.. selection.InUse.Select(id => (id, AddressOf(byServer[id].Listeners[0])))],
         });
         foreach (var _ in adopted) followed.TryDequeue(out var _);
         changed();

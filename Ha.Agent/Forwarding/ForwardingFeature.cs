@@ -20,6 +20,7 @@ internal sealed class ForwardingFeature : Feature
         forwarder = new(view, agent.Paths.RuntimeDirectory, addresses.Keeper, haproxies, kinds, () => mirror!.Wake());
         mirror = new(view, forwarder, agent.Publication.Renew);
         addresses.Operations.TryAwaitTarget = mirror.TryAwait;
+        addresses.Operations.TryAwaitCopies = mirror.TryAwaitCopies;
         haproxies.Complete = forwarder.Complete;
     }
 

@@ -11,7 +11,7 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Forwarding;
 
-/// <summary>The thread that mirrors connections, reports the standbys' state, and lets planned moves wait.</summary>
+/// <summary>The thread that mirrors connections, reports the standbys' state, and lets addresses wait for them.</summary>
 internal sealed class MirrorThread : IDisposable
 {
     private const int MaxInbox = 8192, MaxAtOnce = 256;
@@ -22,6 +22,9 @@ internal sealed class MirrorThread : IDisposable
     /// <summary>Longer than the copy of a full table.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
+    /// <summary>No node serves the address meanwhile.</summary>
+    private static readonly TimeSpan MaxStartDelay = TimeSpan.FromSeconds(2);
+
     private readonly NodeView view;
     private readonly Forwarder forwarder;
     private readonly Action changed;
@@ -29,6 +32,7 @@ internal sealed class MirrorThread : IDisposable
     private readonly SharedList<MirrorStatus> shared;
     private readonly ConcurrentQueue<SideMessageReceived> inbox = new();
     private readonly ConcurrentQueue<Move> moves = new();
+    private readonly ConcurrentQueue<Start> starts = new();
     private Dictionary<string, MonotonicTime> laggingSince = [];
     private FlowMirror? mirror;
     private MonotonicTime reportAt;
@@ -71,6 +75,18 @@ internal sealed class MirrorThread : IDisposable
         return true;
     }
 
+    /// <inheritdoc cref="VirtualIps.TryAwaitCopies"/>
+    public bool TryAwaitCopies(ManagedAddress vip, Action<bool> proceed)
+    {
+        var address = RawSocketAddress.AddressOf(vip.Settings.Address);
+        if (Volatile.Read(ref mirror)?.Known.Contains(address) == true
+            || !view.Configuration().Forwarded.Any(service => service.IsMirrored
+                && service.Listeners.Any(listener => listener.Address.Host == vip.AddressText))) return false;
+        starts.Enqueue(new(address, LoopClocks.Monotonic + MaxStartDelay, proceed));
+        thread.Wake();
+        return true;
+    }
+
     public void Dispose()
     {
         thread.Dispose();
@@ -85,7 +101,7 @@ internal sealed class MirrorThread : IDisposable
             mirror?.Dispose();
             (mirror, thread.Descriptors, laggingSince) = (null, [], []);
             Publish([]);
-            return TimeSpan.FromHours(1);
+            return starts.IsEmpty ? TimeSpan.FromHours(1) : MaxMoveLag;
         }
         finally
         {
@@ -93,6 +109,13 @@ internal sealed class MirrorThread : IDisposable
             {
                 if (MustWait(move, LoopClocks.Monotonic)) moves.Enqueue(move);
                 else move.Proceed();
+            }
+
+            for (var left = starts.Count; left > 0 && starts.TryDequeue(out var start); left--)
+            {
+                var isReady = IsReady(start);
+                if (isReady || LoopClocks.Monotonic >= start.Deadline) start.Proceed(isReady);
+                else starts.Enqueue(start);
             }
         }
     }
@@ -108,7 +131,9 @@ internal sealed class MirrorThread : IDisposable
             else if (mirror.Receive(message, local, now) is { } id) forwarder.Follow(id);
         }
 
-        var next = mirror.Advance(cluster.View, forwarder.Local ?? local, isAwaited: !moves.IsEmpty, now);
+        foreach (var start in starts) mirror.Request(start.Address);
+        var next = mirror.Advance(
+            cluster.View, forwarder.Local ?? local, isAwaited: !moves.IsEmpty || !starts.IsEmpty, now);
         if (cluster.View is not null && now >= reportAt) Report(cluster, mirror, local, now);
         thread.Descriptors = mirror.Descriptors;
         return inbox.IsEmpty ? next - LoopClocks.Monotonic : TimeSpan.Zero;
@@ -133,6 +158,9 @@ internal sealed class MirrorThread : IDisposable
         changed();
     }
 
+    private bool IsReady(Start start) => forwarder.Local is { IsReady: true } && view.Cluster()?.View is { } current
+        && mirror?.HasCopies(start.Address, current.Members.Remove(view.Node)) == true;
+
     // A stop that fails would block the group, so the move proceeds in the end.
     private bool MustWait(Move move, MonotonicTime now)
     {
@@ -150,6 +178,8 @@ internal sealed class MirrorThread : IDisposable
             ForwardingMessages.MirrorNotAwaited(move.Vip.AddressText, move.Target, Patience));
         return false;
     }
+
+    private sealed record Start(UInt128 Address, MonotonicTime Deadline, Action<bool> Proceed);
 
     private sealed record Move(ManagedAddress Vip, string Target, MonotonicTime Since, Action Proceed)
     {

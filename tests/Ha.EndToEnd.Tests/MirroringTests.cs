@@ -35,6 +35,23 @@ public sealed class MirroringTests(ITestOutputHelper output) : ForwardingScenari
         }
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void OwnerThatRebootsBeforeAnyTakeover_GetsItsConnectionsBack(int nodes)
+    {
+        Start(nodes: nodes);
+        Put(Service);
+        var owner = Active;
+        foreach (var other in Lab.Nodes.Where(node => node != owner.Node))
+            other.Run("ha-agent", "standby", "--wait");
+        var (busy, idle) = (Open(), Open(2000, kinds: Conversation.Idle));
+        Await(() => Entries(Standby) >= Entries(owner), "the connections are not copied");
+        Reboot(owner);
+        Assert.True(Lab.Vip.IsOnlyOn(owner.Node));
+        Assert.Empty(busy.DescribeLost().Concat(idle.DescribeLost()));
+    }
+
     [Fact]
     public void FailbackToARebootedNode_WaitsForItsCopy()
     {

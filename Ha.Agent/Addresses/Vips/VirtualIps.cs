@@ -30,6 +30,10 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     /// <remarks>Returns false if there is nothing to wait for, and then does not call the action.</remarks>
     public Func<ManagedAddress, string, Action, bool> TryAwaitTarget { private get; set; } = static (_, _, _) => false;
 
+    /// <summary>Delays a start until the peers have returned the connections that a reboot has erased here.</summary>
+    /// <remarks>As <see cref="TryAwaitTarget"/>. The action gets false after a timeout.</remarks>
+    public Func<ManagedAddress, Action<bool>, bool> TryAwaitCopies { private get; set; } = static (_, _) => false;
+
     public static bool Knows(ResourceDefinition definition) => definition is { Class: "builtin", Type: "vip" };
 
     /// <summary>Carries out operations, in their order; those of a kind that follow each other together.</summary>
@@ -92,9 +96,18 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
     // Conflict probes and virtual MAC addresses take too long for the heartbeat loop.
     private bool TryDelegate(RunOperation operation, ManagedAddress vip, Action<OperationResult> done)
     {
-        if (operation is { Kind: OperationKind.Start, Urgent: false } && vip.Settings.ConflictProbes > 0
-            && !IsShared(vip.Resource))
-            keeper.ProbeThenStart(vip, done);
+        var canProbe = operation.Kind == OperationKind.Start && vip.Settings.ConflictProbes > 0
+            && !IsShared(vip.Resource);
+
+        // Peers that do not respond may have taken the address meanwhile.
+        void Start(bool havePeersResponded)
+        {
+            if (canProbe && !(operation.Urgent && havePeersResponded)) keeper.ProbeThenStart(vip, done);
+            else keeper.Run(vip, OperationKind.Start, done);
+        }
+
+        if (operation.Kind == OperationKind.Start && TryAwaitCopies(vip, Start)) return true;
+        if (canProbe && !operation.Urgent) keeper.ProbeThenStart(vip, done);
         else if (vip.Settings.Mac is not null && operation.Kind is OperationKind.Start or OperationKind.Stop)
             keeper.Run(vip, operation.Kind, done);
         // The result must follow the report of an inherited drain, or the owner stops forwarding in between.

@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses.Clients;
+using Ha.Agent.Linux.Interop;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
@@ -14,6 +15,12 @@ internal sealed record FlowMessage(string Kind, ulong Series, long Number, strin
     /// <summary>The series has all connections of this virtual IP.</summary>
     public const string Owns = "owns";
 
+    /// <summary>The sender is about to start this virtual IP, and has never had its connections.</summary>
+    public const string Lacks = "lacks";
+
+    /// <summary>The response: the series has the sender's copies for this virtual IP.</summary>
+    public const string Returns = "returns";
+
     /// <summary>The id of a server in use.</summary>
     public const string Uses = "uses";
 
@@ -22,6 +29,8 @@ internal sealed record FlowMessage(string Kind, ulong Series, long Number, strin
 
     /// <summary>The response to a checkpoint: all before it is in the kernel's table. It is in no series.</summary>
     public const string Synced = "synced";
+
+    public UInt128? Address => IPAddress.TryParse(Value, out var address) ? RawSocketAddress.AddressOf(address) : null;
 
     public static FlowMessage? Read(string text) => text.Split(' ') is [var kind, var first, var second, var value, ..]
         && Unsigned.TryParse(first, out ulong series) && Unsigned.TryParse(second, out long number)

@@ -23,9 +23,10 @@ internal sealed class FlowMirror : IDisposable
     private readonly FlowReplica replica;
     private readonly Func<ulong> nextSeries;
     private readonly Dictionary<string, MonotonicTime> synced = new(StringComparer.Ordinal);
-    private readonly Dictionary<UInt128, MonotonicTime> ownedAt = [];
+    private readonly Dictionary<UInt128, MonotonicTime> ownedAt = [], returnedAt = [];
+    private readonly HashSet<UInt128> requested = [];
     private HashSet<UInt128> owned = [];
-    private ImmutableArray<uint> announced = [];
+    private List<uint> announced = [];
     private string publishedIn = "";
     private MonotonicTime seriesAt, repeatAt, refreshedAt, checkpointAt, readAt;
 
@@ -48,6 +49,19 @@ internal sealed class FlowMirror : IDisposable
     /// <summary>Becomes readable when <see cref="Advance"/> is due early; none during a batch.</summary>
     public int[] Descriptors => readAt == default ? [publisher.Descriptor] : [];
 
+    /// <summary>Any thread: the virtual IPs whose connections this agent has had.</summary>
+    public ImmutableHashSet<UInt128> Known { get; private set; } = [];
+
+    /// <summary>Requests the peers' copies for an address, once in each series.</summary>
+    public void Request(UInt128 address)
+    {
+        if (requested.Add(address)) channel.Publish(FlowMessage.Lacks, ClientConnection.Show(address));
+    }
+
+    /// <summary>Whether this node has all that the peers know of an address. Some of them may know nothing.</summary>
+    public bool HasCopies(UInt128 address, IEnumerable<string> peers) =>
+        Known.Contains(address) || peers.All(peer => replica.HasReturned(peer, address));
+
     /// <summary>The time up to which a peer has all of this node's connections.</summary>
     public MonotonicTime SyncedUntil(string peer) => synced.GetValueOrDefault(peer, MonotonicTime.LongAgo);
 
@@ -55,6 +69,9 @@ internal sealed class FlowMirror : IDisposable
     public uint? Receive(SideMessageReceived received, LocalFlows local, MonotonicTime now)
     {
         if (channel.Receive(received) is not { } message) return null;
+        if (message is { Kind: FlowMessage.Lacks, Address: { } lacked })
+            (returnedAt[lacked], seriesAt) = (now, MonotonicTime.LongAgo);
+        else if (message is { Kind: FlowMessage.Owns, Address: { } started }) returnedAt.Remove(started);
         if (message.Kind != FlowMessage.Synced) replica.Receive(received.Peer, message, local, now);
         else if (message.Series == channel.Series && Unsigned.TryParse(message.Value, out long micros))
             synced[received.Peer] = MonotonicTime.Max(SyncedUntil(received.Peer), new(micros));
@@ -74,11 +91,12 @@ internal sealed class FlowMirror : IDisposable
         if (now - checkpointAt >= interval)
         {
             checkpointAt = now;
-            if (owned.Count > 0 && publisher is { IsCurrent: true, HasGap: false })
+            if (owned.Count + returnedAt.Count > 0 && publisher is { IsCurrent: true, HasGap: false })
                 channel.Publish(FlowMessage.Checkpoint, $"{now.Microseconds}");
         }
 
         replica.Advance(local, now);
+        Known = Known.Union(owned).Union(replica.Copied);
         channel.Send(now);
         return MonotonicTime.Min(
             channel.Next, checkpointAt + interval, readAt == default ? MonotonicTime.Never : readAt);
@@ -90,9 +108,19 @@ internal sealed class FlowMirror : IDisposable
         table.Dispose();
     }
 
+    private static void Expire(Dictionary<UInt128, MonotonicTime> times, MonotonicTime now)
+    {
+        foreach (var (address, time) in times)
+        {
+            if (now - time > FormerOwnerTime) times.Remove(address);
+        }
+    }
+
     private void Publish(ViewSnapshot? view, LocalFlows local, MonotonicTime now)
     {
         foreach (var address in local.Owned) ownedAt[address] = now;
+        Expire(ownedAt, now);
+        Expire(returnedAt, now);
         if ((view is not null && view.Id != publishedIn) || !local.Owned.IsSubsetOf(owned))
         {
             synced.Clear();
@@ -109,18 +137,21 @@ internal sealed class FlowMirror : IDisposable
         }
 
         (publishedIn, owned) = (view?.Id ?? publishedIn, local.Owned);
-        if (announced.SequenceEqual(local.InUse)) return;
-        foreach (var id in announced = local.InUse) channel.Publish(FlowMessage.Uses, $"{id}");
+        var inUse = local.InUse.Where(used => owned.Contains(used.Address)).Select(static used => used.Id).ToList();
+        if (announced.SequenceEqual(inUse)) return;
+        foreach (var id in announced = inUse) channel.Publish(FlowMessage.Uses, $"{id}");
     }
 
     private void StartSeries(LocalFlows local, MonotonicTime now)
     {
-        foreach (var (address, _) in ownedAt.Where(entry => now - entry.Value > FormerOwnerTime))
-            ownedAt.Remove(address);
+        requested.Clear();
 
         // A listing that fails is repeated.
         (seriesAt, announced) = (MonotonicTime.LongAgo, []);
-        publisher.StartSeries(nextSeries(), local.Owned, ownedAt.Keys.ToHashSet());
+        publisher.StartSeries(nextSeries(), local.Owned, ownedAt.Keys.Concat(returnedAt.Keys).ToHashSet());
+        foreach (var address in returnedAt.Keys) channel.Publish(FlowMessage.Returns, ClientConnection.Show(address));
+        foreach (var (id, _) in local.InUse.Where(used => returnedAt.ContainsKey(used.Address)))
+            channel.Publish(FlowMessage.Uses, $"{id}");
         (seriesAt, refreshedAt, checkpointAt) = (now, now, MonotonicTime.LongAgo);
 
         // Under overload, each table must still be sent whole.

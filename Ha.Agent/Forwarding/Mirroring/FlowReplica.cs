@@ -18,13 +18,20 @@ internal sealed class FlowReplica(FlowChannel channel, FlowTable table)
 
     private readonly Dictionary<string, Copy> copies = new(StringComparer.Ordinal);
 
+    /// <summary>The virtual IPs whose owner's table is complete here.</summary>
+    public IEnumerable<UInt128> Copied =>
+        copies.Values.Where(static copy => copy.IsComplete).SelectMany(static copy => copy.Addresses);
+
+    public bool HasReturned(string peer, UInt128 address) =>
+        copies.GetValueOrDefault(peer) is { IsComplete: true } copy && copy.Returned.Contains(address);
+
     public void Receive(string peer, FlowMessage message, LocalFlows local, MonotonicTime now)
     {
         if (!copies.TryGetValue(peer, out var copy) || copy.Series < message.Series)
             copies[peer] = copy = new(message.Series);
         if (copy.Series != message.Series) return;
-        if (message.Kind == FlowMessage.Owns && IPAddress.TryParse(message.Value, out var address))
-            copy.Addresses.Add(RawSocketAddress.AddressOf(address));
+        if (message is { Kind: FlowMessage.Owns, Address: { } owned }) copy.Addresses.Add(owned);
+        else if (message is { Kind: FlowMessage.Returns, Address: { } returned }) copy.Returned.Add(returned);
         else if (message.Kind == FlowMessage.Checkpoint && copy.Checkpoint is null)
             (copy.Checkpoint, copy.RequestAt) = (message, now + (copy.IsDamaged ? RetryDelay : GapTimeout));
         else if (message.Kind == FlowMessage.Flows) Apply(copy, message, local);
@@ -39,6 +46,7 @@ internal sealed class FlowReplica(FlowChannel channel, FlowTable table)
             if (!copy.IsDamaged && channel.HasAll(peer, copy.Series, checkpoint.Number))
             {
                 Sweep(copy, local);
+                copy.IsComplete = true;
                 if (local.IsReady) channel.Confirm(peer, checkpoint);
             }
             else if (now < copy.RequestAt) continue;
@@ -129,6 +137,10 @@ internal sealed class FlowReplica(FlowChannel channel, FlowTable table)
         public ulong Series => series;
 
         public HashSet<UInt128> Addresses { get; } = [];
+
+        public HashSet<UInt128> Returned { get; } = [];
+
+        public bool IsComplete { get; set; }
 
         /// <summary>The hashes of the connections that the sweep keeps; null after it.</summary>
         public HashSet<int>? Seen { get; set; } = [];

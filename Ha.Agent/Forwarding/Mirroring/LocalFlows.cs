@@ -12,6 +12,6 @@ internal sealed record LocalFlows(
     /// <summary>Whether this node can forward clients to the right servers.</summary>
     public bool IsReady { get; init; }
 
-    /// <summary>The servers in use of the services for which this node chooses them.</summary>
-    public ImmutableArray<uint> InUse { get; init; } = [];
+    /// <summary>The servers in use, each with the virtual IP whose owner chooses it.</summary>
+    public ImmutableArray<(uint Id, UInt128 Address)> InUse { get; init; } = [];
 }
