@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -15,11 +16,16 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan PeerTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly Stopwatch clock = Stopwatch.StartNew();
+    private readonly Stopwatch clock = new();
     private readonly ServiceStatus status = use.Status;
     private readonly string server = use.Name, backend = use.Backend.Name;
 
     private ServiceDefinition Service => use.Backend.Settings;
+
+    // A draining server still gets its persistent clients. Disabling it lets HTTP requests finish, but closes TCP
+    // connections.
+    private HaproxyServerAdmin FirstState => wait is not null && Service.Mode is null or ServiceMode.Http
+        ? HaproxyServerAdmin.Maintenance : HaproxyServerAdmin.Drain;
 
     /// <summary>The name of the server with this name or address; null if there is none.</summary>
     public static string? NameOf(ServiceStatus status, string server) => Find(status, server)?.Name;
@@ -34,25 +40,28 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
             .Where(other => other.Address == named.Address && other.Backend.Name != named.Backend.Name).Prepend(named);
     }
 
+    /// <summary>Whether the agent would reject <see cref="Drain"/> in this state of the cluster.</summary>
+    public bool IsIndispensable(ClusterSnapshot cluster, bool force) =>
+        ServerGuard.Refuse(CommandFor(FirstState, force), cluster, _ => status.Service) is not null;
+
     public int Drain(bool force)
     {
         if (wait is null) return Set(HaproxyServerAdmin.Drain, force);
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        // A draining server still gets its persistent clients. Disabling it lets HTTP requests finish, but closes TCP
-        // connections.
-        var isHttp = Service.Mode is null or ServiceMode.Http;
-        var first = isHttp ? HaproxyServerAdmin.Maintenance : HaproxyServerAdmin.Drain;
+        var first = FirstState;
+        clock.Start();
         if (Set(first, force) is not ExitCode.Done and var code) return code;
         Await(agent, "is still in use", (_, state) => state.Admin != first ? "the change has not arrived"
             : state.Traffic.Sessions + state.Queued is > 0 and var open ? $"{open} open" : null);
-        if (!isHttp && Set(HaproxyServerAdmin.Maintenance, force: true) is not ExitCode.Done and var failure)
-            return failure;
+        if (first == HaproxyServerAdmin.Drain
+            && Set(HaproxyServerAdmin.Maintenance, force: true) is not ExitCode.Done and var failure) return failure;
         Console.Out.WriteLine($"{Service.Id}: {server} is idle and disabled");
         return ExitCode.Done;
     }
 
     public int Enable()
     {
+        clock.Start();
         if (Set(HaproxyServerAdmin.Ready) is var code && (code != ExitCode.Done || wait is null)) return code;
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var checkedAfter = clock.Elapsed + DurationText.TryParse(Service.Check?.Interval ?? "2s");
@@ -79,7 +88,10 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
         && state.Status != ReturningServers.Waiting && !state.Status.Contains('/', StringComparison.Ordinal) ? null
             : $"{HaproxyText.StateOf(state)}, {state.Check?.Summarize() ?? "no check"}";
 
-    private int Set(HaproxyServerAdmin state, bool force = false) => OperatorCommands.Run(paths,
+    private int Set(HaproxyServerAdmin state, bool force = false) =>
+        OperatorCommands.Run(paths, CommandFor(state, force), wait);
+
+    private OperatorCommand CommandFor(HaproxyServerAdmin state, bool force) =>
         OperatorCommands.New(CommandKind.SetServer) with
         {
             Reason = reason, Force = force,
@@ -87,7 +99,7 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
             {
                 Resource = status.Resource, Backend = backend, Server = server, State = state, Guarded = true,
             },
-        }, wait);
+        };
 
     /// <param name="findObstacle">What is still missing on a node; null if nothing is.</param>
     private void Await(ControlClient agent, string failure, Func<string, HaproxyServer, string?> findObstacle)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
@@ -100,13 +101,23 @@ internal static class ServiceVerbs
         var force = Flag("--force", "Drain the server even if no other one is up");
         var all = Flag("--all-services", "Include the other services that use this server");
         yield return Verb("drain", "Stop new traffic to a server; --wait disables it and returns when it is idle",
-            (paths, line) => Deploy(paths, line, step => step.Drain(line.GetValue(force))),
-            force, all, Reason, Wait, WaitTimeout, name, server);
+            Drain, force, all, Reason, Wait, WaitTimeout, name, server);
         yield return Verb("enable", "Return a server to service once its health check passes",
-            (paths, line) => Deploy(paths, line, static step => step.Enable()),
+            (paths, line) => UntilFailure(Steps(paths, line).Select(static step => step.Enable())),
             all, Reason, Wait, WaitTimeout, name, server);
 
-        int Deploy(AgentPaths paths, ParseResult line, Func<ServerDeployment, int> run)
+        // A rejection must precede the first change.
+        int Drain(AgentPaths paths, ParseResult line)
+        {
+            var (cluster, isForced) = (ControlClient.ReadSnapshot(paths), line.GetValue(force));
+            return UntilFailure(Steps(paths, line).OrderByDescending(step => step.IsIndispensable(cluster, isForced))
+                .Select(step => step.Drain(isForced)));
+        }
+
+        static int UntilFailure(IEnumerable<int> codes) =>
+            codes.FirstOrDefault(static code => code != ExitCode.Done, ExitCode.Done);
+
+        IEnumerable<ServerDeployment> Steps(AgentPaths paths, ParseResult line)
         {
             var (services, id) = (new ServiceCommand(Client(paths, line), dryRun: false), line.GetRequiredValue(name));
             var uses = ServerDeployment.UsesOf(services.Find(id), line.GetRequiredValue(server), services.All())
@@ -117,8 +128,7 @@ internal static class ServiceVerbs
                     + $"{string.Join(", ", others)}; --all-services includes them");
             }
 
-            return uses[true].Select(use => run(new(paths, use, line.GetValue(Reason) ?? "", Limit(line))))
-                .FirstOrDefault(static code => code != ExitCode.Done, ExitCode.Done);
+            return uses[true].Select(use => new ServerDeployment(paths, use, line.GetValue(Reason) ?? "", Limit(line)));
         }
     }
 

@@ -41,6 +41,10 @@ public sealed class ServiceFlagTests : PackageScenario
         Assert.Contains("admin", S2.Try("ha-agent", "service", "drain", "shop", shop[0], "--wait").Error);
         S2.Run("ha-agent", "service", "drain", "shop", shop[0], "--all-services", "--wait");
         Assert.Equal("web2web2", Lab.Client.Run("curl", "-s", $"http://{Vip}:8084/", $"http://{Vip}:8084/"));
+
+        S2.Run("ha-agent", "service", "enable", "shop", shop[0], "--wait");
+        Assert.Equal(4, S2.Try("ha-agent", "service", "drain", "shop", shop[1], "--all-services", "--wait").ExitCode);
+        Assert.Contains("web2", Lab.Client.Run("curl", "-s", $"http://{Vip}:8083/", $"http://{Vip}:8083/"));
     }
 
     private string Redirect(string url) =>

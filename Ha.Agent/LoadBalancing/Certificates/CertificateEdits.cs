@@ -19,8 +19,9 @@ internal sealed class CertificateEdits(CertificateInventory inventory)
     /// <summary>Writes a certificate's PEM file; null deletes it.</summary>
     public void SetPem(string name, string? pem) => contents[inventory.Layout.Certificate(name)] = pem;
 
-    /// <summary>The PEM file that this change writes.</summary>
-    public string? PemOf(string name) => contents[inventory.Layout.Certificate(name)];
+    /// <summary>Describes the PEM file that this change writes.</summary>
+    public CertificateFacts FactsOf(string name) =>
+        CertificateFacts.Parse(Encoding.ASCII.GetBytes(contents[inventory.Layout.Certificate(name)]!));
 
     /// <summary>Writes a certificate's ACME record; null deletes it.</summary>
     public void SetRecord(string name, AcmeRecord? record)

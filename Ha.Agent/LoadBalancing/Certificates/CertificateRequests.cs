@@ -1,5 +1,4 @@
 using Ha.Core.Catalog;
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Certificates;
@@ -24,10 +23,7 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 return reply with { CertificatePreview = Preview(message) };
             if (message.Action == CertificateAction.DnsProviders)
                 return reply with { DnsProviders = LegoProviders.Describe(RequireLego(), message.Name) };
-            var edits = Edit(message);
-            ImmutableArray<string> warnings = [.. from used in ReplacedInUse(edits)
-                where FactsOf(edits, used).LacksIssuer
-                select $"{used}: {CertificateMessages.CertificateLacksChain().Text}."];
+            var (edits, warnings) = Edit(message);
             var result = sources.Submit(edits.ToChange(sources.Blobs, actor, message.Reason ?? ""));
             return reply with
             {
@@ -70,13 +66,13 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
 
     private CertificatePreview Preview(CertificateRequestMessage message)
     {
-        var edits = Edit(message with { Action = CertificateAction.Put, Batch = [] });
+        var (edits, _) = Edit(message with { Action = CertificateAction.Put, Batch = [] });
         var warning = message.Settings switch
         {
             { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
                 when sources.FindLego() is { } lego && !LegoProviders.IsUsable(lego, provider) =>
                 CertificateMessages.CertificateProviderMissing(sources.Node, provider),
-            { Source: CertificateSource.Upload } when FactsOf(edits, SettingsValidation.Name(message.Name)).LacksIssuer
+            { Source: CertificateSource.Upload } when edits.FactsOf(SettingsValidation.Name(message.Name)).LacksIssuer
                 => CertificateMessages.CertificateLacksChain(),
             _ => null,
         };
@@ -101,7 +97,7 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id))).Distinct()
         .ToLookup(static use => use.Name, static use => use.Id);
 
-    private CertificateEdits Edit(CertificateRequestMessage message)
+    private (CertificateEdits Edits, ImmutableArray<string> Warnings) Edit(CertificateRequestMessage message)
     {
         var inventory = store.ReadForChange();
         var edits = new CertificateEdits(inventory);
@@ -125,44 +121,13 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 break;
         }
 
-        if (ReplacedInUse(edits).FirstOrDefault(name => FactsOf(edits, name).ExcludesServers) is { } unsuitable)
-        {
-            throw new CertificateException(ChangeRejectionKind.Conflict, $"the new certificate {unsuitable} is not "
-                + "valid for TLS servers, so clients would reject it; use one with the key usage serverAuth");
-        }
-
-        if (mayReplace) RequireHostsStayCovered(inventory, edits);
-        return edits;
+        var replaced = new CertificateReplacements(inventory, edits, sources.Services());
+        return replaced.Errors.FirstOrDefault() is { } error
+            ? throw new CertificateException(ChangeRejectionKind.Conflict, error) : (edits, [.. replaced.Warnings]);
 
         StoredCertificate Existing() => inventory.Find(SettingsValidation.Name(message.Name))
             ?? throw new CertificateException(ChangeRejectionKind.NotFound, $"there is no certificate {message.Name}");
     }
-
-    private void RequireHostsStayCovered(CertificateInventory inventory, CertificateEdits edits)
-    {
-        var before = inventory.All.Where(static stored => !stored.Facts.IsPlaceholder)
-            .ToDictionary(static stored => stored.Name, static stored => stored.Acme?.Names ?? stored.Facts.Names);
-        var after = before.ToDictionary(static old => old.Key, old => edits.RecordOf(old.Key)?.Names
-            ?? (edits.ReplacesPem(old.Key) ? FactsOf(edits, old.Key).Names : old.Value));
-        foreach (var service in sources.Services())
-        {
-            if (service.Hosts.FirstOrDefault(host => Covers(before, host) && !Covers(after, host)) is not { } lost)
-                continue;
-            throw new CertificateException(ChangeRejectionKind.Conflict, $"the new certificate does not cover {lost}, "
-                + $"so the clients of service {service.Id} would reject it; remove that host name from the service "
-                + "first, or add the certificate under another name");
-
-            bool Covers(Dictionary<string, ImmutableArray<string>> names, string host) => service.Certificates
-                .SelectMany(name => names.GetValueOrDefault(name, []))
-                .Intersect([host, CertificateChoice.WildcardOf(host)], StringComparer.OrdinalIgnoreCase).Any();
-        }
-    }
-
-    private IEnumerable<string> ReplacedInUse(CertificateEdits edits) =>
-        sources.Services().SelectMany(static service => service.Certificates).Distinct().Where(edits.ReplacesPem);
-
-    private static CertificateFacts FactsOf(CertificateEdits edits, string name) =>
-        CertificateFacts.Parse(Encoding.ASCII.GetBytes(edits.PemOf(name)!));
 
     private void CreateAll(
         CertificateInventory inventory, CertificateEdits edits, ImmutableArray<NamedCertificate> batch, bool mayReplace)

@@ -59,6 +59,9 @@ internal sealed class DeclaredCertificates(
             }
         }
 
+        var replaced = new CertificateReplacements(inventory, edits, services);
+        review.Errors.AddRange(replaced.Errors.Select(static error => new ProblemError("/certificates", error)));
+        review.Warnings.AddRange(replaced.Warnings);
         var selected = declared.Where(static one => one.Dashboard).Select(static one => one.Name).ToList();
         if (selected.Count > 1) review.Errors.Add(new("/certificates", "only one certificate can have `dashboard`"));
         if (selected.Count > 0 || declared.Any(one => one.Name == inventory.Dashboard?.Name))

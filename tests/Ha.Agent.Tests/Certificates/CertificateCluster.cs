@@ -111,9 +111,11 @@ internal sealed class CertificateNode : IAcmeClient
     {
         (Store, renewals) = (new(sources), new(sources, this));
         (requests, findings) = (new(sources, Store, renewals), new(sources, renewals));
+        Declared = new(sources, Store, requests);
     }
 
     public CertificateStore Store { get; }
+    public DeclaredCertificates Declared { get; }
     public List<AcmeOrder> Orders { get; } = [];
     public OrderResult? Result { get; set; }
     public ManagedCertificate[] All => [.. Send(CertificateAction.List).Certificates!.Value];

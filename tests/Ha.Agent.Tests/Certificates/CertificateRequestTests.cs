@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Core.Appliance;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Tests;
@@ -112,6 +113,20 @@ public sealed class CertificateRequestTests : IDisposable
         Assert.Equal(ChangeRejectionKind.Conflict, Put(SelfSigned with { Names = ["example.test"] }));
         Assert.Equal(ChangeRejectionKind.Conflict, Put(Acme(name: "b.example.test")));
         Assert.Null(Put(SelfSigned with { Names = ["A.example.test"] }));
+    }
+
+    [Theory]
+    [InlineData("a.example.test", 1)]
+    [InlineData("b.example.test", 0)]
+    public void DeclaredReplacement_MustCoverTheHostsOfTheDeclaredServices(string host, int errors)
+    {
+        Node.Send(CertificateAction.Add, SelfSigned);
+        var review = new ApplianceReview(prunes: false);
+
+        Node.Declared.Plan([new("shop", CertificateSource.SelfSigned) { Names = ["b.example.test"] }],
+            [new() { Id = "site", Hosts = [host], Certificates = ["shop"] }], review);
+
+        Assert.Equal(errors, review.Errors.Count);
     }
 
     [Theory]
