@@ -45,6 +45,8 @@ internal sealed class Forwarder : IDisposable
         (checks, findings) = (new(kinds.Of, thread.Wake), new(view.Node));
     }
 
+    public required HeartbeatEntries Heartbeats { get; init; }
+
     public ImmutableArray<ServiceFinding> Findings { get; private set; } = [];
 
     /// <summary>Any thread; null without a forwarded service.</summary>
@@ -129,6 +131,7 @@ internal sealed class Forwarder : IDisposable
             EventSeverity.Info, view.Node, ForwardingMessages.ForwardingRulesRestored(view.Node)));
         if (services.IsEmpty) return Retire(host, now);
         Forward(host, services, now);
+        if (host.Rules.Error is null) Heartbeats.Advance(now);
         thread.Descriptors = host.Rules.Descriptors;
         return MonotonicTime.Min(next, host.Census.SendResets(now), now + LoopClocks.UntilPoll(Interval)) - now;
     }

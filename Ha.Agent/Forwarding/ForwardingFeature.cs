@@ -17,7 +17,10 @@ internal sealed class ForwardingFeature : Feature
     public ForwardingFeature(AgentContext agent, AddressFeature addresses, HaproxyInstances haproxies, CheckKinds kinds)
     {
         view = agent.View;
-        forwarder = new(view, agent.Paths.RuntimeDirectory, addresses.Keeper, haproxies, kinds, () => mirror!.Wake());
+        forwarder = new(view, agent.Paths.RuntimeDirectory, addresses.Keeper, haproxies, kinds, () => mirror!.Wake())
+        {
+            Heartbeats = new(agent.Settings.Media),
+        };
         mirror = new(view, forwarder, agent.Publication.Renew);
         addresses.Operations.TryAwaitTarget = mirror.TryAwait;
         addresses.Operations.TryAwaitCopies = mirror.TryAwaitCopies;

@@ -229,6 +229,34 @@ public sealed class MirroringTests(ITestOutputHelper output) : ForwardingScenari
     }
 
     [Fact]
+    public void FullTablesOnAllNodes_AreReported_AndCostNoHeartbeatAndNoOpenConnection()
+    {
+        Start();
+        Put(Service);
+        var (clients, view) = (Open(), Active.Snapshot!.View!.Id);
+        foreach (var node in Lab.Nodes)
+        {
+            Await(() => node.Run("conntrack", "-L", "-p", "udp", "--dport", "694", "--status", "ASSURED")
+                .Split("[ASSURED]").Length > 2, "heartbeats can be evicted");
+        }
+
+        // Each entry above the limit makes the kernel search for one to evict.
+        foreach (var node in Lab.Nodes)
+        {
+            node.Try("sh", "-c", """
+                seq $(($(cat /proc/sys/net/netfilter/nf_conntrack_max) + 50000)) | awk '{ print "-A -p udp -t 600",
+                    "-u SEEN_REPLY,ASSURED -s 10.9.0.1 -d 10.9.0.2 --sport", $1 % 999 + 1, "--dport", int($1 / 999) + 1
+                    }' | conntrack --load-file - >/dev/null 2>&1
+                """);
+        }
+
+        AwaitFinding(Active, ServiceFinding.ConntrackFull);
+        Last(30);
+        Assert.Empty(clients.DescribeLost());
+        Assert.Equal(view, Active.Snapshot!.View!.Id);
+    }
+
+    [Fact]
     public void WithoutMirroring_ConnectionsDrainInASwitchover_AndAreResetAfterAPowerLoss()
     {
         Start();

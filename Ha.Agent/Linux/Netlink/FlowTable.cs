@@ -38,6 +38,8 @@ internal sealed class FlowTable : IDisposable
     /// <summary>IPS_SEEN_REPLY, IPS_ASSURED and IPS_CONFIRMED: a full table does not evict the entry.</summary>
     private const uint Settled = 0x0E;
 
+    private const uint SeenReply = 0x02;
+
     /// <summary>Window scaling, SACK and IP_CT_TCP_FLAG_BE_LIBERAL: this host has not seen the handshake.</summary>
     private const byte AnyWindow = 0x0B, MaxScale = 14;
 
@@ -105,6 +107,14 @@ internal sealed class FlowTable : IDisposable
         if (Create(flow, lifetime) is not Errno.Exists and var errno) return errno;
         _ = socket.Exchange(Begin(DeleteEntry, 0, flow, flow.Reply));
         return Create(flow, lifetime);
+    }
+
+    /// <summary>Keeps a full table from evicting an entry that has seen no reply.</summary>
+    public void Assure(Flow flow)
+    {
+        var request = Begin(NewEntry, 0, flow, flow.Original);
+        request.AddBigEndian(Status, Settled & ~SeenReply);
+        _ = socket.Exchange(request);
     }
 
     /// <returns>Whether the entry existed.</returns>
