@@ -6,7 +6,7 @@ public static class IncidentMessages
 
     public static Message OutageNodeStalled(string node) => Message.Of($"node {node} stalled or was cut off");
 
-    public static Message OutageClusterDown() => Message.Of($"no node of the cluster was running");
+    public static Message OutageClusterDown() => Message.Of($"no node of the cluster was serving");
 
     /// <summary>A group has stopped without a transition. The reason is that of its placement.</summary>
     public static Message OutageGroupStopped(string service, string reason) =>

@@ -136,7 +136,17 @@ public sealed class AtomicChangeTests : PackageScenario
         Assert.All(Both, server => Eventually(() => Lab.Client.Try(
             "curl", "-skf", $"https://{server.Host.Address}:9443/health/ready").ExitCode == 0, server.StatusText));
 
+        AssertExit(0, S2, "backup /var/outdated");
+        foreach (var server in Both)
+            server.Shell("printf 'auth 9\\n9 sha256 %064d\\n' 4711 >/etc/ha.d/authkeys; systemctl stop ha-agent");
+        foreach (var server in Both) server.Shell("systemctl start ha-agent");
+        WaitUntilReadyForFailover(S2);
+        AssertExit(0, S2, "restore /var/outdated --force");
+        WaitUntilReadyForFailover(S2);
+
         AssertExit(0, S2, "backup /var/backup");
+        S2.Shell("systemctl stop ha-agent");
+        AssertExit(1, S2, "restore /var/outdated --force");
         S2.Shell("systemctl stop ha-agent; ip address del 192.168.1.203/24 dev eth0; "
             + "ip address add 192.168.1.213/24 dev eth0");
         AssertExit(1, S2, "restore /var/backup --force");

@@ -21,6 +21,7 @@ internal sealed record BackupLayout(AgentPaths Paths, string Root = "/")
     public const string Api = Files + "/var/lib/ha-api";
     public const string Web = Files + "/var/lib/ha-web";
     public const string HaCf = Config + "/ha.cf";
+    public const string AuthKeys = Config + "/authkeys";
     public const string WebSettings = Settings + "/ha-web.env";
 
     /// <summary>

@@ -57,11 +57,11 @@ internal sealed class SettingsPlanner(
         if (request.Timers is { } wanted && IsShort(wanted))
             yield return "A stall beyond the deadtime resets connections, and two nodes may briefly hold an address.";
         if (request.Kind == SettingsChangeKind.RenewKey)
-            yield return "Earlier backups have the old key, so they cannot restore a node beside the running ones.";
+            yield return "Earlier backups have the old key, so they cannot restore a blank host beside running nodes.";
         if (request.Kind == SettingsChangeKind.AddNode && staying.Count == 2)
         {
-            yield return "With three nodes, the services run only while two are online. "
-                + "Early takeover and the stall tolerance apply only to a pair.";
+            yield return "With three nodes, the services run only while two are online, so no failover is possible "
+                + "until the new host has joined. Early takeover and the stall tolerance apply only to a pair.";
         }
 
         if (request.Kind is not (SettingsChangeKind.RemoveNode or SettingsChangeKind.ReplaceNode)) yield break;

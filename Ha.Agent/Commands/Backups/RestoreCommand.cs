@@ -6,6 +6,7 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
 using Ha.Core.Configuration;
+using Ha.Core.Contracts;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Backups;
@@ -64,6 +65,10 @@ internal static class RestoreCommand
         {
             Warn($"the newer configuration and files of {string.Join(" and ", running)} will replace the backup's; to "
                 + "return to the backup, stop ha-agent on all nodes, and then restore each");
+
+            // The cluster's key may have been renewed after the backup.
+            if (FileErrors.OrDefault(() => File.ReadAllBytes(layout.HostPath(BackupLayout.AuthKeys))) is { } keys)
+                File.WriteAllBytes(staging.PathOf(BackupLayout.AuthKeys), keys);
         }
 
         using var host = new HostChange();
@@ -71,6 +76,7 @@ internal static class RestoreCommand
         host.KeepOwnFiles(paths);
         host.KeepFiles(installer.Targets.Append(previous));
         installer.Install();
+        var started = DateTimeOffset.UtcNow;
         var isStarted = Start(host, paths with { Node = node }, active);
         host.Commit();
         Console.Out.WriteLine($"Restored the files of {node}."
@@ -79,8 +85,18 @@ internal static class RestoreCommand
             + "be valid again.");
         if (!isStarted) return;
         Console.Out.WriteLine("Started. Restore each other blank node from the same file now.");
-        NodeStart.ShowMeeting(paths);
+        var haveMet = NodeStart.ShowMeeting(paths);
         NodeStart.Verify();
+        if (!haveMet) RequireCurrentKey(paths, started);
+    }
+
+    private static void RequireCurrentKey(AgentPaths paths, DateTimeOffset started)
+    {
+        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
+        var events = ReportCommands.Events(agent, after: -1, limit: 200).Select(static entry => entry.Event);
+        if (!events.Any(happened => happened.Kind == EventKind.AuthenticationFailed && happened.At >= started)) return;
+        throw new BackupException("this node rejects heartbeats that have another key than the backup; copy "
+            + $"{Path.Join(paths.ConfigDirectory, "authkeys")} from a running node, and run `ha-agent reload`");
     }
 
     private static Dictionary<string, string> ReadChanges(string[] addresses)

@@ -10,6 +10,9 @@ internal sealed record JoinApplication(string Node, byte[] Proof)
 
     /// <summary>Whether it reads the options of early takeover. Version 0.2.0 omits this member.</summary>
     public bool AcceptsEarlyTakeover { get; init; }
+
+    /// <summary>Whether it retries after <see cref="JoinResponse.IsDeferred"/>. 0.3.0 omits this member.</summary>
+    public bool AcceptsDeferral { get; init; }
 }
 
 /// <summary>The response: a rejection, or the cluster's files.</summary>

@@ -106,7 +106,7 @@ internal static class JoinRequest
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
         var request = new JoinApplication(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node)))
         {
-            AcceptsConfiguration = true, AcceptsEarlyTakeover = true,
+            AcceptsConfiguration = true, AcceptsEarlyTakeover = true, AcceptsDeferral = true,
         };
         JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(request, JoinMessages.Default.JoinApplication));
         var response = JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinResponse)

@@ -44,6 +44,7 @@ public static class Standstill
         var reconnect = RemedyRestoreContact(node, absent);
         if (authority.IsOverridden)
             problems.Insert(0, Problems.Warning("cluster", HealthProtectionOverridden(node, absent), reconnect));
+        problems.AddRange(MissingVotes(cluster));
         if (!IsMinority(cluster)) return;
         problems.RemoveAll(static problem => problem.Level == VerdictLevel.Down
             && !problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated))
@@ -63,6 +64,15 @@ public static class Standstill
             ? Problems.Down(node, message, remedy).On(node) with { IsUrgent = true }
             : Problems.Warning(node, message, reconnect).On(node));
     }
+
+    // An unreachable node is a problem in any case, but one that has left or never come only if its vote is missed.
+    private static IEnumerable<VerdictProblem> MissingVotes(ClusterSnapshot cluster) =>
+        from node in cluster.Nodes
+        where node.State is NodeState.Left or NodeState.Unknown && cluster.View!.Members.Length > 1
+            && Redundancy.Movable(cluster).Exists(served => Without(cluster, served.ActiveOn[0]) is not null)
+        let absent = FailoverCandidates.Membership(node)!
+        select Problems.Warning(node.Name, HealthVoteMissing(absent.Obstacle!), absent.Remedy).On(node.Name)
+            with { IsPlanned = absent.IsPlanned };
 
     private static List<string> Absent(ClusterSnapshot cluster) =>
         [.. cluster.Nodes.Select(static node => node.Name).Except(cluster.View!.Members)];

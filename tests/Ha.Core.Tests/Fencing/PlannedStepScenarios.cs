@@ -101,6 +101,18 @@ public sealed class PlannedStepScenarios
     }
 
     [Theory]
+    [InlineData(3, VerdictLevel.Warning)]
+    [InlineData(5, VerdictLevel.Well)]
+    public void NodeThatHasLeft_IsAWarning_IfAFailoverNeedsItsVote(int nodes, VerdictLevel level)
+    {
+        var cluster = Serving(nodes, "s1");
+        cluster["s3"].Stop();
+        cluster.RunSafely(5);
+
+        Assert.Equal(level, cluster["s1"].Health().Level);
+    }
+
+    [Theory]
     [InlineData(2)]
     [InlineData(3)]
     public void ThirdVoteIsMissing_OnlyDrillsThatKeepTheAgentMayRun(int nodes)
