@@ -58,7 +58,7 @@ internal sealed class ConfigurationFeature : Feature
     {
         routes.OnRequestAsync(ControlMethod.Command, call =>
             (ServerGuard.Refuse(call.Request.Command, agent.Cluster, FindService)
-                ?? MissingRoutes.Refuse(call.Request.Command, agent.Cluster)) is { } outage
+                ?? UnfitTargets.Refuse(call.Request.Command, agent.Cluster)) is { } outage
                 ? Task.FromResult(call.Refuse(outage)) : commands.RespondAsync(call));
         routes.OnRequestAsync(ControlMethod.CheckConfiguration,
             call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));

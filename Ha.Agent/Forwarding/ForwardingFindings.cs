@@ -55,6 +55,8 @@ internal sealed class ForwardingFindings(string node)
     private ServiceFinding? Find(SelectedServers selected, Dictionary<uint, int> open)
     {
         var (service, history) = (selected.Service, histories.GetValueOrDefault(selected.Service.Id));
+        if (history.Dropped >= MinDropped && HostSettings.IsOnFilteringBridge(service.Listeners[0].Address))
+            return Finding(service.Id, ForwardingDroppedByBridge(node, service.Id), ForwardingBridgeRemedy(), selected);
         if (history.Dropped >= MinDropped)
             return Finding(service.Id, ForwardingDropped(node, service.Id), ForwardingFirewallRemedy(), selected);
 

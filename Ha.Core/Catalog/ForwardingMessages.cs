@@ -14,6 +14,13 @@ public static class ForwardingMessages
     public static Message ForwardingDropped(string node, string service) =>
         Message.Of($"the firewall of {node} drops the clients of service {service}");
 
+    public static Message ForwardingDroppedByBridge(string node, string service) =>
+        Message.Of($"the bridge or the firewall of {node} drops the clients of service {service}");
+
+    public static Message ForwardingBridgeRemedy() => Message.Of(
+        $"set the sysctls net.bridge.bridge-nf-call-iptables and -ip6tables to 0 on every node, because br_netfilter "
+        + $"cannot send a packet back through its port; then check the firewall's forward chain");
+
     public static Message ForwardingMayBeDropped(string node, string chain) =>
         Message.Of($"the firewall of {node} may drop forwarded clients, because the policy of {chain} is drop");
 

@@ -7,6 +7,10 @@ public static class InterfaceMessages
     public static Message InterfaceDown(string interfaceName, Message? impact) =>
         Message.Of($"Interface {interfaceName} is administratively down.{impact}");
 
+    public static Message InterfaceIsPort(string interfaceName, Message? impact) => Message.Of(
+        $"Interface {interfaceName} has joined a bridge or bond, and receives no packets itself. Name that interface "
+        + $"instead in ha.cf and in the virtual IPs.{impact}");
+
     public static Message InterfaceCarrierLost(string interfaceName, Message? impact) =>
         Message.Of($"Interface {interfaceName} has lost carrier.{impact}");
 

@@ -137,6 +137,7 @@ public sealed class ForwardedServiceTests(ITestOutputHelper output) : Forwarding
         Put(Service);
         AwaitFinding(Standby, ServiceFinding.ForwardingAtRisk);
         Await(() => !Connects(Service.Listen[0]) && Health.State == ServiceState.Down, "the outage is not reported");
+        Assert.Equal(4, Standby.Cli("takeover").ExitCode);
 
         foreach (var node in Lab.Nodes)
             node.Run("nft", $"insert rule inet filter forward {ForwardRules.IsForwarded} accept");

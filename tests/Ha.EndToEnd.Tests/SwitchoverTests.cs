@@ -30,6 +30,18 @@ public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterScenario(
 
     [Fact]
     [Trait(Category.Name, Category.Extended)]
+    public void StandbyWhoseHeartbeatInterfaceJoinsABridge_NamesThatCause()
+    {
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
+
+        S2.Node.Run("sh", "-ec", "ip link add br0 type bridge; ip link set br0 up; ip link set eth0 master br0");
+
+        WaitUntil(() => S2.Cli("events").Output.Contains(
+            InterfaceMessages.InterfaceIsPort("eth0", null).Text, StringComparison.Ordinal), "the cause is not named");
+    }
+
+    [Fact]
+    [Trait(Category.Name, Category.Extended)]
     public void WithoutArguments_TheVirtualIpMovesToTheOtherNode_AndBack()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);

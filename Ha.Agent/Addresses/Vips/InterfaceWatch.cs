@@ -113,6 +113,9 @@ internal sealed class InterfaceWatch
         }
     }
 
+    // The packets of a port arrive on its bridge or bond.
+    private static bool Receives(NetworkInterface link) => link is { IsUp: true, HasCarrier: true, IsPort: false };
+
     private void ReceiveLink(NetworkInterface link, bool gone, ManagedAddress[] managed)
     {
         if (!media.Contains(link.Name) && !Array.Exists(managed, vip => vip.Link?.Index == link.Index)) return;
@@ -120,7 +123,7 @@ internal sealed class InterfaceWatch
         if (Array.FindAll(managed, vip => vip.Settings.Mac?.Interface == link.Name) is [_, ..] own
             && (!Array.Exists(own, static vip => vip.Phase == AddressPhase.Held)
                 || routes.FindInterface(link.Index)?.HasCarrier == !link.HasCarrier)) return;
-        var works = !gone && link is { IsUp: true, HasCarrier: true };
+        var works = !gone && Receives(link);
         if (!known.TryGetValue(link.Index, out var one))
         {
             known[link.Index] = one = new Interface(link) { Works = true };
@@ -176,7 +179,8 @@ internal sealed class InterfaceWatch
         callbacks.Report(
             EventKind.InterfaceLost, one.Serves > 0 ? EventSeverity.Error : EventSeverity.Warning, one.Name,
             one.IsGone ? InterfaceMessages.InterfaceRemoved(one.Name, impact)
-            : one.Last.IsUp ? InterfaceMessages.InterfaceCarrierLost(one.Name, impact)
+            : one.Last.IsPort ? InterfaceMessages.InterfaceIsPort(one.Name, impact)
+                : one.Last.IsUp ? InterfaceMessages.InterfaceCarrierLost(one.Name, impact)
             : InterfaceMessages.InterfaceDown(one.Name, impact));
     }
 
@@ -204,7 +208,7 @@ internal sealed class InterfaceWatch
 
         public bool IsGone { get; set; }
 
-        public bool Works { get; set; } = link is { IsUp: true, HasCarrier: true };
+        public bool Works { get; set; } = Receives(link);
 
         public int Serves { get; set; }
 

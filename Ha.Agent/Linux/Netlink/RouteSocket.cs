@@ -42,7 +42,7 @@ internal sealed partial class RouteSocket : IDisposable
     public const ushort LinkName = 3;
     private const ushort LinkMaster = 10;
     private const ushort LinkInformation = 18;
-    private const ushort LinkKind = 1;
+    private const ushort LinkKind = 1, LinkPortKind = 4;
     private const uint LinkUp = 0x1;
     private const uint LinkLoopback = 0x8;
     private const uint LinkNoArp = 0x80;
@@ -231,7 +231,8 @@ internal sealed partial class RouteSocket : IDisposable
             MemoryMarshal.Read<int>(body[4..]), Text(NetlinkMessage.Find(attributes, LinkName)),
             (flags & LinkUp) != 0, (flags & LinkLowerUp) != 0, (flags & LinkLoopback) != 0,
             hardware.Length == 6 ? hardware.ToArray() : default(ReadOnlyMemory<byte>), Text(kind),
-            (flags & LinkNoArp) == 0, !NetlinkMessage.Find(attributes, LinkMaster).IsEmpty)
+            (flags & LinkNoArp) == 0, !NetlinkMessage.Find(attributes, LinkMaster).IsEmpty
+                && Text(NetlinkMessage.Find(NetlinkMessage.Find(attributes, LinkInformation), LinkPortKind)) != "vrf")
         {
             Parent = NetlinkMessage.Find(attributes, LinkParent) is { Length: 4 } parent
                 ? MemoryMarshal.Read<int>(parent) : 0,

@@ -1,19 +1,8 @@
 namespace Ha.Core.Monitoring.Health;
 
 /// <summary>Finds a node that lacks the default route of its peers. Their probes come from its own network.</summary>
-public static class MissingRoutes
+internal static class MissingRoutes
 {
-    /// <summary>Rejects an unforced command that can move a group only to such nodes.</summary>
-    public static CommandRejection? Refuse(OperatorCommand? command, ClusterSnapshot? cluster)
-    {
-        if (command is not { Force: false } || cluster is null) return null;
-        return cluster.Groups
-            .Select(group => TargetsOf(command, cluster, group).Select(to => OfStandby(cluster, group, to)).ToList())
-            .FirstOrDefault(static faults => faults.Count > 0 && !faults.Contains(null)) is [{ } first, ..]
-            ? new(RejectionCode.ServiceWouldStop, $"{first.Against}; restore the route, or use --force")
-            : null;
-    }
-
     internal static IEnumerable<VerdictProblem> OfOwners(ClusterSnapshot cluster) => (
         from served in cluster.Groups
         from owner in served.ActiveOn
@@ -28,20 +17,6 @@ public static class MissingRoutes
         {
             Remedy = HostMessages.HostRestoreDefaultRoute(node), NeedsRepair = true, CanBeForced = true,
         };
-
-    private static IEnumerable<string> TargetsOf(OperatorCommand command, ClusterSnapshot cluster, GroupSnapshot group)
-    {
-        var node = command.Node ?? cluster.Node;
-        return command switch
-        {
-            { Kind: CommandKind.Move, To: { } to } when command.Group == group.Id => [to],
-            { Kind: CommandKind.Takeover } => [node],
-            { Kind: CommandKind.Standby } when group.ActiveOn.Contains(node) => cluster.Nodes
-                .Where(other => other.Name != node && FailoverCandidates.Membership(other) is null)
-                .Select(static other => other.Name),
-            _ => [],
-        };
-    }
 
     private static Message? Find(
         ClusterSnapshot cluster, GroupSnapshot group, string node, Func<NodeSnapshot, bool> isReference)

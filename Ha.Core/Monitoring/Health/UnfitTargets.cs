@@ -1,0 +1,36 @@
+namespace Ha.Core.Monitoring.Health;
+
+/// <summary>The faults of a standby that the test after a planned move would not find.</summary>
+public static class UnfitTargets
+{
+    /// <summary>Rejects an unforced command that can move a group only to such nodes.</summary>
+    public static CommandRejection? Refuse(OperatorCommand? command, ClusterSnapshot? cluster)
+    {
+        if (command is not { Force: false } || cluster is null) return null;
+        return cluster.Groups
+            .Select(group => TargetsOf(command, cluster, group).Select(to => FaultOf(cluster, group, to)).ToList())
+            .FirstOrDefault(static faults => faults.Count > 0 && !faults.Contains(null)) is [{ } first, ..]
+            ? new(RejectionCode.ServiceWouldStop, $"{first}; --force proceeds regardless") : null;
+    }
+
+    private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        MissingRoutes.OfStandby(cluster, group, node) is { } unrouted ? $"{unrouted.Against}; {unrouted.Remedy}"
+        : cluster.ServiceFindings.FirstOrDefault(found => found.Kind == ServiceFinding.ForwardingAtRisk
+            && (found.Node, found.Resource) == (node, node) && !group.ActiveOn.Contains(node)
+            && cluster.Services.Any(service => ServiceName.Carries(group, service))) is { } blocked
+            ? $"{blocked.Sentence}; {blocked.Remedy}" : null;
+
+    private static IEnumerable<string> TargetsOf(OperatorCommand command, ClusterSnapshot cluster, GroupSnapshot group)
+    {
+        var node = command.Node ?? cluster.Node;
+        return command switch
+        {
+            { Kind: CommandKind.Move, To: { } to } when command.Group == group.Id => [to],
+            { Kind: CommandKind.Takeover } => [node],
+            { Kind: CommandKind.Standby } when group.ActiveOn.Contains(node) => cluster.Nodes
+                .Where(other => other.Name != node && FailoverCandidates.Membership(other) is null)
+                .Select(static other => other.Name),
+            _ => [],
+        };
+    }
+}
