@@ -64,6 +64,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
             : !before.Allow.IsEmpty && after.Allow.IsEmpty ? "an allowed address"
             : before.Satisfy != SatisfyMode.Any && after.Satisfy == SatisfyMode.Any
                 ? "more than " + (after with { AccessList = null }).Describe()
+                    + (next.Zone.ClientAuthorities is null ? "" : ", besides their certificate")
             : old.ClientAuthorities is not null && next.Zone.ClientAuthorities is null ? "a certificate" : null;
         if (lost is not null) return $"Clients of {site} no longer need {lost}.";
         if (earlier.Service.TrustedProxies is not null && next.Service.TrustedProxies is null

@@ -13,6 +13,9 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
     private const string SniVariable = "txn.ha_sni";
     private const int HstsSeconds = 365 * 24 * 60 * 60;
 
+    /// <summary>The OID and the token id of an AP-REQ (RFC 4121). NTLM must keep its connection.</summary>
+    private const string KerberosTicket = "F71201020201006E";
+
     /// <summary>Consistent hashing multiplies a server's id by 4,096, within 32 bits.</summary>
     private const int MaxServerId = (1 << 20) - 1;
 
@@ -167,6 +170,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         forwarding.WriteHeaders();
         new RewriteLines(backend, output).Write();
         WriteHeaders("http-request", service.RequestHeaders);
+        WriteKerberos();
         WriteHeaders("http-response", service.ResponseHeaders);
         responses.Write();
         if (context.MaySampleLog && backend.Owner is { RequestLog: not RequestLogMode.Off, KeepsLogLevel: false })
@@ -176,6 +180,16 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         output.Line("http-after-response set-header Strict-Transport-Security "
             + Quote($"max-age={HstsSeconds}{(scope == HstsScope.Subdomains ? "; includeSubDomains" : "")}")
             + If(forwarding.IsSecure));
+    }
+
+    // A server may bind a Kerberos sign-in to its connection, which HAProxy keeps private only after a challenge.
+    private void WriteKerberos()
+    {
+        if (service.Servers.IsEmpty
+            || service.BackendLines.Any(static line => line.Contains("http-reuse", StringComparison.Ordinal))) return;
+        output.Line("http-request set-header Connection close" + If(
+            $"{{ req.fhdr(authorization),bytes(10,200),b64dec,hex -m sub {KerberosTicket} }}",
+            "!{ req.fhdr(upgrade) -m found }"));
     }
 
     private void WriteHeaders(string rule, ImmutableArray<ServiceHeader> headers)

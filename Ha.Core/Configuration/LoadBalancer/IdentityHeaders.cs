@@ -32,7 +32,9 @@ internal sealed class IdentityHeaders(IEnumerable<ServiceDefinition> services)
         if (ClientVerification.AuthoritiesOf(service) is not null) yield return "x-client-subject";
         if (AuthServer.Of(service) is not { } server) yield break;
         yield return Usual;
-        foreach (var name in server.OwnHeaders)
+
+        // Servers verify credentials themselves, and passwords and the authentication server need the client's.
+        foreach (var name in server.OwnHeaders.Except(["Authorization", "Cookie"], StringComparer.OrdinalIgnoreCase))
             yield return name.ToLowerInvariant().Replace('_', '-').Replace('.', '-');
     }
 }

@@ -76,6 +76,7 @@ end
 
 local function admit(txn, headers, identity)
     for name in identity:gmatch("[^,]+") do
+        if name == "authorization" or name == "cookie" then txn.http:req_del_header(name) end
         for _, value in ipairs(headers[name] or {}) do txn.http:req_add_header(name, value) end
     end
     for number, cookie in ipairs(headers["set-cookie"] or {}) do txn:set_var("txn.ha_cookie" .. number, cookie) end

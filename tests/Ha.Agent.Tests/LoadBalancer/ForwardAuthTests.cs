@@ -51,6 +51,20 @@ public sealed class ForwardAuthTests : HaproxyScenario
     }
 
     [Fact]
+    public void CopiedAuthorization_ReplacesTheClients_OnlyWhereTheProviderDecides()
+    {
+        StartNginx(9600, "location / { add_header Authorization for-$http_authorization; return 200; }");
+        Start(Site("open", 81), Site("app") with
+        {
+            ForwardAuth = new() { Url = "http://127.0.0.1:9600/verify", IdentityHeaders = ["Authorization"] },
+            PathRules = [new() { Path = "/hook", Public = true }],
+        });
+
+        Assert.Equal(["for-own", "own", "own"], ((string[])["/", "/hook", ":81/"]).Select(path =>
+            Haproxy.Get($"http://a.test{path}", "-H", "Authorization: own").Header("credentials")));
+    }
+
+    [Fact]
     public void LargeTokensAndCookies_Arrive_WithAnyBodyAndAnyResponse()
     {
         var (value, body) = (new string('v', 3900), Cluster.Folder.File("body"));

@@ -36,6 +36,20 @@ public sealed class OrdinaryApplicationTests : HaproxyScenario
             "-H", "X-Real-IP: 10.0.0.1", "-H", "X-Forwarded-Host: z", "-H", "X-Forwarded-Prefix: /z").Header("seen"));
     }
 
+    [Theory]
+    [InlineData("608202C406092A864886F71201020201006E", false)]
+    [InlineData("4E544C4D5353500001000000", true)]
+    public void ServerConnection_EndsAfterAKerberosTicket_ButNotWithinNtlm(string token, bool isKept)
+    {
+        StartNginx(9600, "location / { return 200 <$connection_requests>; }");
+        Start(Site("app", 80, 9600));
+        var encoded = Convert.ToBase64String(Convert.FromHexString(token.PadRight(1400, '0')));
+
+        var text = Haproxy.Get("http://a.test/[1-3]", "-H", $"Authorization: Negotiate {encoded}").Text;
+
+        Assert.EndsWith(isKept ? "<3>" : "<1>", text);
+    }
+
     [Fact]
     public void ServiceOfRelease03_GetsTheNewDefaultsOnlyByAnUpgrade()
     {

@@ -74,15 +74,16 @@ public sealed class UpgradedRenderingTests
         Assert.True(served >= seeds.Length, $"only {served} requests reached a server");
     }
 
-    // Security fixes, the cluster's own probes, and three other spellings.
+    // Security fixes, the cluster's own probes, the level of its own log, and three other spellings.
     private static string WithoutKnownChanges(string text, ServiceCluster cluster, bool is02)
     {
         const string AddedBy03 = @"\nbackend \S+:probes\n(    .*\n)+|    use_backend \S+:probes .*\n"
             + @"|    http-request (set|del)-header Cookie .*\n| if TRUE";
         const string AddedBy04 = @"(?m)^    (maxconn|backlog|timeout server-fin|.*(ha_plain_url|ha_decoded|ha_read"
-            + @"|ha_guarded|X-Client-Subject|fhdr_cnt\(host|original\|rewrite|sub h2c|set-var\(txn\.ha_mark)).*\n";
+            + @"|ha_guarded|Connection close if"
+            + @"|X-Client-Subject|fhdr_cnt\(host|original\|rewrite|sub h2c|set-var\(txn\.ha_mark)).*\n";
         text = Pattern(AddedBy04).Replace(text, "").Replace("if !ha_allowed", "unless ha_allowed")
-            .Replace(" mark=\"%[var(txn.ha_mark)]\"", "");
+            .Replace(" rfc5424 local0 info", " rfc5424 local0").Replace(" mark=\"%[var(txn.ha_mark)]\"", "");
         return !is02 ? text : Pattern("crt-list '(?<list>[^']+)'").Replace(Pattern(AddedBy03).Replace(text, ""),
             match => string.Join(' ', cluster.TextOf(match.Groups["list"].Value).TrimEnd().Split('\n')
                 .Select(static path => $"crt '{path}'")));
