@@ -1,6 +1,7 @@
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
@@ -9,11 +10,13 @@ using Ha.Agent.Safety.Arbiter;
 using Ha.Agent.Safety.Fencing;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 
@@ -126,6 +129,7 @@ internal static class ConfigurationCommands
             var rejections = Rejections(paths, text, force, errors);
             found.RemoveAll(warning => rejections.Exists(error => error.Pointer == warning.Pointer));
             found.AddRange(rejections);
+            found.AddRange(Risks(paths, reading, known));
         }
 
         ImmutableArray<ConfigurationFinding> findings =
@@ -146,6 +150,26 @@ internal static class ConfigurationCommands
         if (wrong > 0) errors.WriteLine($"{file} has {wrong} {(wrong == 1 ? "error" : "errors")}");
         else if (!json) output.WriteLine($"{file} is valid");
         return wrong > 0 ? ExitCode.Configuration : ExitCode.Done;
+    }
+
+    private static List<DocumentFinding> Risks(
+        AgentPaths paths, ConfigurationReading next, BootstrapConfiguration known)
+    {
+        try
+        {
+            if (ControlClient.Request(paths, new(ControlMethod.Situation)).Situation is not { } situation) return [];
+            var present = ConfigurationText.Read(Encoding.UTF8.GetBytes(situation.Configuration.GetRawText()));
+            return
+            [
+                .. RestartedResources.Find(DocumentCompiler.Compile(present, known.HaCf.Nodes), next.Active!),
+                .. ServiceGenerator.ReviewAccess(next.Document!, present),
+            ];
+        }
+        catch (Exception e) when (e is NotRunningException or RequestFailedException)
+        {
+            // The earlier requests have reported that.
+            return [];
+        }
     }
 
     private static List<DocumentFinding> Rejections(AgentPaths paths, byte[] text, bool force, TextWriter errors)

@@ -43,6 +43,9 @@ public static class HaproxyParameters
     /// <summary>The parameters that the command line of a <see cref="Unit"/> replaces.</summary>
     public static readonly ImmutableArray<string> SetByUnit = [Config, Binary, Socket];
 
+    /// <summary>The parameters that only the agent reads, so that their change needs no restart.</summary>
+    public static readonly ImmutableArray<string> OfSupervision = [CheckUrl, .. Numbers.Select(static one => one.Name)];
+
     public static bool IsUnit(string text) => text.Length <= 255 && text.EndsWith(".service", StringComparison.Ordinal)
         && char.IsAsciiLetterOrDigit(text[0]) && !text.EndsWith("@.service", StringComparison.Ordinal)
         && text.All(static c => char.IsAsciiLetterOrDigit(c) || c is '_' or '.' or '@' or '-');

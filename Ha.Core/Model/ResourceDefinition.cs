@@ -115,6 +115,11 @@ public sealed record ResourceDefinition
         : (other.Vip is null && Digest.Length > 0 && Digest == other.Digest)
             || (Class == "systemd" && other.HaproxyUnit is { } unit && (unit == Type || unit == $"{Type}.service"));
 
+    /// <summary>Whether this running resource can take the parameters of its next definition.</summary>
+    public bool ChangesInPlaceTo(ResourceDefinition next) => IsHaproxy && next.IsHaproxy
+        && Parameters.RemoveRange(HaproxyParameters.OfSupervision)
+            .SequenceEqual(next.Parameters.RemoveRange(HaproxyParameters.OfSupervision));
+
     // An address without a lease is never renewed, so it must not continue one that expires.
     private bool HasNoLease => Parameters.GetValueOrDefault(VirtualIpNumbers.Lease.Name)?.TrimStart('0') is "";
 

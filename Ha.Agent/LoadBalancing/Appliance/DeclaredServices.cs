@@ -9,6 +9,7 @@ using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.LoadBalancing.Appliance;
 
@@ -42,7 +43,9 @@ internal sealed class DeclaredServices(
         }
 
         review.Changes.AddRange(changes);
-        review.Warnings.AddRange(proposed.Reading.Findings.Select(static one => $"{one.Problem}; {one.Advice}."));
+        review.Warnings.AddRange(proposed.Reading.Findings
+            .Concat(RestartedResources.Find(DocumentCompiler.Compile(present, facts.Nodes), proposed.Reading.Active!))
+            .Select(static one => $"{one.Problem}; {one.Advice}."));
         return proposed.Reading.Document!;
     }
 

@@ -69,11 +69,20 @@ internal sealed class HaproxyState(HaproxyHost host, HaproxySettings initial)
 
     public bool IsRunning => Run.IsRunning;
 
-    /// <summary>A running HAProxy keeps its settings until its next start.</summary>
+    /// <summary>A running HAProxy takes only the settings of its supervision before its next start.</summary>
     public void Configure(HaproxySettings next)
     {
         lock (gate)
         {
+            if (run.IsRunning)
+            {
+                settings = settings with
+                {
+                    CheckUrl = next.CheckUrl, CheckInterval = next.CheckInterval, CheckTimeout = next.CheckTimeout,
+                    StopGrace = next.StopGrace,
+                };
+            }
+
             if (run.IsRunning || settings.AsConfigured() == next) return;
             settings = next;
             configuration = null;

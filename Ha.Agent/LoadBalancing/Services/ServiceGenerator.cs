@@ -185,7 +185,7 @@ internal sealed class ServiceGenerator(
                    $"keep the id {gone}");
     }
 
-    private static IEnumerable<DocumentFinding> ReviewAccess(ConfigurationDocument next, ConfigurationDocument earlier)
+    public static IEnumerable<DocumentFinding> ReviewAccess(ConfigurationDocument next, ConfigurationDocument earlier)
     {
         AccessReview before = new(new ServiceTopology(earlier).Services),
             after = new(new ServiceTopology(next).Services);

@@ -31,7 +31,9 @@ internal sealed partial class LocalResourceSet
                 (resource.Group, resource.Definition, resource.IsOrphan) = (group.Id, definition, false);
                 resources.Add(resource);
                 var isStopped = resource is { State: ResourceState.Stopped, IsIdle: true };
-                if (isStopped) resource.RunsAs = definition;
+                var isInPlace = isOther && resource.RunsAs.ChangesInPlaceTo(definition);
+                if (isInPlace) resource.History.ContinueAs(definition);
+                if (isStopped || isInPlace) resource.RunsAs = definition;
                 // The driver reports the conditions of the address's new interface instead.
                 var isElsewhere = isOther && isStopped && definition.IsVip;
                 if (isElsewhere || resource is { State: ResourceState.Unknown, IsIdle: true }) unknown.Add(resource);

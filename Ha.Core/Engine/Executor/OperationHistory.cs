@@ -57,6 +57,14 @@ internal sealed class OperationHistory
         Count(kind, intervalMs, definition, detail, now);
     }
 
+    /// <summary>Attributes the results to a definition that needs no restart. Failures must be forgotten.</summary>
+    public void ContinueAs(ResourceDefinition definition)
+    {
+        if (once is not null) once = once with { Digest = definition.Digest };
+        foreach (var (interval, entry) in monitors.ToList())
+            monitors[interval] = entry with { Digest = definition.Digest };
+    }
+
     public void EndMonitor(long intervalMs) => monitors.Remove(intervalMs);
 
     public void ForgetFailures()

@@ -14,6 +14,14 @@ public static class SimulatedReconfiguration
             Nodes = [.. state.Nodes.Select(node => node with { Resources = Reports(present, next, node.Resources) })],
         };
 
+    private static ResourceReport Changed(ResourceReport report, ResourceDefinition before, ResourceDefinition after) =>
+        report with
+        {
+            Failures = [], Detail = "",
+            History = !before.ChangesInPlaceTo(after) ? report.History
+                : [.. from done in report.History where !done.IsLastFailure select done with { Digest = after.Digest }],
+        };
+
     private static ImmutableArray<ResourceReport> Reports(
         ActiveConfiguration present, ActiveConfiguration next, ImmutableArray<ResourceReport> reports)
     {
@@ -25,7 +33,7 @@ public static class SimulatedReconfiguration
         {
             if (present.Find(report.Id) is not { } before) return report;
             if (next.Find(report.Id) is { } same)
-                return same.Digest == before.Digest ? report : report with { Failures = [], Detail = "" };
+                return same.Digest == before.Digest ? report : Changed(report, before, same);
             if (report.State == ResourceState.Started && added.Find(before.ContinuesAs) is { } renamed)
             {
                 added.Remove(renamed);

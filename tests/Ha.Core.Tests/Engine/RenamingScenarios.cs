@@ -1,4 +1,7 @@
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
+using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -43,6 +46,26 @@ public sealed class RenamingScenarios
         cluster.RunUntil(() => cluster["s2"].Runs("proxy") && cluster.IsAtRest(), Long);
         Assert.Equal(["Stop proxy", "Stop address"], Changes(cluster, "s1"));
         Assert.Equal(["Start address", "Start proxy"], Changes(cluster, "s2"));
+    }
+
+    [Theory]
+    [InlineData("check_url", "http://127.0.0.1:85/", false)]
+    [InlineData("stop_grace", "3", false)]
+    [InlineData("unit", "other.service", true)]
+    public void ChangedHaproxy_RestartsOnlyForItsCommandLine_AsPredicted(string name, string value, bool restarts)
+    {
+        var cluster = HaproxyCluster.Warm();
+        foreach (var node in cluster.Names) cluster[node].Operations.Clear();
+        var present = cluster["s1"].History.Current!.Document;
+        var haproxy = present.Resources.Single(static resource => resource.Id == HaproxyCluster.Haproxy);
+        var changed = haproxy with { Parameters = haproxy.Parameters.SetItem(name, value) };
+        var next = present with { Resources = present.Resources.Replace(haproxy, changed) };
+
+        Configure(cluster, System.Text.Encoding.UTF8.GetString(ConfigurationText.Write(next)));
+
+        Assert.Equal(restarts, Changes(cluster).Count > 0);
+        Assert.Equal(restarts, RestartedResources.Find(
+            DocumentCompiler.Compile(present, ["s1", "s2"]), DocumentCompiler.Compile(next, ["s1", "s2"])).Any());
     }
 
     [Fact]

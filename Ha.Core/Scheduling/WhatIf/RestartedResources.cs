@@ -1,0 +1,16 @@
+using Ha.Core.Configuration;
+using Ha.Core.Configuration.Reading;
+
+namespace Ha.Core.Scheduling.WhatIf;
+
+/// <summary>Finds the resources that a new configuration restarts, because their type or parameters differ.</summary>
+public static class RestartedResources
+{
+    public static IEnumerable<DocumentFinding> Find(ActiveConfiguration present, ActiveConfiguration next) =>
+        from resource in next.Groups.SelectMany(static served => served.Resources)
+        where !resource.IsVip && present.Find(resource.Id) is { } old
+            && old.Digest != resource.Digest && !old.ChangesInPlaceTo(resource)
+        select new DocumentFinding(FindingSeverity.Warning, "/resources",
+            $"the change restarts {resource.Id} wherever it runs, which interrupts its clients",
+            "apply it when that is acceptable");
+}
