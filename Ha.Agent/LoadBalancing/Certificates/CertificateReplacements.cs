@@ -9,10 +9,13 @@ namespace Ha.Agent.LoadBalancing.Certificates;
 internal sealed class CertificateReplacements(
     CertificateInventory inventory, CertificateEdits edits, IEnumerable<ServiceDefinition> services)
 {
-    public IEnumerable<string> Warnings =>
-        from name in InUse
-        where edits.FactsOf(name).LacksIssuer
-        select $"{name}: {CertificateMessages.CertificateLacksChain().Text}.";
+    public IEnumerable<string> Warnings => InUse.SelectMany(WarningsOf).Concat(
+        from service in services
+        where service.Hosts.IsEmpty
+        let after = service.Certificates.SelectMany(NamesAfter).ToList()
+        from lost in service.Certificates.SelectMany(NamesBefore).Where(name => !Covers(after, name)).Take(1)
+        select $"The new certificate does not cover {lost}. Clients of service {service.Id} that use this name will "
+            + "reject it.");
 
     public IEnumerable<string> Errors => (
         from name in InUse
@@ -25,6 +28,14 @@ internal sealed class CertificateReplacements(
 
     private static bool Covers(IEnumerable<string> names, string host) =>
         names.Intersect([host, CertificateChoice.WildcardOf(host)], StringComparer.OrdinalIgnoreCase).Any();
+
+    private IEnumerable<string> WarningsOf(string name)
+    {
+        var facts = edits.FactsOf(name);
+        if (facts.LacksIssuer) yield return $"{name}: {CertificateMessages.CertificateLacksChain().Text}.";
+        if (facts.IsSelfSigned && inventory.Find(name)?.Facts is { IsSelfSigned: false, IsPlaceholder: false })
+            yield return $"{name}: clients that have trusted the issued certificate will reject a self-signed one.";
+    }
 
     private IEnumerable<string> FindLostHosts() =>
         from service in services

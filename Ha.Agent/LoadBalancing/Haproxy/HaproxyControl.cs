@@ -21,7 +21,9 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
 
     /// <summary>Starts it. A daemon that runs is kept; a unit that runs is restarted with the current files.</summary>
     /// <param name="check">The last validation, which is repeated if it is outdated.</param>
-    public HaproxyProbeResult Start(ProgramCall call, HaproxyFilesCheck? check)
+    /// <param name="disabled">The servers that must get no client, by backend and name.</param>
+    public HaproxyProbeResult Start(
+        ProgramCall call, HaproxyFilesCheck? check, params IEnumerable<(string, string)> disabled)
     {
         using (var found = HaproxyProcesses.Find(settings))
         {
@@ -38,7 +40,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             }
         }
 
-        PrepareGeneratedFiles();
+        PrepareGeneratedFiles(disabled);
         if (check is not { StillGood: true }) check = Check(call);
         if (check.Problem is { } problem) return new(problem, 0, 0);
         if (unit?.Start(call) is { } started)
@@ -205,12 +207,12 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
 
     private static int WorkerOf(string info) => (int)HaproxyLoad.Number(info, "Pid");
 
-    private void PrepareGeneratedFiles()
+    private void PrepareGeneratedFiles(params IEnumerable<(string, string)> disabled)
     {
         try
         {
             if (unit is null && Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
-            if (ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.SaveUnchecked(settings.Generated);
+            if (ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.SaveUnchecked(settings.Generated, disabled);
             else ServerStates.Clear(settings.Generated);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)

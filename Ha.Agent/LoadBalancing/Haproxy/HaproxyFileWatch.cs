@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
@@ -203,9 +204,20 @@ internal sealed class HaproxyFileWatch(HaproxyHost host, HaproxyState state, Hap
         }
 
         changedFiles = null;
-        if (operations.RefreshCommand(of) is { } now)
-            state.Checked(now, host.Control(now).Check(host.OwnCall(HaproxyHost.MaxCheck)));
+        // A rollout that has ended meanwhile has recorded newer files.
+        if (operations.RefreshCommand(of) is { } now && Validate(now) is var found
+            && ReferenceEquals(state.Current.Check ?? known, known)) state.Checked(now, found);
         host.EndOwnCall();
+    }
+
+    // `haproxy -c` binds nothing, and `systemctl reload` succeeds even if HAProxy then cannot.
+    private HaproxyFilesCheck Validate(HaproxySettings of)
+    {
+        var check = host.Control(of).Check(host.OwnCall(HaproxyHost.MaxCheck));
+        var (run, _, _, loaded) = state.Current;
+        return run.IsRunning && check.Problem is null && check.Hash != loaded && !operations.IsReloading
+            && BindProbe.FindProblem(of.Config, host.EnvironmentOf(of), run.Worker) is { } unbound
+            ? check with { Problem = OperationResult.Failed(unbound) } : check;
     }
 
     private sealed record KeptText(string Hash, HaproxyContent Text);

@@ -14,6 +14,9 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     private static readonly TimeSpan MaxReload = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan UnitRetryInterval = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan MaxFirstChecks = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CheckPollInterval = TimeSpan.FromMilliseconds(100);
+
     private readonly Lock operations = new();
     private MonotonicTime nextUnitRead;
     private volatile bool reloading;
@@ -82,18 +85,18 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         if (status.Process is not { Pid: var worker } || !operations.TryEnter()) return;
         try
         {
-            var of = state.Settings;
+            var (of, disabled) = (state.Settings, overrides.Disabled);
             var failed = string.Join(' ', from backend in status.Backends
                 where ProxyNames.IsGenerated(backend.Name)
                 from server in backend.Servers
                 where server.State == HaproxyServerState.Down
                     || server.Status.StartsWith(ReturningServers.Waiting, StringComparison.Ordinal)
-                select $"{backend.Name}/{server.Name}");
+                select $"{backend.Name}/{server.Name}") + string.Concat(disabled);
             if (saved == (worker, failed)) return;
             if (failed.Length == 0 || !ServerStates.CanBeLoadedBy(of.Config))
                 FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
             else if (host.Control(of).Query("show servers state") is not { Problem: null } states) return;
-            else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text));
+            else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text, disabled));
             saved = (worker, failed);
         }
         finally
@@ -147,7 +150,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         finally
         {
             FileErrors.Ignore(() => ServerStates.Clear(now.Generated));
-            reloading = false;
+            (reloading, saved) = (false, default);
         }
     }
 
@@ -223,12 +226,23 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             state.Checked(requested, known);
         }
 
-        var probe = control.Start(call, known);
+        var probe = control.Start(call, known, overrides.Disabled);
         if (!probe.IsHealthy) return probe.Result;
         state.Enter(requested, probe, known);
         // Before the first client comes with the address: a server in maintenance must not see it.
         overrides.Apply(requested, isNew: true);
+        if (ServerStates.HoldsAny(requested.Generated)) AwaitFirstChecks(control, Min(MaxFirstChecks, call.Left / 2));
         return probe.Result;
+    }
+
+    // A virtual IP that arrived now would find no server of a database.
+    private static void AwaitFirstChecks(HaproxyControl control, TimeSpan limit)
+    {
+        var until = LoopClocks.Monotonic + limit;
+        while (LoopClocks.Monotonic < until && StatusText.Backends(control.Query("show stat -1 6 -1").Text).Any(
+            static backend => !backend.IsUp && backend.Servers.Any(static server =>
+                server is { State: HaproxyServerState.Down, Check.Result: "INI" or "L7OK" })))
+            Thread.Sleep(CheckPollInterval);
     }
 
     /// <summary>The settings for an operation. Monitors and stops keep the command line of what runs.</summary>

@@ -15,6 +15,13 @@ internal sealed class ServerOverrides(HaproxyHost host)
 
     public bool Exist => !wanted.IsEmpty;
 
+    public List<(string Backend, string Server)> Disabled =>
+    [
+        .. from intent in wanted
+           where intent.State == HaproxyServerAdmin.Maintenance
+           select (intent.Backend, intent.Server),
+    ];
+
     public bool Affect(string backend, string server) =>
         wanted.Any(intent => (intent.Backend, intent.Server) == (backend, server));
 

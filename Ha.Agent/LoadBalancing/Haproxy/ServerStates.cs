@@ -43,14 +43,20 @@ internal static class ServerStates
     /// <remarks>
     /// A saved state overrides the configured port, so changed servers are omitted. So are those that are simply up,
     /// because HAProxy reads the file once for each backend. A new server gets no client before a passed check, unless
-    /// no other serves.
+    /// no other serves. So does a changed or new server whose address has failed.
     /// </remarks>
     public static void Save(GeneratedLayout layout, Dictionary<(string, string), string> before, string states)
     {
         var after = ReadDefinitions(layout);
-        var kept = states.Split('\n').Select(static line => line.Split(' ')).Where(columns => columns.Length > DnsName
-            && before.TryGetValue(KeyOf(columns), out var definition)
-            && definition == after.GetValueOrDefault(KeyOf(columns))).ToList();
+        var known = states.Split('\n').Select(static line => line.Split(' '))
+            .Where(columns => columns.Length > DnsName && before.ContainsKey(KeyOf(columns))).ToList();
+        var kept = known.FindAll(columns => before[KeyOf(columns)] == after.GetValueOrDefault(KeyOf(columns)));
+        var failed = known.Where(static columns => columns[Operational] == Stopped)
+            .Select(columns => AddressIn(before[KeyOf(columns)].Split(' '))).ToHashSet();
+        var fresh = after.Where(entry => entry.Value != before.GetValueOrDefault(entry.Key))
+            .Select(static entry => (entry.Key, Words: entry.Value.Split(' '))).ToList();
+        var hopeful = fresh.Where(one => !failed.Contains(AddressIn(one.Words)) && ServerLine.WeightIn(one.Words) > 0)
+            .Select(static one => one.Key.Item1).ToHashSet();
         var served = kept.Where(columns => IsUp(columns) && columns[Weight] != "0"
                 && !after[KeyOf(columns)].Split(' ').Contains("backup"))
             .Select(static columns => columns[Backend]).ToHashSet();
@@ -58,11 +64,11 @@ internal static class ServerStates
             where columns[Operational] == Stopping && columns[Administrative] == "0" ? served.Contains(columns[Backend])
                 : !IsUp(columns) || columns[DnsName] != "-"
             select string.Join(' ', columns) + "\n";
-        var added = from entry in after
-            where !before.ContainsKey(entry.Key) && served.Contains(entry.Key.Item1)
-            let words = entry.Value.Split(' ')
-            where words.Contains("check") && !words.Contains("no-check")
-            select Line(entry.Key, words, Stopping);
+        var added = from one in fresh
+            where IsChecked(one.Words) && (failed.Contains(AddressIn(one.Words))
+                ? served.Contains(one.Key.Item1) || hopeful.Contains(one.Key.Item1)
+                : served.Contains(one.Key.Item1) && !before.ContainsKey(one.Key))
+            select Line(one.Key, one.Words, Stopping);
         File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(carried.Concat(added)));
 
         static (string, string) KeyOf(string[] columns) => (columns[Backend], columns[Server]);
@@ -71,31 +77,35 @@ internal static class ServerStates
     }
 
     /// <summary>
-    /// Keeps the servers that fail their checks or await the first, for a reload that the agent does not run. An
-    /// operator's override is omitted, because it may have ended by then.
+    /// Keeps the servers that fail their checks or await the first, for a reload that the agent does not run.
     /// </summary>
-    public static void SaveFailed(GeneratedLayout layout, string states) =>
-        File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(
-            from line in states.Split('\n')
+    public static void SaveFailed(GeneratedLayout layout, string states, IReadOnlyCollection<(string, string)> disabled)
+    {
+        var failed = from line in states.Split('\n')
             let columns = line.Split(' ')
             where columns.Length > DnsName
                 && (columns[Operational], columns[Administrative]) is (Stopped or Stopping, "0")
-            select line + "\n"));
+            select line + "\n";
+        var held = disabled.Count == 0 ? [] : Hold(ReadDefinitions(layout), disabled);
+        File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(held.Concat(failed)));
+    }
 
     /// <summary>
     /// For a start: a server whose role only a cluster manager knows is down until its first check has passed.
     /// HAProxy would send the first clients to a replica.
     /// </summary>
-    public static void SaveUnchecked(GeneratedLayout layout)
+    public static void SaveUnchecked(GeneratedLayout layout, IEnumerable<(string, string)> disabled)
     {
         var definitions = ReadDefinitions(layout);
-        var lines = string.Concat(
+        var lines = string.Concat(Hold(definitions, disabled)) + string.Concat(
             from entry in definitions
             where definitions.ContainsKey((entry.Key.Item1 + ProxyNames.PortCheckSuffix, entry.Key.Item2))
             select Line(entry.Key, entry.Value.Split(' '), Stopped));
         if (lines.Length > 0) File.WriteAllText(layout.ServerStateFile, Empty + lines);
         else Clear(layout);
     }
+
+    public static bool HoldsAny(GeneratedLayout layout) => FileStatus.Of(layout.ServerStateFile)?.Length > Empty.Length;
 
     /// <summary>Empties the file, so that a later start or reload gets no outdated states.</summary>
     public static void Clear(GeneratedLayout layout)
@@ -104,12 +114,26 @@ internal static class ServerStates
             File.WriteAllText(layout.ServerStateFile, Empty);
     }
 
-    // The state of a server that its first check decides.
-    private static string Line((string Backend, string Server) key, string[] definition, string state)
+    private static string AddressIn(string[] definition) => definition[Array.IndexOf(definition, "server") + 2];
+
+    private static bool IsChecked(string[] definition) =>
+        definition.Contains("check") && !definition.Contains("no-check");
+
+    // A disabled server starts as failed until the agent disables it again. Checks end that if the override is gone.
+    private static IEnumerable<string> Hold(
+        Dictionary<(string, string), string> definitions, IEnumerable<(string, string)> disabled) =>
+        from key in disabled
+        let words = definitions.GetValueOrDefault(key, "").Split(' ')
+        where IsChecked(words)
+        select Line(key, words, Stopped, health: 0);
+
+    // By default, the first check decides the server's state.
+    private static string Line(
+        (string Backend, string Server) key, string[] definition, string state, int? health = null)
     {
         var rise = Unsigned.Parse<int>(definition[Array.LastIndexOf(definition, "rise") + 1]) ?? 1;
-        var port = definition[Array.IndexOf(definition, "server") + 2].Split(':')[^1].TrimStart('+');
-        var health = state == Stopped ? rise - 1 : rise;
+        var port = AddressIn(definition).Split(':')[^1].TrimStart('+');
+        health ??= state == Stopped ? rise - 1 : rise;
         return $"0 {key.Backend} 0 {key.Server} - {state} 0 1 1 0 1 0 {health} 6 0 0 0 - {port} -\n";
     }
 }

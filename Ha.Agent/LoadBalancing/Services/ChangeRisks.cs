@@ -26,6 +26,7 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
             .Concat(request.Address is { CloseOld: true, From: var closed }
                 ? [$"Clients that still use {closed} will be refused. Wait until its DNS records have expired."] : [])
             .Concat(request.Service is { } input ? ServiceWarnings.OfInput(input) : [])
+            .Concat(changed.Take(1).SelectMany(service => OfCertificates(service, old, next)))
             .Concat(changed.Take(1).SelectMany(service => OfServers(service, old, next)));
         return [.. warnings.Distinct().Take(MaxWarnings)];
     }
@@ -43,6 +44,11 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
             .SelectMany(static resource => resource.ServerIntents ?? []);
         return new(old.Services, next.Services, overrides, cluster?.DownServers ?? []);
     }
+
+    private IEnumerable<string> OfCertificates(ServiceDefinition service, ServiceTopology old, ServiceTopology next) =>
+        service.Certificates.IsEmpty || old.Services.Any(known => known.Id == service.Id
+            && known.Certificates.SequenceEqual(service.Certificates) && known.Hosts.SequenceEqual(service.Hosts))
+            ? [] : files.WarningsOf(next, next.HaproxyOf(service)!)?.Of(service) ?? [];
 
     // New servers await their first check only while an earlier, checked one serves.
     private IEnumerable<string> OfUncheckedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)

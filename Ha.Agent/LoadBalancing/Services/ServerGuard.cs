@@ -22,7 +22,8 @@ internal static class ServerGuard
         }
 
         return command.Force || service.Maintenance == true || HasOtherServer(service, change, cluster) ? null
-            : new(RejectionCode.ServiceWouldStop, ChangeMessages.ChangeLeavesNoServer(id).Text);
+            : new(RejectionCode.ServiceWouldStop, ChangeMessages.ChangeLeavesNoServer(
+                id + ServiceBackend.Of(service).FirstOrDefault(backend => backend.Name == change.Backend)?.Path).Text);
     }
 
     private static bool HasOtherServer(ServiceDefinition service, ServerChange change, ClusterSnapshot cluster)

@@ -8,6 +8,9 @@ public sealed class ServerReview(ImmutableArray<ServiceDefinition> before, Immut
         .Where(static intent => intent.State is not null || intent.Weight == 0)
         .Select(static intent => (intent.Backend, intent.Server))];
 
+    private readonly HashSet<(string, string)> reweighted = [.. overrides
+        .Where(static intent => intent.Weight is not null).Select(static intent => (intent.Backend, intent.Server))];
+
     private readonly HashSet<(string, string)> failed = [.. down.Select(static one => (one.Backend, one.Server))];
 
     /// <param name="service">After the change.</param>
@@ -22,12 +25,19 @@ public sealed class ServerReview(ImmutableArray<ServiceDefinition> before, Immut
                 + $"`ha-agent haproxy ready {backend}/{server}`, or restore its weight.";
         }
 
-        foreach (var gone in old.ExceptBy(next.Select(static one => one.Key), static one => one.Key).Where(IsDisabled))
+        foreach (var idle in old.Where(IsDisabled))
         {
-            if (next.Find(one => one.Server.Address == gone.Server.Address && !IsDisabled(one)
-                && !old.Exists(known => known.Key == one.Key)) is not { } renamed) continue;
-            yield return $"Server {gone.Server.Address} is out of service, but gets clients under its new name. Give "
-                + $"it the weight 0, or run `ha-agent haproxy maint {renamed.Backend}/{renamed.Key.Server}`.";
+            if (next.Find(one => one.Server.Address == idle.Server.Address && !IsDisabled(one)
+                && !old.Exists(known => known.Key == one.Key)) is not { } added) continue;
+            yield return $"Server {idle.Server.Address} is out of service, but gets clients under its new name or "
+                + $"path. Give it the weight 0, or run `ha-agent haproxy maint {added.Backend}/{added.Key.Server}`.";
+        }
+
+        foreach (var changed in next.Where(one => reweighted.Contains(one.Key)
+            && old.Exists(known => known.Key == one.Key && known.Server.Weight != one.Server.Weight)))
+        {
+            yield return $"The new weight of {changed.Key.Server} has no effect while an override sets another. "
+                + $"End it with `ha-agent haproxy weight {changed.Backend}/{changed.Key.Server} configured`.";
         }
 
         if (service.Maintenance != true && next.GroupBy(static one => one.Backend)

@@ -115,6 +115,17 @@ public sealed class CertificateRequestTests : IDisposable
         Assert.Null(Put(SelfSigned with { Names = ["A.example.test"] }));
     }
 
+    [Fact]
+    public void ReplacementThatDropsAName_WarnsIfAServiceTakesAnyName()
+    {
+        Node.Send(CertificateAction.Add, SelfSigned);
+        cluster.Services.Add(new() { Id = "site", Certificates = ["shop"] });
+
+        var reply = Node.Send(CertificateAction.Put, SelfSigned with { Names = ["other.test"] });
+
+        Assert.Equal(1, reply.Rollout?.Warnings?.Length);
+    }
+
     [Theory]
     [InlineData("a.example.test", 1)]
     [InlineData("b.example.test", 0)]
@@ -136,7 +147,7 @@ public sealed class CertificateRequestTests : IDisposable
         string usage, ChangeRejectionKind? rejection, int? warnings)
     {
         Node.Send(CertificateAction.Add, SelfSigned);
-        cluster.Services.Add(new() { Id = "site", Certificates = ["shop"] });
+        cluster.Services.Add(new() { Id = "site", Hosts = ["a.example.test"], Certificates = ["shop"] });
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=a.example.test", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], critical: false));

@@ -66,6 +66,22 @@ public sealed class ReturningServerTests : IDisposable
         Assert.Equal(["9002"], Ports());
     }
 
+    [Theory]
+    [InlineData("another")]
+    [InlineData("app")]
+    public void FailedServer_GetsNoClientOfANewOrChangedServiceBeforeItsCheck(string earlier)
+    {
+        var check = new ServerCheck { Type = ServerCheckType.Tcp, Interval = "5min" };
+        cluster.Put(Site(earlier, 81, 9001, 9002) with { Check = check });
+        haproxy.Start();
+        haproxy.Ask($"set server ha.{earlier}/127.0.0.1:9002 health down");
+
+        cluster.Put(Site("app", 80, 9001, 9002) with { Check = check, Persistence = SessionPersistence.Cookie });
+        haproxy.Reload(keepsStates: true);
+
+        Assert.Equal(["9001"], Ports());
+    }
+
     [Fact]
     public void AddedServers_GetClientsIfTheirCheckPasses()
     {

@@ -22,11 +22,20 @@ public sealed class ServerReviewTests
 
         Assert.Contains("ha.shop/n1", Assert.Single(Warnings(Shop, named)));
         Assert.Contains("ha.store/127.0.0.1:9002", Assert.Single(Warnings(Shop, Shop with { Id = "store" })));
+        Assert.Single(Warnings(Shop, Shop with { PathRules = [new() { Path = "/v", Servers = Shop.Servers }] }));
     }
 
     [Fact]
     public void ReturnOfAServerThatIsStillDrained_IsAWarning() =>
         Assert.Contains("ha.shop/127.0.0.1:9002", Assert.Single(Warnings(Site("shop", 80, 9001), Shop)));
+
+    [Fact]
+    public void NewWeightThatAnOverrideHides_IsAWarning()
+    {
+        var next = Shop with { Servers = [.. Shop.Servers.Select(static one => one with { Weight = 5 })] };
+
+        Assert.Single(new ServerReview([Shop], [next], [Drain with { State = null, Weight = 1 }], []).Of(next));
+    }
 
     [Fact]
     public void RemovalOfTheLastServingServer_IsAWarning()

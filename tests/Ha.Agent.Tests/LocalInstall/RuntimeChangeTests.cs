@@ -131,6 +131,60 @@ public sealed class RuntimeChangeTests : IDisposable
     }
 
     [Fact]
+    public void DisabledServer_IsDownInAWorkerThatTheAgentHasNotInstructed()
+    {
+        node.Service = node.Service with { Check = node.Service.Check! with { Interval = "1h" } };
+        node.Install();
+        var overrides = node.Bench.Instances.Find(HaproxyBench.Id)!.Overrides;
+        overrides.Want([new()
+        {
+            Backend = "ha.shop", Server = "127.0.0.1:9100", State = HaproxyServerAdmin.Maintenance, Actor = "anna",
+            At = default, Reason = "",
+        }]);
+        Wait.Until(() => node.Servers is [{ Admin: HaproxyServerAdmin.Maintenance }], "the override applies");
+        var worker = node.Bench.PeriodicStatus().Process!.Pid;
+        overrides.Want([]);
+        Wait.Until(() => node.Servers is [{ Admin: HaproxyServerAdmin.Ready }], "the override ends");
+
+        RuntimeSocket.QueryMaster(node.Bench.Socket, HaproxyBench.Limit, "reload");
+
+        Wait.Until(() => node.Bench.Status().Process is { } next && next.Pid != worker, "a new worker responds");
+        Assert.Equal(HaproxyServerState.Down, node.Servers[0].State);
+    }
+
+    [Fact]
+    public void Start_EndsWhenADatabaseHasItsPrimary()
+    {
+        node.Service = node.Service with
+        {
+            Mode = ServiceMode.Tcp, Balance = BalanceMethod.First, Servers = [Server(9100), Server(9101)],
+            Check = new() { Type = ServerCheckType.Http, Port = 9102, Interval = "500ms" },
+        };
+        node.Install();
+
+        node.Bench.Run(OperationKind.Stop);
+        node.Bench.Run(OperationKind.Start);
+
+        Assert.True(ServerStates.HoldsAny(node.Layout));
+        Assert.Contains(node.Servers, static server => server.State == HaproxyServerState.Up);
+    }
+
+    [Fact]
+    public void EditWithATakenPort_IsAProblemBeforeAnyReload()
+    {
+        using var other = node.Bench.Host.Run(static () =>
+        {
+            var listener = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, 9300);
+            listener.Start();
+            return listener;
+        });
+
+        node.Bench.WriteConfiguration(more: "bind 127.0.0.1:9300");
+
+        Wait.Until(() => node.Bench.Status().Configuration.Problem is not null, "the port is reported");
+    }
+
+    [Fact]
     public void Rotation_LeavesAPendingEditPending()
     {
         node.Bench.WriteConfiguration("edited");
