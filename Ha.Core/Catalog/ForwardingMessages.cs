@@ -22,7 +22,7 @@ public static class ForwardingMessages
         + $"cannot send a packet back through its port; then check the firewall's forward chain");
 
     public static Message ForwardingMayBeDropped(string node, string chain) =>
-        Message.Of($"the firewall of {node} may drop forwarded clients, because the policy of {chain} is drop");
+        Message.Of($"the firewall of {node} may drop forwarded clients, because {chain} drops by default");
 
     public static Message ForwardingFirewallRemedy() => Message.Of(
         $"on every node, begin the forward chain with 'ct mark & 0xff000000 == 0x4a000000 accept', or run "

@@ -30,6 +30,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly UnresolvedNeighbours awaited;
     private readonly HealAnnouncements heals;
     private readonly ReturningAddresses returning;
+    private readonly StrayTables strays;
     private readonly EventRateLimit rateLimit = new();
     private readonly ManagedAddresses addresses = new();
     private readonly AddressLeases leases;
@@ -82,6 +83,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
         heals = new HealAnnouncements(callbacks.Peers.Cluster);
         returning = new ReturningAddresses(callbacks.Paths, routes);
+        strays = new StrayTables(callbacks.Paths);
         awaited = new UnresolvedNeighbours(routes, frames);
         thread = new Thread(() =>
         {
@@ -348,6 +350,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         returning.Advance(addresses.All, now);
+        strays.Advance(addresses.All, now);
         owners.ReportOwners();
         interfaces.Advance(now);
         awaited.Advance(now);

@@ -73,7 +73,7 @@ internal sealed partial class VirtualIpResource
 
     /// <summary>
     /// Moves an owned address behind a host address of the same network that was added later. The first address is the
-    /// host's source address, which must not be a virtual IP.
+    /// host's source address, which must not be a virtual IP. Within a wider network, it gives up its route instead.
     /// </summary>
     /// <returns>Whether the order is right; else another one that is held came first, or may come now.</returns>
     public bool PutBehindOwn(ManagedAddress vip, Func<IPAddress, bool> isOwn)
@@ -82,15 +82,21 @@ internal sealed partial class VirtualIpResource
             || claim.Address.AddressFamily != AddressFamily.InterNetwork) return true;
         var here = routes.ListAddresses().FindAll(address => address.InterfaceIndex == claim.InterfaceIndex);
         if (here.Find(address => address.Address.Equals(claim.Address)) is not { } held) return true;
+        if (!claim.IsWithinOwn && IsWithin(claim, here))
+            return !TryAddAgain(vip, held, claim with { IsWithinOwn = true }, link);
         here.RemoveAll(address => !AreOfOneNetwork(address, held));
         if (here.Find(static address => !address.IsSecondary) is not { } first || isOwn(first.Address)
             || !here.Exists(address => isOwn(address.Address))) return true;
-        if (first != held) return false;
+        return first == held && !TryAddAgain(vip, held, claim, link);
+    }
+
+    private bool TryAddAgain(ManagedAddress vip, InterfaceAddress held, VipClaim claim, NetworkInterface link)
+    {
         // Otherwise the others would go with it.
-        if (!KeepSecondaryAddresses(link.Name)) return true;
+        if (!KeepSecondaryAddresses(link.Name)) return false;
         routes.RemoveAddresses([held]);
-        routes.AddAddresses([claim]);
-        return false;
+        routes.AddAddresses([vip.Claim = claim]);
+        return true;
     }
 
     /// <summary>Whether another address of the interface has a wider network that covers this one.</summary>

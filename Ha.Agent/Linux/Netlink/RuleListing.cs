@@ -9,7 +9,7 @@ internal sealed class RuleListing : IDisposable
     public const byte Inet = 1;
 
     private const ushort GetTables = 0xA01, GetChains = 0xA04, GetRules = 0xA07, GetObjects = 0xA13;
-    private const int Counter = 1, InputHook = 1, ForwardHook = 2;
+    private const int Counter = 1, InputHook = 1, ForwardHook = 2, StatusKey = 2;
 
     private readonly NetlinkSocket socket = new(NetlinkSocket.Netfilter);
 
@@ -43,21 +43,25 @@ internal sealed class RuleListing : IDisposable
         return counters;
     }
 
-    /// <summary>A forward chain with the policy drop, in a table where no rule contains a mark; or null.</summary>
+    /// <summary>A forward chain that ends by dropping, in a table where no rule contains a mark; or null.</summary>
     public string? FindDroppingChain(byte family, uint mark)
     {
-        List<(string Table, string Name)> chains = [];
+        List<(string Table, string Name, bool Drops)> chains = [];
         List(GetChains, family, table: null, chain =>
         {
-            if (FindBigEndian(Find(chain, 4), 1) == ForwardHook && Find(chain, 5) is [0, 0, 0, 0])
-                chains.Add((FindText(chain, 1), FindText(chain, 3)));
+            if (FindBigEndian(Find(chain, 4), 1) == ForwardHook)
+                chains.Add((FindText(chain, 1), FindText(chain, 3), Find(chain, 5) is [0, 0, 0, 0]));
         });
-        foreach (var (table, name) in chains)
+        foreach (var (table, name, byPolicy) in chains)
         {
-            var isKnown = false;
-            List(GetRules, family, table,
-                rule => isKnown |= MemoryMarshal.Cast<byte, uint>(Find(rule, 4)).Contains(mark));
-            if (!isKnown) return $"chain {name} in table {table}";
+            var (isKnown, drops) = (false, byPolicy);
+            List(GetRules, family, table, rule =>
+            {
+                isKnown |= MemoryMarshal.Cast<byte, uint>(Find(rule, 4)).Contains(mark);
+                drops |= FindText(rule, 2) == name && DropsAll(Find(rule, 4));
+                isKnown |= FindText(rule, 2) == name && !drops && TestsStatus(Find(rule, 4));
+            });
+            if (drops && !isKnown) return $"chain {name} in table {table}";
         }
 
         return null;
@@ -78,6 +82,31 @@ internal sealed class RuleListing : IDisposable
     }
 
     public void Dispose() => socket.Dispose();
+
+    // firewalld accepts translated connections with `ct status dnat`, before it rejects all others.
+    private static bool TestsStatus(ReadOnlySpan<byte> expressions) =>
+        FindText(Find(expressions, 1), 1) == "ct" && FindBigEndian(Find(Find(expressions, 1), 2), 2) == StatusKey;
+
+    // Whether a rule has no condition, and drops or rejects.
+    private static bool DropsAll(ReadOnlySpan<byte> expressions)
+    {
+        while (Find(expressions, 1) is { IsEmpty: false } first)
+        {
+            var data = Find(first, 2);
+            switch (FindText(first, 1))
+            {
+                case "counter" or "log": break;
+                case "reject": return true;
+                case "target": return FindText(data, 1) == "REJECT";
+                case "immediate": return Find(Find(Find(data, 2), 2), 1) is [0, 0, 0, 0];
+                default: return false;
+            }
+
+            expressions = expressions[(AttributeHeaderLength + first.Length)..];
+        }
+
+        return false;
+    }
 
     // The first attribute of each kind of object names its table.
     private void List(ushort type, byte family, string? table, NetlinkReader read)

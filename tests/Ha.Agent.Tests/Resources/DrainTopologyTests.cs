@@ -1,4 +1,5 @@
 using System.Net;
+using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Scheduling;
@@ -249,6 +250,30 @@ public sealed class DrainTopologyTests : TwoKeepers
 
         AssertSpeaks(early, served);
         AssertSpeaks(late, servedByNext);
+    }
+
+    [Theory]
+    [InlineData(Four)]
+    [InlineData(Six)]
+    public void RulesOfAPastDrain_ThatASavedFirewallLoads_AreRemoved(string address)
+    {
+        former.Do(address, OperationKind.Start);
+
+        former.Host.Execute("nft", new DrainRules(System.Net.IPAddress.Parse(address)).Silence().Definition);
+
+        Wait.Until(() => former.Tables is "", "the removal");
+    }
+
+    [Fact]
+    public void HostThatGetsAWiderNetwork_DoesNotSendFromTheVirtualIp()
+    {
+        former.Do(Four, OperationKind.Start);
+
+        former.Host.Execute("sh", "-ec", "echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries; "
+            + "ip address add 10.77.0.1/23 dev eth0; ip address del 10.77.0.1/24 dev eth0");
+
+        Wait.Until(() => former.Host.Execute("ip", "route", "get", "10.77.0.2").Contains("src 10.77.0.1 ")
+            && former.Has(Four), "the host's own source");
     }
 
     [Theory]
