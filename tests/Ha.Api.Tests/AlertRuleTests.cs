@@ -45,6 +45,24 @@ public sealed class AlertRuleTests
     }
 
     [Theory]
+    [InlineData("ha.shop:path.api", "ha.shop", "a/escalated/spread")]
+    [InlineData("ha.shop", "ha.shop:path.api", "")]
+    public void OutageOfAPath_EscalatesOnce_WhenTheWholeServiceFollows(string first, string second, string expected)
+    {
+        static Incident Failing(params string[] backends) => Open with
+        {
+            AlertSeverity = EventSeverity.Critical,
+            Problems = [.. backends.Select(static backend => new IncidentProblem(
+                new(VerdictLevel.Down, "haproxy", "", null) { Id = $"empty/{backend}" }, Now, null))],
+        };
+        var chat = Receiver(WebhookFormat.Slack);
+        Deliver(chat, Failing(first));
+
+        Assert.Equal(expected, string.Concat(Deliver(chat, Failing(first, second))));
+        Assert.Empty(Deliver(chat, Failing(first, second)));
+    }
+
+    [Theory]
     [InlineData(EventSeverity.Error, 1, 2, 2)]
     [InlineData(EventSeverity.Critical, 1, 2, 0)]
     [InlineData(EventSeverity.Error, 2, 1, 0)]
