@@ -96,10 +96,23 @@ internal sealed class ConfigurationFeature : Feature
     private async Task<ImmutableArray<DocumentFinding>> ValidateAsync(
         ConfigurationDocument document, OperatorCommand command)
     {
-        var ofAddresses = Task.Run(() => new NodeAddresses(agent.Settings.Media, agent.View.Cluster).CheckChanged(
-            document, DocumentCompiler.Compile(document, agent.Facts.Nodes), agent.Configuration, agent.Node));
-        return [.. await documents.FindAsync(document, command.Files), .. await ofAddresses];
+        var changesFrontends = command.Files is { IsEmpty: false }
+            || ServiceEquality.Unchanged(Current(), document).Count < document.Services.Length;
+        var ofHost = Task.Run(() =>
+        {
+            var next = DocumentCompiler.Compile(document, agent.Facts.Nodes);
+            return new NodeAddresses(agent.Settings.Media, agent.View.Cluster)
+                .CheckChanged(document, next, agent.Configuration, agent.Node)
+                .AddRange(new NewDependencies(agent.Configuration, RunsHere, BootUnits.Exists)
+                    .Check(document, next, changesFrontends));
+        });
+        return [.. await documents.FindAsync(document, command.Files), .. await ofHost];
     }
+
+    // A virtual IP counts wherever it is, because a standby is expected to have the owner's units.
+    private bool RunsHere(string id) => (agent.Cluster?.Groups ?? []).Any(group =>
+        group.Resources.Any(resource => (resource.Id == id || group.Id == id)
+            && (resource.Vip is null ? group.ActiveOn.Contains(agent.Node) : !group.ActiveOn.IsEmpty)));
 
     private ServiceDefinition? FindService(string id) =>
         Current() is { } document && document.Services.FirstOrDefault(service => service.Id == id) is { } found

@@ -8,9 +8,9 @@ public static class RestartedResources
 {
     public static IEnumerable<DocumentFinding> Find(ActiveConfiguration present, ActiveConfiguration next) =>
         from resource in next.Groups.SelectMany(static served => served.Resources)
-        where !resource.IsVip && present.Find(resource.Id) is { } old
+        where present.Find(resource.Id) is { } old
             && old.Digest != resource.Digest && !old.ChangesInPlaceTo(resource)
         select new DocumentFinding(FindingSeverity.Warning, "/resources",
-            $"the change restarts {resource.Id} wherever it runs, which interrupts its clients",
+            $"the change restarts {resource.Id} wherever it runs, which can interrupt its clients",
             "apply it when that is acceptable");
 }
