@@ -15,7 +15,7 @@ public static class HaproxyMessages
     /// <summary>Two consecutive checks have found HAProxy busy.</summary>
     public static Message HaproxyBusy(string resource, string node, Message reason) =>
         Message.Of($"HAProxy {resource} on {node} is busy: {reason}. "
-            + $"It will not be restarted, because that would drop its connections.");
+            + $"A restart would drop its connections, and follows only if its runtime socket stays unresponsive.");
 
     public static Message HaproxyNoLongerBusy(string resource, string node, TimeSpan duration) =>
         Message.Of($"HAProxy {resource} on {node} is no longer busy, after {duration:s}.");

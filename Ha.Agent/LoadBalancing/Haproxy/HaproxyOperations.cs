@@ -20,7 +20,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     private readonly Lock operations = new();
     private MonotonicTime nextUnitRead;
     private volatile bool reloading;
-    private (int Worker, string Servers) saved;
+    private int? saved;
 
     public bool IsReloading => reloading;
 
@@ -79,25 +79,20 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         }
     }
 
-    /// <summary>Stores which generated servers are down, so that <c>systemctl reload</c> keeps them down.</summary>
+    /// <summary>Stores what <c>systemctl reload</c> must know of the generated servers, if that has changed.</summary>
     public void SaveFailedServers(HaproxyStatus status)
     {
         if (status.Process is not { Pid: var worker } || !operations.TryEnter()) return;
         try
         {
-            var (of, disabled) = (state.Settings, overrides.Disabled);
-            var failed = string.Join(' ', from backend in status.Backends
+            var states = (
+                from backend in status.Backends
                 where ProxyNames.IsGenerated(backend.Name)
                 from server in backend.Servers
-                where server.State == HaproxyServerState.Down
-                    || server.Status.StartsWith(ReturningServers.Waiting, StringComparison.Ordinal)
-                select $"{backend.Name}/{server.Name}") + string.Concat(disabled);
-            if (saved == (worker, failed)) return;
-            if (failed.Length == 0 || !ServerStates.CanBeLoadedBy(of.Config))
-                FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
-            else if (host.Control(of).Query("show servers state") is not { Problem: null } states) return;
-            else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text, disabled));
-            saved = (worker, failed);
+                select HashCode.Combine(server.Name, server.Address, server.Weight, server.State, server.Admin,
+                    server.Status.StartsWith(ReturningServers.Waiting, StringComparison.Ordinal)))
+                .Aggregate(worker, HashCode.Combine);
+            if (saved != states && TrySaveStates(state.Settings)) saved = states;
         }
         finally
         {
@@ -149,7 +144,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         }
         finally
         {
-            FileErrors.Ignore(() => ServerStates.Clear(now.Generated));
+            if (!TrySaveStates(now)) FileErrors.Ignore(() => ServerStates.Clear(now.Generated));
             (reloading, saved) = (false, default);
         }
     }
@@ -195,6 +190,15 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
 
         nextUnitRead = LoopClocks.Monotonic + UnitRetryInterval;
         return of.Command is null ? null : of;
+    }
+
+    private bool TrySaveStates(HaproxySettings of)
+    {
+        if (!of.HasServices || !ServerStates.CanBeLoadedBy(of.Config))
+            FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
+        else if (host.Control(of).Query("show servers state") is not { Problem: null } states) return false;
+        else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text, overrides.Disabled));
+        return true;
     }
 
     private bool AwaitReload(TimeSpan limit)
@@ -249,6 +253,9 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     private HaproxySettings? Resolve(ProgramCall call, HaproxySettings requested, out OperationResult problem)
     {
         problem = default;
+
+        // A start that has overlapped a change has brought the earlier settings back.
+        if (call.Kind == OperationKind.Monitor && state.IsRunning) state.Configure(requested);
         var (run, settings, _, _) = state.Current;
         if (call.Kind is OperationKind.Monitor or OperationKind.Stop && run.IsRunning
             && settings.AsConfigured() == requested) return settings;

@@ -13,7 +13,8 @@ internal static class ServerStates
 {
     // The format version, and the columns of "show servers state".
     private const string Empty = "1\n", Stopped = "0", Running = "2", Stopping = "3";
-    private const int Backend = 1, Server = 3, Operational = 5, Administrative = 6, Weight = 7, DnsName = 17;
+    private const int Backend = 1, Server = 3, Operational = 5, Administrative = 6, Weight = 7, Health = 12;
+    private const int DnsName = 17;
 
     /// <summary>HAProxy warns of each state that it loads, so with <c>zero-warning</c> it would not start.</summary>
     public static bool CanBeLoadedBy(string config) => !HaproxyFiles.Lines(HaproxyFiles.Parsed(config))
@@ -51,7 +52,7 @@ internal static class ServerStates
         var known = states.Split('\n').Select(static line => line.Split(' '))
             .Where(columns => columns.Length > DnsName && before.ContainsKey(KeyOf(columns))).ToList();
         var kept = known.FindAll(columns => before[KeyOf(columns)] == after.GetValueOrDefault(KeyOf(columns)));
-        var failed = known.Where(static columns => columns[Operational] == Stopped)
+        var failed = known.Where(static columns => columns[Operational] is Stopped or Stopping)
             .Select(columns => AddressIn(before[KeyOf(columns)].Split(' '))).ToHashSet();
         var fresh = after.Where(entry => entry.Value != before.GetValueOrDefault(entry.Key))
             .Select(static entry => (entry.Key, Words: entry.Value.Split(' '))).ToList();
@@ -61,8 +62,7 @@ internal static class ServerStates
                 && !after[KeyOf(columns)].Split(' ').Contains("backup"))
             .Select(static columns => columns[Backend]).ToHashSet();
         var carried = from columns in kept
-            where columns[Operational] == Stopping && columns[Administrative] == "0" ? served.Contains(columns[Backend])
-                : !IsUp(columns) || columns[DnsName] != "-"
+            where IsUndecided(columns) ? served.Contains(columns[Backend]) : !IsUp(columns) || columns[DnsName] != "-"
             select string.Join(' ', columns) + "\n";
         var added = from one in fresh
             where IsChecked(one.Words) && (failed.Contains(AddressIn(one.Words))
@@ -73,18 +73,23 @@ internal static class ServerStates
 
         static (string, string) KeyOf(string[] columns) => (columns[Backend], columns[Server]);
 
+        // A new worker forgets the passed checks of a failed server, so frequent reloads would keep it down.
+        static bool IsUndecided(string[] columns) => columns[Administrative] == "0" && (columns[Operational] == Stopping
+            || (columns[Operational], columns[Health], columns[DnsName]) is (Stopped, not "0", "-"));
+
         static bool IsUp(string[] columns) => (columns[Operational], columns[Administrative]) == (Running, "0");
     }
 
     /// <summary>
-    /// Keeps the servers that fail their checks or await the first, for a reload that the agent does not run.
+    /// For a reload that the agent does not run: keeps the servers that fail their checks or await the first, and the
+    /// addresses of DNS names.
     /// </summary>
     public static void SaveFailed(GeneratedLayout layout, string states, IReadOnlyCollection<(string, string)> disabled)
     {
         var failed = from line in states.Split('\n')
             let columns = line.Split(' ')
             where columns.Length > DnsName
-                && (columns[Operational], columns[Administrative]) is (Stopped or Stopping, "0")
+                && columns[Administrative] == "0" && (columns[Operational] != Running || columns[DnsName] != "-")
             select line + "\n";
         var held = disabled.Count == 0 ? [] : Hold(ReadDefinitions(layout), disabled);
         File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(held.Concat(failed)));

@@ -83,6 +83,36 @@ public sealed class ReturningServerTests : IDisposable
     }
 
     [Fact]
+    public void LastServerThatPassesItsChecksAgain_IsNotSetBackByAReload()
+    {
+        cluster.Put(Site("app") with { Check = new() { Type = ServerCheckType.Tcp, Interval = "500ms", Rise = 100 } });
+        haproxy.Start();
+        haproxy.Ask("set server ha.app/127.0.0.1:9001 health down");
+        Wait.Until(() => haproxy.Ask("show stat").Contains("/100,"), "a passed check");
+
+        haproxy.Reload(keepsStates: true);
+
+        Assert.Equal(["9001"], Ports());
+    }
+
+    [Fact]
+    public void ServerWithADnsName_KeepsItsAddress_InAReloadByHandWithoutDns()
+    {
+        haproxy.StartServer(53, "/usr/sbin/dnsmasq", "--keep-in-foreground", "--conf-file=/dev/null", "--pid-file=",
+            "--no-resolv", "--address=/app.test/127.0.0.1");
+        cluster.Put(Site("app") with { Servers = [new() { Address = "app.test:9001" }] });
+        haproxy.Start();
+        Wait.Until(() => Ports() is ["9001"], "the name resolves");
+        haproxy.Host.Execute(
+            "nft", "table ip dns { chain queries { type filter hook input priority 0; udp dport 53 drop; }; }");
+
+        ServerStates.SaveFailed(cluster.Layout, haproxy.Ask("show servers state"), []);
+        haproxy.ReloadByHand();
+
+        Assert.Equal(["9001"], Ports());
+    }
+
+    [Fact]
     public void AddedServers_GetClientsIfTheirCheckPasses()
     {
         // The server on port 9001 fails this check.

@@ -94,6 +94,11 @@ internal sealed class RunningServices : IDisposable
         Assert.Empty(cluster.Generate().Errors);
         Install();
         if (keepsStates) ServerStates.Save(cluster.Layout, definitions, Ask("show servers state"));
+        ReloadByHand();
+    }
+
+    public void ReloadByHand()
+    {
         string? Worker() => Ask("show info").Split('\n').FirstOrDefault(static line => line.StartsWith("Pid:"));
         var old = Worker();
         RuntimeSocket.QueryMaster(cluster.Folder.File("s1"), TimeSpan.FromSeconds(30), "reload");
