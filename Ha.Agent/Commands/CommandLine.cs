@@ -24,6 +24,8 @@ internal static class CommandLine
     internal static RootCommand Tree()
     {
         var root = new RootCommand("Run and manage an HaAppliance high-availability cluster");
+        // It is also the path of a rule.
+        root.Options.OfType<HelpOption>().Single().Aliases.Remove("/h");
         foreach (var option in GlobalOptions) root.Add(option);
         Command[] commands =
         [

@@ -154,7 +154,7 @@ public sealed record ServiceDefinition
     internal bool HasEarlierDefaults { get; init; }
 
     /// <summary>The same for 0.2.0 and 0.3.0, whose users' syslog rules may drop lines of the level debug.</summary>
-    internal bool KeepsLogLevel { get; init; }
+    internal bool IsOfOldRelease { get; init; }
 }
 
 /// <summary>The HTTP version between HAProxy and the servers.</summary>

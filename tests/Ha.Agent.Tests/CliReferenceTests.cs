@@ -31,6 +31,10 @@ public sealed class CliReferenceTests
         Assert.True(generated == File.ReadAllText(path), $"{path} is stale. Run this test with HA_UPDATE_GOLDEN=1.");
     }
 
+    [Fact]
+    public void Path_IsNeverAnOption() =>
+        Assert.Equal("/h", CommandLine.Tree().Parse("service remove-path shop /h").GetValue<string>("PATH"));
+
     private static string Generate(RootCommand root)
     {
         var page = new StringBuilder(Introduction).Append("\n## Global options\n\n");

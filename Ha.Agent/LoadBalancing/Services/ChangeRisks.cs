@@ -34,7 +34,10 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
     /// <summary>The warnings that only asking the servers of a service reveals. Blocks.</summary>
     public IEnumerable<string> OfServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next) =>
         ForwardingRisks.Of(service, old.Services.FirstOrDefault(known => known.Id == service.Id))
-            .Concat(OfProxiedServers(service, old, next)).Concat(OfUncheckedServers(service, old, next));
+            .Concat(OfRenaming(service, ReviewOf(old, next).PredecessorOf(service)))
+            .Concat(OfProxiedServers(service, old, next)).Concat(
+                OfUncheckedServers(service, old, next).ToList() is [_, ..] failing
+                    ? failing : OfProtocol(service, old, next));
 
     /// <summary>Compares services with the state of their servers in the cluster.</summary>
     public ServerReview ReviewOf(ServiceTopology old, ServiceTopology next)
@@ -45,6 +48,13 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
         return new(old.Services, next.Services, overrides, cluster?.DownServers ?? []);
     }
 
+    private static IEnumerable<string> OfRenaming(ServiceDefinition service, ServiceDefinition? earlier) =>
+        earlier is null || earlier.Id == service.Id ? [] :
+        [
+            $"Connections that are open under the name {earlier.Id} are not counted, so `service drain` can take a "
+            + "busy server for idle until they close.",
+        ];
+
     private IEnumerable<string> OfCertificates(ServiceDefinition service, ServiceTopology old, ServiceTopology next) =>
         service.Certificates.IsEmpty || old.Services.Any(known => known.Id == service.Id
             && known.Certificates.SequenceEqual(service.Certificates) && known.Hosts.SequenceEqual(service.Hosts))
@@ -53,7 +63,7 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
     // New servers await their first check only while an earlier, checked one serves.
     private IEnumerable<string> OfUncheckedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
     {
-        if (old.Services.FirstOrDefault(known => known.Id == service.Id) is not { Servers.IsEmpty: false } earlier
+        if (ReviewOf(old, next).PredecessorOf(service) is not { Servers.IsEmpty: false } earlier
             || !ServicePreviews.CanBeChecked(service)) return [];
         var areAllUnchecked = !ServicePreviews.CanBeChecked(earlier)
             || !earlier.Servers.Any(was => service.Servers.Any(server => TargetOf(server) == TargetOf(was)));
@@ -74,6 +84,24 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
                    + $"HAProxy has checked no server of {service.Id} yet. Repair or drain it first.";
 
         static ServiceServer TargetOf(ServiceServer server) => server with { Weight = null, Backup = null };
+    }
+
+    // A TCP check passes even if the servers understand no request.
+    private IEnumerable<string> OfProtocol(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
+    {
+        var resource = next.HaproxyOf(service)!;
+        if (service is not { Mode: null or ServiceMode.Http, Servers.IsEmpty: false }
+            || old.Services.FirstOrDefault(known => known.Id == service.Id) is not { Servers.IsEmpty: false } earlier
+            || ProtocolOf(earlier) == ProtocolOf(service)
+            || host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return [];
+        var request = new ServerCheck { Type = ServerCheckType.Http, Status = "200-399,401-599" };
+        return host.CheckServers(haproxy, service with { Check = request }, files.ContextOf(next, haproxy, content))
+            .Where(static server => server.State == HaproxyServerState.Down).Take(1).Select(static server =>
+                $"Server {server.Name} fails a request with the new protocol, so clients will get errors. Check its "
+                + "TLS, HTTP/2 and PROXY protocol.");
+
+        static (ServerProtocol?, ProxyProtocol?, ServerTls?) ProtocolOf(ServiceDefinition of) =>
+            (of.ServerProtocol, of.SendProxy, of.Servers[0].Tls);
     }
 
     private IEnumerable<string> OfProxiedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)

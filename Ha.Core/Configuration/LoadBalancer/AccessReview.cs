@@ -6,6 +6,9 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
 {
     private const int MaxWarnings = 5;
 
+    private const string LateRevocation = "A client that loses access keeps its TCP and WebSocket connections until "
+        + "they close, and can send one more request on each idle HTTP connection.";
+
     private readonly List<Entrance> entrances =
     [
         .. from backend in services.SelectMany(ServiceBackend.Of)
@@ -41,7 +44,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         from port in entrance.Ports
         from host in entrance.Hosts
         let old = before.Find(port, host, entrance.Prefix) ?? before.Counterpart(entrance)
-        where old is { Zone.IsProtected: true }
+        where old is not null
         let next = Find(port, host, entrance.Prefix)
         where next is { IsRedirect: false }
         select Loss(old, next, Show(port, host, entrance.Prefix))).OfType<string>().Distinct().Take(MaxWarnings);
@@ -57,6 +60,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     private static string? Loss(Entrance earlier, Entrance next, string site)
     {
         var old = earlier.Zone;
+        if (!old.IsProtected) return next.Zone.Access.Deny.Except(old.Access.Deny).Any() ? LateRevocation : null;
         if (!next.Zone.IsProtected)
             return $"This site becomes public: anyone can use {site} through service {next.Service.Id}.";
         var (before, after) = (old.Access, next.Zone.Access);
@@ -71,8 +75,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
             && after is not { Allow.IsEmpty: true, Deny.IsEmpty: true })
             return $"The address lists of {site} apply to a proxy itself, and no longer to its clients.";
         return Revokes(before, after) || (old.ClientAuthorities is { } known && known != next.Zone.ClientAuthorities)
-            ? "A client that loses access keeps its TCP and WebSocket connections until they close, and can send one "
-                + "more request on each idle HTTP connection." : null;
+            ? LateRevocation : null;
     }
 
     // HAProxy's old worker serves its connections by the old rules.

@@ -173,7 +173,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         WriteKerberos();
         WriteHeaders("http-response", service.ResponseHeaders);
         responses.Write();
-        if (context.MaySampleLog && backend.Owner is { RequestLog: not RequestLogMode.Off, KeepsLogLevel: false })
+        if (context.MaySampleLog && backend.Owner is { RequestLog: not RequestLogMode.Off, IsOfOldRelease: false })
             Array.ForEach(RequestLogFormat.Sampling(context.HasLog), output.Line);
         if (service.Hsts is not { } scope) return;
         // Unlike http-response, this also applies to HAProxy's own responses.

@@ -41,7 +41,12 @@ internal sealed class CheckLines(ServiceDefinition service)
         var isHttp = check.Type == ServerCheckType.Http;
         // With TLS and 'proto h2', every HTTP check of HAProxy 2.6 times out.
         if (server.Tls is not (null or ServerTls.Off))
-            return isHttp ? $" alpn h2 check-alpn {(check.Port is null ? "h2" : "http/1.1")}" : " alpn h2";
+        {
+            // Few servers accept WebSockets over HTTP/2.
+            return (isHttp ? $" alpn h2 check-alpn {(check.Port is null ? "h2" : "http/1.1")}" : " alpn h2")
+                + (service.IsOfOldRelease ? "" : " ws h1");
+        }
+
         return isHttp && (check.Port is not null || UsesTls) ? " proto h2 check-proto h1" : " proto h2";
     }
 

@@ -20,7 +20,7 @@ public static class EarlierDefaults
         .. services.Select(service => !releases.TryGetValue(service.Id, out var release) ? service : service with
         {
             ForwardHeaders = service.ForwardHeaders ?? false, RestorePath = service.RestorePath ?? false,
-            HasEarlierDefaults = release == EarlierRelease.Version02, KeepsLogLevel = true,
+            HasEarlierDefaults = release == EarlierRelease.Version02, IsOfOldRelease = true,
             RequestLog = service.RequestLog ?? (release == EarlierRelease.Version02 ? RequestLogMode.Off : null),
         }),
     ];

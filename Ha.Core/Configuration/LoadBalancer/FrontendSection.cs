@@ -37,7 +37,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
     public bool IsOuter => neighbours is [{ IsPassthrough: false }, ..];
 
     public bool LogsRequests => listeners.Any(static listener => listener.Service.RequestLog != RequestLogMode.Off
-        && (listener.ReachesBackend || !listener.Service.KeepsLogLevel));
+        && (listener.ReachesBackend || !listener.Service.IsOfOldRelease));
 
     private List<ServiceRoute> Routes => field ??=
     [

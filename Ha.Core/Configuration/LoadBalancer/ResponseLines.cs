@@ -14,10 +14,14 @@ internal sealed class ResponseLines(ServiceBackend backend, HaproxyWriter output
     private const string CompressedTypes = "text/html text/plain text/css text/csv text/xml text/javascript "
         + "application/javascript application/json application/xml application/xhtml+xml image/svg+xml";
 
-    private static readonly string[] PreflightHeaders =
+    // A list may be spread over several lines.
+    private static readonly (string Name, int Line)[] PreflightHeaders =
     [
-        "Access-Control-Allow-Origin", "Access-Control-Allow-Methods", "Access-Control-Allow-Headers",
-        "Access-Control-Allow-Credentials", "Access-Control-Allow-Private-Network", "Access-Control-Max-Age", "Vary",
+        .. from name in (string[])["Allow-Origin", "Allow-Credentials", "Allow-Private-Network", "Max-Age"]
+           select ($"Access-Control-{name}", 1),
+        .. from name in (string[])["Access-Control-Allow-Methods", "Access-Control-Allow-Headers", "Vary"]
+           from line in Enumerable.Range(1, 4)
+           select (name, line),
     ];
 
     private readonly ServiceDefinition service = backend.Settings;
@@ -49,10 +53,10 @@ internal sealed class ResponseLines(ServiceBackend backend, HaproxyWriter output
     private void WritePreflight()
     {
         var isPreflight = If($"{{ var({PreflightVariable}) -m found }}");
-        foreach (var (index, name) in PreflightHeaders.Index())
-            output.Line($"http-response set-var(txn.ha_cors{index}) res.fhdr({name}){isPreflight}");
+        foreach (var (index, (name, line)) in PreflightHeaders.Index())
+            output.Line($"http-response set-var(txn.ha_cors{index}) res.fhdr({name},{line}){isPreflight}");
         output.Line("http-response return status 204" + string.Concat(
-            PreflightHeaders.Select(static (name, index) => $" hdr {name} %[var(txn.ha_cors{index})]")) + isPreflight);
+            PreflightHeaders.Select(static (one, at) => $" hdr {one.Name} %[var(txn.ha_cors{at})]")) + isPreflight);
     }
 
     // The clients of an API need the server's own errors, and every client needs its challenge.

@@ -60,7 +60,8 @@ public sealed class ServerReview(ImmutableArray<ServiceDefinition> before, Immut
     private static List<Entry> ServersOf(ServiceDefinition service) => [.. ServiceBackend.Of(service)
         .SelectMany(static backend => backend.Settings.Servers.Select(server => new Entry(backend.Name, server)))];
 
-    private ServiceDefinition? PredecessorOf(ServiceDefinition service) =>
+    /// <summary>The service that had the same clients before, also under another id.</summary>
+    public ServiceDefinition? PredecessorOf(ServiceDefinition service) =>
         before.FirstOrDefault(known => known.Id == service.Id) ?? before.FirstOrDefault(known =>
             known.Listen.Intersect(service.Listen).Any() && known.Hosts.SequenceEqual(service.Hosts)
             && !after.Any(kept => kept.Id == known.Id));

@@ -102,13 +102,15 @@ public sealed class PathRuleTests : HaproxyScenario
     [Fact]
     public void Preflight_GetsTheServersCorsHeaders_ButNoContent()
     {
-        StartNginx(9600, "add_header Access-Control-Allow-Methods 'GET, PUT'; return 200 content;");
+        StartNginx(9600, "add_header Access-Control-Allow-Methods 'GET, PUT'; return 200 content; "
+            + "add_header Access-Control-Allow-Headers a; add_header Access-Control-Allow-Headers b;");
         Start(Site("api", 80, 9600) with { BasicAuth = User("anna"), AllowPreflight = true });
         string[] cors = ["-H", "Origin: http://b.test", "-H", "Access-Control-Request-Method: PUT"];
 
         var response = Haproxy.Get("http://a.test/", ["-X", "OPTIONS", .. cors]);
 
         Assert.Equal((204, "GET, PUT"), (response.Status, response.Header("access-control-allow-methods")));
+        Assert.Contains("allow-headers: a\r\naccess-control-allow-headers: b\r\n", response.Text);
         Assert.EndsWith("\r\n\r\n", response.Text);
         Assert.Equal([401, 401], [Status("/", cors), Status("/", "-X", "OPTIONS")]);
         Assert.Equal(401, Status("/", ["-X", "OPTIONS", "-H", "X-HTTP-Method-Override: DELETE", .. cors]));

@@ -122,6 +122,12 @@ public sealed class ServiceRoutingTests : IDisposable
         });
 
         Assert.Equal("2.0", haproxy.Get("http://a.test/").Header("version"));
+        if (tls != ServerTls.Off)
+        {
+            Assert.Equal("1.1", haproxy.Get("http://a.test/", "-H", "Connection: upgrade", "-H", "Upgrade: websocket",
+                "-H", "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==").Header("version"));
+        }
+
         Wait.Until(() => haproxy.Ask("show stat").Contains("L7OK"), "the check passes", 60);
     }
 
