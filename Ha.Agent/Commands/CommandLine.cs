@@ -15,17 +15,24 @@ internal static class CommandLine
 {
     public static int Run(string[] arguments)
     {
-        var parsed = Tree().Parse(arguments);
+        var parsed = Parse(arguments);
         var code = UsageErrors.InvokeOrReport(parsed, "ha-agent");
         if (parsed.Action is HelpAction) Console.Out.Write(CommandExamples.Help(parsed.CommandResult.Command));
         return code;
     }
 
+    // Taken for the help option, the path /h would stay unprotected, with exit code 0.
+    internal static ParseResult Parse(params string[] arguments)
+    {
+        var root = Tree();
+        if (arguments.Intersect(["set-path", "remove-path"]).Any())
+            root.Options.OfType<HelpOption>().Single().Aliases.Remove("/h");
+        return root.Parse(arguments);
+    }
+
     internal static RootCommand Tree()
     {
         var root = new RootCommand("Run and manage an HaAppliance high-availability cluster");
-        // It is also the path of a rule.
-        root.Options.OfType<HelpOption>().Single().Aliases.Remove("/h");
         foreach (var option in GlobalOptions) root.Add(option);
         Command[] commands =
         [

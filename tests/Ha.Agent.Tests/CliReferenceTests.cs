@@ -33,7 +33,7 @@ public sealed class CliReferenceTests
 
     [Fact]
     public void Path_IsNeverAnOption() =>
-        Assert.Equal("/h", CommandLine.Tree().Parse("service remove-path shop /h").GetValue<string>("PATH"));
+        Assert.Equal("/h", CommandLine.Parse("service", "remove-path", "shop", "/h").GetValue<string>("PATH"));
 
     private static string Generate(RootCommand root)
     {

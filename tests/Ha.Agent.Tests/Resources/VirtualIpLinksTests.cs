@@ -201,7 +201,10 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
         hosts.One.Execute("ip", "link", "set", "eth0", "master", "br0");
         hosts.One.Execute("ip", "link", "set", "eth0", "nomaster");
 
-        AssertStays(() => posted.IsEmpty, TimeSpan.FromMilliseconds(300), "nothing is said");
+        Wait.Until(() => Reports(EventKind.InterfaceRecovered).Any(), "the recovery");
+        Assert.Equal(Message.CodeOf(nameof(InterfaceMessages.InterfaceIsPort)),
+            Assert.Single(Reports(EventKind.InterfaceLost)).Message.Code);
+        Assert.DoesNotContain(posted, static input => input is ConditionSeen or ResourceDisturbed);
     }
 
     [Fact]
