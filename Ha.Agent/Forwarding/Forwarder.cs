@@ -159,6 +159,7 @@ internal sealed class Forwarder : IDisposable
         HashSet<UInt128> addresses = [.. services.SelectMany(static service => service.Listeners).Select(AddressOf)];
         HashSet<UInt128> own = [.. present.Select(static one => RawSocketAddress.AddressOf(one.Address))];
         var (owned, selection) = (Owned(addresses, own), kernel.Choices.Selection);
+        selection.LosesChecks = HostSettings.IsTableFull();
         bool Decides(ForwardedService service) => owned.Contains(AddressOf(service.Listeners[0]));
         foreach (var service in services.Where(service => !Decides(service)))
             Array.ForEach(adopted, id => selection.Use(service, id));

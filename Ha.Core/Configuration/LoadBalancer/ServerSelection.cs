@@ -11,6 +11,9 @@ public sealed class ServerSelection
     /// <summary>The server in use of each service that has one at a time. It outlasts the agent too.</summary>
     public HashSet<uint> InUse { get; } = [];
 
+    /// <summary>Whether this node drops some of its own checks, which then prove no server's failure.</summary>
+    public bool LosesChecks { get; set; }
+
     /// <summary>HAProxy's state of a server. During a rollout, its name may still belong to another address.</summary>
     public static HaproxyServer? StateOf(ForwardedServer server, HaproxyBackend? backend) => backend?.Servers
         .FirstOrDefault(state => state.Name == server.Name && state.Address == $"{server.Address}");
@@ -38,7 +41,7 @@ public sealed class ServerSelection
 
         if (usable.Count == 0 && !service.UsesOneServer) usable = LastResort(all, backend);
         // A node that is cut off finds one server after the other down, and later up. That must cost no connection.
-        var hasAlternative = usable.Exists(static candidate => candidate.IsHealthy);
+        var hasAlternative = !LosesChecks && usable.Exists(static candidate => candidate.IsHealthy);
         var evicted = all.FindAll(candidate => candidate.IsOut || (candidate.IsDown && hasAlternative));
         if (!service.UsesOneServer) return Result(usable.GroupBy(static one => one.Server.Address.IsIPv6)
             .SelectMany(static family => family.GroupBy(static one => one.Server.IsBackup).MinBy(tier => tier.Key)!));
