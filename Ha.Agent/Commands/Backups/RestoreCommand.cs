@@ -93,7 +93,7 @@ internal static class RestoreCommand
     private static void RequireCurrentKey(AgentPaths paths, DateTimeOffset started)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var events = ReportCommands.Events(agent, after: -1, limit: 200).Select(static entry => entry.Event);
+        var events = ReportCommands.Events(agent, after: -200, limit: 200).Select(static entry => entry.Event);
         if (!events.Any(happened => happened.Kind == EventKind.AuthenticationFailed && happened.At >= started)) return;
         throw new BackupException("this node rejects heartbeats that have another key than the backup; copy "
             + $"{Path.Join(paths.ConfigDirectory, "authkeys")} from a running node, and run `ha-agent reload`");
