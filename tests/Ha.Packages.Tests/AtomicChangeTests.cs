@@ -147,8 +147,8 @@ public sealed class AtomicChangeTests : PackageScenario
         AssertExit(0, S2, "backup /var/backup");
         S2.Shell("systemctl stop ha-agent");
         AssertExit(1, S2, "restore /var/outdated --force");
-        S2.Shell("systemctl stop ha-agent; ip address del 192.168.1.203/24 dev eth0; "
-            + "ip address add 192.168.1.213/24 dev eth0");
+        S2.Shell("systemctl stop ha-agent; route=$(ip route show default); ip address del 192.168.1.203/24 dev eth0; "
+            + "ip address add 192.168.1.213/24 dev eth0; ip route replace $route");
         AssertExit(1, S2, "restore /var/backup --force");
         AssertExit(0, S1, "node replace s2 192.168.1.213");
         AssertExit(0, S2, "restore /var/backup --force --new-address 192.168.1.203=192.168.1.213");
