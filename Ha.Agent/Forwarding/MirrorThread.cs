@@ -11,7 +11,7 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Forwarding;
 
-/// <summary>The thread that mirrors connections, reports the standbys' state, and lets addresses wait for them.</summary>
+/// <summary>The thread that mirrors connections, reports the standbys' state, and lets addresses wait.</summary>
 internal sealed class MirrorThread : IDisposable
 {
     private const int MaxInbox = 8192, MaxAtOnce = 256;

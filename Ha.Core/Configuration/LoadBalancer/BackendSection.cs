@@ -186,7 +186,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
     private void WriteKerberos()
     {
         if (service.Servers.IsEmpty
-            || service.BackendLines.Any(static line => line.Contains("http-reuse", StringComparison.Ordinal))) return;
+            || service.BackendLines.Any(static line => line.Trim() == "http-reuse never")) return;
         output.Line("http-request set-header Connection close" + If(
             $"{{ req.fhdr(authorization),bytes(10,200),b64dec,hex -m sub {KerberosTicket} }}",
             "!{ req.fhdr(upgrade) -m found }"));
