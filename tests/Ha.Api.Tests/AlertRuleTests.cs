@@ -29,20 +29,26 @@ public sealed class AlertRuleTests
         Assert.Empty(Deliver(chat, critical with { EndedAt = Now, IsClosed = true, Revision = 9 }));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Relapse_EscalatesOnce_IfTheReceiverWasToldOfTheRecovery(bool wasTold)
+    [Fact]
+    public void AnyOutage_IsReportedAsLasting_WithAtMostTwoAlerts() => Assert.All(Enumerable.Range(1, 200), seed =>
     {
-        var chat = Receiver(WebhookFormat.Slack);
-        var outage = new ServiceOutage("vip", Now, null) { Service = "shop" };
-        var failing = Open with { AlertSeverity = EventSeverity.Critical, Outages = [outage] };
-        var recovered = failing with { Outages = [outage with { To = Now }] };
-        Deliver(chat, wasTold ? recovered : failing);
+        var (random, chat, alerts, isTold) = (new Random(seed), Receiver(WebhookFormat.Slack), 0, false);
+        var incident = Open with { Id = $"{seed}", AlertSeverity = EventSeverity.Critical, Outages = [] };
+        for (var step = 0; step < 8; step++)
+        {
+            var lasts = random.Next(2) == 0;
+            incident = incident with
+            {
+                Outages = [.. incident.Outages.Select(static earlier => earlier with { To = Now }),
+                    new("vip", Now, lasts ? null : Now) { Service = random.Next(2) == 0 ? "shop" : null }],
+            };
+            var sent = Deliver(chat, incident).Count;
+            Assert.Equal(step == 0 || (lasts && !isTold) ? 1 : 0, sent);
+            (alerts, isTold) = (alerts + sent, isTold || lasts);
+        }
 
-        Assert.Equal(wasTold ? ["a/escalated/relapse"] : [],
-            new[] { recovered, failing, recovered, failing }.SelectMany(state => Deliver(chat, state)).ToList());
-    }
+        Assert.InRange(alerts, 1, 2);
+    });
 
     [Theory]
     [InlineData("ha.shop:path.api", "ha.shop", "a/escalated/spread")]

@@ -6,7 +6,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// <param name="KnownAs">The id under which the receiver knows the incident: its own, or a merged one.</param>
 internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string KnownAs)
 {
-    /// <summary>Whether it escalates because a service fails again after an alert has reported its recovery.</summary>
+    /// <summary>Whether it escalates because an outage begins after an alert has reported the recovery.</summary>
     public bool IsRelapse { get; init; }
 
     /// <summary>Whether it escalates because a whole service fails after an alert about only its paths.</summary>
@@ -51,7 +51,7 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
         {
             yield return new(AlertStage.Escalated, incident, open[0]);
         }
-        else if (isWanted && open.Count > 0 && HasFailedService(incident)
+        else if (isWanted && open.Count > 0 && HasOpenOutage(incident)
             && delivered(RecoveryOf(open[0])) is { IsResolved: false })
         {
             yield return new(AlertStage.Escalated, incident, open[0]) { IsRelapse = true };
@@ -101,12 +101,11 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
 
     private static string RecoveryOf(string incident) => $"{incident}/recovery";
 
-    private static bool HasFailedService(Incident incident) =>
-        incident.Outages.Any(static outage => outage is { Service: not null, To: null });
+    private static bool HasOpenOutage(Incident incident) => incident.Outages.Any(static outage => outage.To is null);
 
     // A lasting relapse would escalate any lower severity.
-    private bool ReportsRecovery() => Incident is { IsClosed: false, Outages: [{ Service: not null }, ..] }
-        && Severity == EventSeverity.Critical && !HasFailedService(Incident);
+    private bool ReportsRecovery() => Incident is { IsClosed: false, Outages.IsEmpty: false }
+        && Severity == EventSeverity.Critical && !HasOpenOutage(Incident);
 }
 
 /// <summary>What an alert reports about an incident. The names are part of the signed payload.</summary>
