@@ -120,7 +120,7 @@ internal sealed class IncidentChannel(
         await ListAsync(receiver, queued, cancel);
         return settled is not null && queued is [var next, ..]
             && sync.HasTurn(SenderElection.PlaceOf(settled, alerts.SenderOf(receiver, label)))
-                ? new(current, next, SyncWait.IsIsolated(settled)) : null;
+                ? new(current, next, SyncWait.MayBeIsolated(settled)) : null;
     }
 
     private async Task<FailedAttempt?> DeliverAsync(NextAlert next, CancellationToken cancel)

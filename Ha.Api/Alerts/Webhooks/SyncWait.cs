@@ -57,14 +57,15 @@ internal sealed class SyncWait(AgentClient agent, WebhookOptions options, TimePr
         while (Settled() is null && agent.State.IsFresh(clock)) await Task.Delay(PollInterval, clock, cancel);
     }
 
-    public static bool IsIsolated(ClusterSnapshot cluster) =>
-        cluster.Nodes.Any(node => node.Name == cluster.Node && node.Loss == NodeLoss.Isolated);
+    /// <summary>Without a ping node, a node cannot distinguish its isolation from the loss of its peers.</summary>
+    public static bool MayBeIsolated(ClusterSnapshot cluster) =>
+        IsIsolated(cluster) || cluster.View?.Members.Length == 1;
 
     /// <summary>Whether the local node is now in contact with a node or an ha-api that was unreachable.</summary>
     internal static bool GainsContact(ClusterSnapshot before, ClusterSnapshot after) =>
         before.Generation != after.Generation || (IsIsolated(before) && !IsIsolated(after))
         || (after.View?.Members ?? []).Except(before.View?.Members ?? []).Any()
-        || Senders(after).Except(Senders(before)).Any();
+        || Joining(after).Except(Joining(before)).Any() || Senders(after).Except(Senders(before)).Any();
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -77,6 +78,12 @@ internal sealed class SyncWait(AgentClient agent, WebhookOptions options, TimePr
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
+
+    private static bool IsIsolated(ClusterSnapshot cluster) =>
+        cluster.Nodes.Any(node => node.Name == cluster.Node && node.Loss == NodeLoss.Isolated);
+
+    private static IEnumerable<string> Joining(ClusterSnapshot cluster) =>
+        cluster.Nodes.Where(static node => node.State == NodeState.Joining).Select(static node => node.Name);
 
     private static IEnumerable<string> Senders(ClusterSnapshot cluster) =>
         SenderElection.Running(cluster).Select(static sender => sender.Node);

@@ -131,6 +131,24 @@ public sealed class IsolationIncidentTests
         Assert.Equal(seconds, ReportedSeconds(tracked), tolerance: 0.5);
     }
 
+    [Theory]
+    [InlineData("pair", "s1", "s2")]
+    [InlineData("pair", "s2", "s1")]
+    [InlineData("witness", "s2", "s1")]
+    [InlineData("three", "s2", "s1")]
+    public void StandbyBootsIsolated_NoOutageRemains(string shape, string owner, string standby)
+    {
+        var tracked = Serving(shape, owner);
+        tracked.PowerOff(standby);
+        tracked.Isolate(standby);
+        tracked.Run(5);
+        tracked.Start(standby);
+
+        Isolate(tracked, seconds: 45, standby);
+
+        Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, tracked.ToString());
+    }
+
     private static TrackedCluster Serving(string shape, string owner)
     {
         var document = EarlyPair.Document with

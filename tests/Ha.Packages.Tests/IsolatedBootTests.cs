@@ -1,0 +1,37 @@
+using System.Text.Json.Nodes;
+using Ha.Core.Contracts;
+using Ha.Lab;
+using Ha.Lab.Clusters;
+
+namespace Ha.Packages.Tests;
+
+public sealed class IsolatedBootTests : PackageScenario
+{
+    [Fact]
+    public void StandbyThatBootsWithoutANetwork_AlertsNoOutage_WhenTheNetworkReturns()
+    {
+        BootCluster();
+        WaitForDashboards();
+        using var receiver = new WebhookReceiver(Lab.Gateway);
+        Webhooks(S1, "--json", new JsonObject { ["url"] = receiver.Url, ["content"] = "incidents" }.ToJsonString());
+        Eventually(() => Webhooks(S2).Contains(Lab.Gateway.Address, StringComparison.Ordinal), S2.StatusText);
+        WaitUntilReadyForFailover(S2);
+
+        S2.Host.Die();
+        Lab.Switch.Cut(S2.Host);
+        S2.Boot();
+        Eventually(() => ControlClient.Request(S2.Host, new(ControlMethod.Incidents))?.Incidents?.Incidents
+            .Any(static one => one is { IsClosed: false, AlertSeverity: not null }) == true, S2.StatusText);
+        LabClock.Pause(TimeSpan.FromSeconds(8));
+        Lab.Switch.Heal();
+
+        Eventually(() => Alerts().Any(static alert => (bool)alert["isClosed"]!), S1.StatusText);
+        Assert.All(Alerts(), static alert => Assert.True(alert["outages"] is JsonArray { Count: 0 }, $"{alert}"));
+
+        IEnumerable<JsonNode> Alerts() => receiver.Messages.Select(static one => JsonNode.Parse(one.Body)!["data"]!);
+    }
+
+    private string Webhooks(Server on, params string[] options) => Lab.Client.Run(["curl", "-ks", "--fail-with-body",
+        "--oauth2-bearer", on.Run("cat", "/etc/ha-appliance/api-token").Trim(), .. options,
+        $"https://{on.Host.Address}:8443/api/v1/webhooks"]);
+}
