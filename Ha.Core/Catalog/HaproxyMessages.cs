@@ -15,7 +15,7 @@ public static class HaproxyMessages
     /// <summary>Two consecutive checks have found HAProxy busy.</summary>
     public static Message HaproxyBusy(string resource, string node, Message reason) =>
         Message.Of($"HAProxy {resource} on {node} is busy: {reason}. "
-            + $"A restart would drop its connections, and follows only if its runtime socket stays unresponsive.");
+            + $"A restart would drop its connections, and follows only if the process hangs.");
 
     public static Message HaproxyNoLongerBusy(string resource, string node, TimeSpan duration) =>
         Message.Of($"HAProxy {resource} on {node} is no longer busy, after {duration:s}.");
@@ -41,6 +41,10 @@ public static class HaproxyMessages
         Message.Of($"the master process cannot reach the current worker or list its processes, because too many old "
             + $"workers are still running. Statistics and server overrides are unavailable until a reload with fewer "
             + $"old workers. Add `mworker-max-reloads 100` to the global section and reload to stop the oldest ones");
+
+    public static Message HaproxyMasterSessionsUsedUp(string socket) =>
+        Message.Of($"other programs hold all ten sessions of {socket}, so statistics, reloads and server overrides "
+            + $"are unavailable. Find them with `ss -xp`, and close them");
 
     public static Message HaproxyOverridesRejected(string resource, string node, IReadOnlyList<Message> rejections) =>
         Message.Of($"HAProxy {resource} on {node} rejected server overrides: {string.Join("; ", rejections.Take(3))}"

@@ -25,12 +25,10 @@ internal static class FormerWorkers
     {
         if (!MayExplain(response) || found.Master is not { IsStopped: false, IsReloading: false } master)
             return null;
-        var workers = found.Workers.ToList();
         // The worker keeps its descriptor, and so stays unreachable, after the former ones have ended.
-        if (workers.Count < Many && !(response.Text.StartsWith(NoConnection, StringComparison.Ordinal)
+        if (found.Workers.Count() < Many && !(response.Text.StartsWith(NoConnection, StringComparison.Ordinal)
             && HasHighDescriptor(master))) return null;
-        return workers.MaxBy(static worker => (RunningProcess.BeginOf(worker.Id), worker.Id)) is
-            { IsStopped: false } newest ? newest : null;
+        return found.NewestWorker is { IsStopped: false } newest ? newest : null;
     }
 
     /// <summary>Whether a reload would add to too many former workers, because the files set no limit.</summary>

@@ -23,7 +23,7 @@ internal readonly record struct HaproxyProbeResult(OperationResult Result, int M
     /// <summary>Whether that reason is a reload in progress.</summary>
     public bool IsReloading { get; init; }
 
-    /// <summary>Whether the worker runs but its master cannot reach it (<see cref="FormerWorkers"/>).</summary>
+    /// <summary>Whether the worker runs, but cannot be reached through its master.</summary>
     public bool IsUnreachable { get; init; }
 
     /// <summary>Why it is busy although it is healthy; null if it is not.</summary>
@@ -99,7 +99,8 @@ internal sealed partial class HaproxyControl
     private HaproxyProbeResult CheckHealthOnce(int master, TimeSpan limit, bool through)
     {
         var response = line.Query(settings.Socket, limit, "show info");
-        var (worker, unreachable) = CurrentWorker(response);
+        var (worker, obstacle) = CurrentWorker(response);
+        var unreachable = obstacle is not null;
         if (worker == 0 && response.Problem is { } silence)
             return Bad("the runtime socket " + silence, master) with { IsLate = response.IsLate };
         if (worker == 0) return Bad($"the runtime socket {settings.Socket} responds, but no worker does", master);
@@ -113,7 +114,7 @@ internal sealed partial class HaproxyControl
             busy = HaproxyMessages.HaproxyCheckUrlFailed(busy, problem);
         }
 
-        if (unreachable) busy ??= FormerWorkers.Problem;
+        busy ??= obstacle;
         var state = busy is null ? "is running" : "is busy";
         return new(OperationResult.Succeeded($"HAProxy {state} (master {master}, worker {worker})."), master, worker)
         {
@@ -122,10 +123,13 @@ internal sealed partial class HaproxyControl
     }
 
     /// <summary>The worker that serves, by the answer to <c>show info</c> or else by the processes; 0: none.</summary>
-    private (int Worker, bool IsUnreachable) CurrentWorker(SocketResponse info)
+    private (int Worker, Message? Obstacle) CurrentWorker(SocketResponse info)
     {
-        if (!FormerWorkers.MayExplain(info)) return (WorkerOf(info.Text), false);
+        if (!FormerWorkers.MayExplain(info)) return (WorkerOf(info.Text), null);
         using var found = HaproxyProcesses.Find(settings);
-        return found.UnreachableWorker(info) is { } worker ? (worker.Id, true) : (0, false);
+        if (found.UnreachableWorker(info) is { } worker) return (worker.Id, FormerWorkers.Problem);
+        return found is { Master: { IsStopped: false } master, NewestWorker: { IsStopped: false } newest }
+            && MasterSessions.AreUsedUp(master.Id, settings.Socket)
+            ? (newest.Id, HaproxyMessages.HaproxyMasterSessionsUsedUp(settings.Socket)) : (0, null);
     }
 }

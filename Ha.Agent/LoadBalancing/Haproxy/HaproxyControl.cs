@@ -111,6 +111,10 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             return before with { Result = NotReloaded(unbound) };
         if (before.IsUnreachable && FormerWorkers.ForbidReload(settings, environment))
             return before with { Result = NotReloaded(FormerWorkers.Problem.Text) };
+        // The command would wait for a session, and run after its change has been rolled back.
+        if (before is { IsUnreachable: true, Busy: { } why }
+            && MasterSessions.AreUsedUp(before.Master, settings.Socket))
+            return before with { Result = NotReloaded(why.Text) };
         // The reload would fail if the command line names a directory that has been deleted.
         if (!Directory.Exists(settings.Generated.Directory)) PrepareGeneratedFiles();
         var response = RuntimeSocket.QueryMaster(settings.Socket, call.Left, "reload");
@@ -170,14 +174,14 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         while (true)
         {
             var response = line.Query(settings.Socket, Min(settings.CheckTimeout, call.Left), "show info");
-            var (worker, unreachable) = CurrentWorker(response);
+            var (worker, obstacle) = CurrentWorker(response);
             if (worker != 0 && worker != workerBefore)
             {
                 using var found = HaproxyProcesses.Find(settings);
-                var text = $"{what} (worker {worker}){(unreachable ? $", but {FormerWorkers.Problem}" : "")}.";
+                var text = $"{what} (worker {worker}){(obstacle is null ? "" : $", but {obstacle}")}.";
                 return new(OperationResult.Succeeded(text), found.Master?.Id ?? 0, worker)
                 {
-                    HasJustRead = true, IsUnreachable = unreachable,
+                    HasJustRead = true, IsUnreachable = obstacle is not null,
                 };
             }
 

@@ -27,6 +27,9 @@ internal sealed class HaproxyProcesses(ImmutableArray<RunningProcess> all, int f
     public IEnumerable<RunningProcess> Workers => Master is { } master
         ? All.Where(process => process.Parent == master.Id && !process.HasEnded) : [];
 
+    public RunningProcess? NewestWorker =>
+        Workers.MaxBy(static worker => (RunningProcess.BeginOf(worker.Id), worker.Id));
+
     public static HaproxyProcesses Find(HaproxySettings settings) => Find(settings, ProcessTable.Ids());
 
     /// <summary>A master and its workers, without a search of all processes; null if it has no worker.</summary>

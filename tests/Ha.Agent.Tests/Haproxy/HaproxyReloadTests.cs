@@ -162,6 +162,27 @@ public sealed class HaproxyReloadTests : IDisposable
         Assert.Contains("bind 10.9.9.9:80", bench.Reload(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void MasterWithoutAFreeSession_IsNoFailure_AndGetsNoReloadUntilOneEnds()
+    {
+        bench.Run(OperationKind.Start);
+        var worker = bench.FindWorker();
+        while (sockets.Count < 10)
+        {
+            sockets.Add(bench.Host.Run(static () =>
+                new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified)));
+            sockets[^1].Connect(new UnixDomainSocketEndPoint(bench.Settings.Socket));
+        }
+
+        Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Monitor).Outcome);
+        Assert.NotNull(bench.Reload());
+        foreach (var socket in sockets) socket.Dispose();
+
+        Wait.Until(() => bench.Status().Process?.Pid == worker, "the same worker responds");
+        Assert.Null(bench.Reload());
+        Assert.DoesNotContain(bench.Posted, static input => input is ResourceDisturbed);
+    }
+
     private SocketResponse Master(string command, double seconds = 50) =>
         RuntimeSocket.QueryMaster(bench.Settings.Socket, TimeSpan.FromSeconds(seconds), command);
 
