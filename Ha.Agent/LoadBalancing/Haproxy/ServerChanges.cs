@@ -21,11 +21,10 @@ internal sealed class ServerChanges
 {
     private const string Server = "    server ", Defaults = "    default-server ", Backend = "backend ";
 
-    /// <summary>With others, such as TLS, cookies or HTTP/2, an added server differs from a configured one.</summary>
+    /// <summary>With others, such as TLS, cookies or PROXY, an added server differs from a configured one.</summary>
     private static readonly string[] PortableOptions =
     [
-        "backup", "check", "fall", "id", "inter", "on-marked-down", "port", "rise", "send-proxy", "send-proxy-v2",
-        "shutdown-sessions",
+        "backup", "check", "fall", "id", "inter", "on-marked-down", "port", "rise", "shutdown-sessions",
     ];
 
     /// <summary>These lines depend on the positions or the names of servers.</summary>

@@ -91,6 +91,17 @@ public sealed class RuntimeChangeTests : IDisposable
     }
 
     [Fact]
+    public void NewServerWithTheProxyProtocol_NeedsAReload_SoThatItsCheckSendsIt()
+    {
+        node.Service = node.Service with { BackendLines = ["default-server send-proxy"] };
+        node.Install();
+
+        node.Service = node.Service with { Servers = [Server(9100), Server(9101)] };
+
+        Assert.True(node.Install());
+    }
+
+    [Fact]
     public void RejectedCommand_LeadsToAReload()
     {
         node.Bench.Instances.Query(HaproxyBench.Id, "add server ha.shop/127.0.0.1:9101 127.0.0.1:1");
