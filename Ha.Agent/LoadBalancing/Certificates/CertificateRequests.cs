@@ -66,17 +66,21 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
 
     private CertificatePreview Preview(CertificateRequestMessage message)
     {
-        var (edits, _) = Edit(message with { Action = CertificateAction.Put, Batch = [] });
+        var (edits, ofReplacement) = Edit(message with { Action = CertificateAction.Put, Batch = [] });
+        var name = SettingsValidation.Name(message.Name);
         var warning = message.Settings switch
         {
             { Source: CertificateSource.Acme, Acme: { Challenge: AcmeChallenge.Dns, DnsProvider: { } provider } }
                 when sources.FindLego() is { } lego && !LegoProviders.IsUsable(lego, provider) =>
                 CertificateMessages.CertificateProviderMissing(sources.Node, provider),
-            { Source: CertificateSource.Upload } when edits.FactsOf(SettingsValidation.Name(message.Name)).LacksIssuer
-                => CertificateMessages.CertificateLacksChain(),
+            { Source: CertificateSource.Upload } when edits.FactsOf(name).LacksIssuer && !IsInUse() =>
+                CertificateMessages.CertificateLacksChain(),
             _ => null,
         };
-        return new(warning is null ? [] : [$"{warning.Text}."]);
+        return new(warning is null ? ofReplacement : ofReplacement.Add($"{warning.Text}."));
+
+        // The warnings of a replacement include its chain.
+        bool IsInUse() => edits.ReplacesPem(name) && sources.Services().Any(one => one.Certificates.Contains(name));
     }
 
     private string Uploaded(CertificateSettings? settings) => settings switch

@@ -121,9 +121,11 @@ public sealed class CertificateRequestTests : IDisposable
         Node.Send(CertificateAction.Add, SelfSigned);
         cluster.Services.Add(new() { Id = "site", Certificates = ["shop"] });
 
+        var preview = Node.Send(CertificateAction.Preview, SelfSigned with { Names = ["other.test"] });
         var reply = Node.Send(CertificateAction.Put, SelfSigned with { Names = ["other.test"] });
 
-        Assert.Equal(1, reply.Rollout?.Warnings?.Length);
+        Assert.Equal(Assert.Single(reply.Rollout!.Warnings!.Value),
+            Assert.Single(preview.CertificatePreview!.Warnings));
     }
 
     [Theory]
