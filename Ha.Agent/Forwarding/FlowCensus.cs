@@ -23,6 +23,9 @@ internal sealed class FlowCensus : IDisposable
     /// <summary>The open connections of each server id.</summary>
     public Dictionary<uint, int> Open { get; private set; } = [];
 
+    /// <summary>The virtual IP of each TCP connection that the last run has ended because it has no service.</summary>
+    public List<UInt128> Withdrawn { get; } = [];
+
     /// <param name="owned">Only their owner judges the connections of virtual IPs; a standby may be cut off.</param>
     /// <param name="afterChange">Also finds the UDP flows that began without the rules, and would bypass them.</param>
     public void Run(List<SelectedServers> services, IReadOnlySet<UInt128> owned, bool afterChange, MonotonicTime now)
@@ -30,6 +33,7 @@ internal sealed class FlowCensus : IDisposable
         var (open, ended, start) = (new Dictionary<uint, int>(), new List<Flow>(), LoopCalls.ThreadCpuTime());
         Dictionary<(UInt128, ushort, bool), SelectedServers?> byPort = [];
         HashSet<uint> known = [.. services.SelectMany(static one => one.Service.Servers).Select(static one => one.Id)];
+        Withdrawn.Clear();
         var mask = afterChange ? 0 : FlowMark.PrefixMask;
         if (owned.Count > 0 || afterChange) table.List(FlowMark.Prefix & mask, mask, Judge);
         (Open, Next) = (open, now + MinInterval + ((LoopCalls.ThreadCpuTime() - start) * Pause));
@@ -43,7 +47,11 @@ internal sealed class FlowCensus : IDisposable
                 if (isOwned && (flow.IsUdp || state == FlowState.SynSent) && ServiceOf(flow) is not null)
                     ended.Add(flow);
             }
-            else if (ServiceOf(flow) is not { } selected) ended.Add(flow);
+            else if (ServiceOf(flow) is not { } selected)
+            {
+                ended.Add(flow);
+                if (!flow.IsUdp && state == FlowState.Established) Withdrawn.Add(flow.Original.Target);
+            }
             else if (state >= FlowState.LastAck || (!isOwned && FlowMark.IsMirrored(flow.Mark))) return;
             else if (MustEnd(flow, selected, isRemoved: !known.Contains(flow.ServerId))) ended.Add(flow);
             else open[flow.ServerId] = open.GetValueOrDefault(flow.ServerId) + 1;

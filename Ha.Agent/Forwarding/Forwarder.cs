@@ -144,6 +144,7 @@ internal sealed class Forwarder : IDisposable
             changed();
             leaving.Rules.Remove();
             leaving.Census.Run([], ImmutableHashSet<UInt128>.Empty, afterChange: true, now);
+            ReportResets(leaving.Census);
             Directory.Delete(directory, recursive: true);
         }
 
@@ -194,11 +195,22 @@ internal sealed class Forwarder : IDisposable
         if (rules.Error is null && (hasChanged || now >= kernel.Census.Next))
         {
             kernel.Census.Run(selected, owned, hasChanged, now);
+            ReportResets(kernel.Census);
             traffic.SetOpen(kernel.Census.Open, selected);
             judged = owned;
         }
 
         Findings = [.. findings.Find(serving, rules.Error, rules.DroppingChain, kernel.Census.Open)];
+    }
+
+    // A standby deletes only its copies.
+    private void ReportResets(FlowCensus census)
+    {
+        if (census.Withdrawn.Count(judged.Contains) is > 0 and var count)
+        {
+            view.Report(EventKind.ClientsTold, EventSeverity.Info, view.Node,
+                ForwardingMessages.ForwardingEnded(view.Node, count));
+        }
     }
 
     // A virtual IP may be the only address of its interface.

@@ -11,6 +11,9 @@ public static class ForwardingMessages
     public static Message ForwardingRulesRestored(string node) =>
         Message.Of($"{node} has restored the rules of the forwarded services, which another program had changed");
 
+    public static Message ForwardingEnded(string node, int connections) =>
+        Message.Of($"{node} has reset {connections} of its client connections, whose port is no longer forwarded");
+
     public static Message ForwardingDropped(string node, string service) =>
         Message.Of($"the firewall of {node} drops the clients of service {service}");
 

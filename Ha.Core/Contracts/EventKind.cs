@@ -204,7 +204,7 @@ public enum EventKind
     /// <summary>A peer sees the virtual IP on its node again.</summary>
     AddressConfirmed = 209,
 
-    /// <summary>Client connections to the previous holder of a virtual IP were reset.</summary>
+    /// <summary>Client connections to the previous holder of a virtual IP, or to a removed port, were reset.</summary>
     ClientsTold = 210,
     /// <summary>Connection draining began, changed or ended on the previous holder of a virtual IP.</summary>
     ClientsDrained = 211,

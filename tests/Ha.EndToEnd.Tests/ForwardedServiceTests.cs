@@ -124,6 +124,10 @@ public sealed class ForwardedServiceTests(ITestOutputHelper output) : Forwarding
         node.Run("ha-agent", "service", "remove", "echo", "--wait");
         Await(() => Settings() == before, "the host is not restored");
         Await(() => clients.All.All(static client => client.IsUdp || client.Problem is not null), "clients hang");
+        Await(() => ControlClient.Request(node, new(ControlMethod.Incidents))!.Incidents!.Incidents
+            .Where(static incident => incident.Kind == IncidentKind.Maintenance)
+            .Any(static incident => incident.Problems.Any(static one => one.Problem.Code == "incidentClientsReset")),
+            "no incident has the resets");
     }
 
     [Fact]

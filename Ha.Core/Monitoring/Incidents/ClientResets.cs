@@ -18,7 +18,7 @@ internal sealed class ClientResets
         {
             nameof(DrainMessages.DrainExpired), nameof(DrainMessages.DrainAborted),
             nameof(DrainMessages.DrainUnavailable), nameof(ClientResetMessages.ConnectionsReset),
-            nameof(ClientResetMessages.ConnectionResetBlocked),
+            nameof(ClientResetMessages.ConnectionResetBlocked), nameof(ForwardingMessages.ForwardingEnded),
         }.Select(Message.CodeOf),
     ];
 
@@ -40,6 +40,7 @@ internal sealed class ClientResets
             || !int.TryParse(happened.Fact("connections"), CultureInfo.InvariantCulture, out var count)) return;
         var node = happened.Kind == EventKind.ClientsTold ? happened.Subject : happened.Node;
         var isPlanned = code == Message.CodeOf(nameof(DrainMessages.DrainExpired))
+            || code == Message.CodeOf(nameof(ForwardingMessages.ForwardingEnded))
             || (followsPlannedMove && code != Message.CodeOf(nameof(DrainMessages.DrainAborted)));
         Keep(node, IncidentMessages.IncidentClientsReset(count, node), isPlanned, now);
     }
