@@ -1,6 +1,7 @@
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Checks;
 using Ha.Agent.Forwarding.Mirroring;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.LoadBalancing.Haproxy;
@@ -160,7 +161,7 @@ internal sealed class Forwarder : IDisposable
         HashSet<UInt128> addresses = [.. services.SelectMany(static service => service.Listeners).Select(AddressOf)];
         HashSet<UInt128> own = [.. present.Select(static one => RawSocketAddress.AddressOf(one.Address))];
         var (owned, selection) = (Owned(addresses, own), kernel.Choices.Selection);
-        selection.LosesChecks = HostSettings.IsTableFull();
+        selection.LosesChecks = ConntrackUsage.Read().Reaches(percent: 99);
         bool Decides(ForwardedService service) => owned.Contains(AddressOf(service.Listeners[0]));
         foreach (var service in services.Where(service => !Decides(service)))
             Array.ForEach(adopted, id => selection.Use(service, id));

@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Netlink;
 using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Forwarding;
 
@@ -45,10 +44,6 @@ internal sealed class HostSettings(string recordFile)
         return routes.ListAddresses().Exists(own => own.Address.Equals(IPAddress.Parse(local.Host))
             && routes.FindInterface(own.InterfaceIndex)?.Kind == "bridge");
     }
-
-    /// <summary>Whether conntrack has less than a hundredth of its entries left.</summary>
-    public static bool IsTableFull() => Unsigned.Parse<int>(Read("netfilter/nf_conntrack_max")) is > 0 and var limit
-        && Unsigned.Parse<int>(Read("netfilter/nf_conntrack_count")) >= limit * 0.99;
 
     public void Enable(IEnumerable<string> settings)
     {

@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Monitoring.Incidents;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Probes;
 
@@ -16,7 +15,7 @@ internal sealed class HostFindings(string node, Func<IEnumerable<string>> direct
     private static readonly TimeSpan MaxWrite = TimeSpan.FromSeconds(10);
 
     /// <summary>The directory of the kernel's connection tracking settings.</summary>
-    public string Netfilter { get; init; } = "/proc/sys/net/netfilter";
+    public string Netfilter { get; init; } = ConntrackUsage.Settings;
 
     public IEnumerable<ServiceFinding> Find()
     {
@@ -32,19 +31,15 @@ internal sealed class HostFindings(string node, Func<IEnumerable<string>> direct
                 ServiceFinding.DiskFull, HostMessages.HostDiskFull(node, full), HostMessages.HostFreeSpace(node));
         }
 
-        if (Setting("nf_conntrack_count") is > 0 and var count && Setting("nf_conntrack_max") is > 0 and var limit
-            && count * 100 >= limit * MaxTrackedPercent)
+        if (ConntrackUsage.Read(Netfilter) is var table && table.Reaches(MaxTrackedPercent))
         {
             yield return Finding(ServiceFinding.ConntrackFull,
-                HostMessages.HostConntrackFull(node, limit), HostMessages.HostRaiseConntrackLimit(node));
+                HostMessages.HostConntrackFull(node, table.Limit), HostMessages.HostRaiseConntrackLimit(node));
         }
     }
 
     private static bool IsFull(string directory) => Directory.Exists(directory)
         && FileErrors.OrDefault(() => new DriveInfo(directory).AvailableFreeSpace < MinFreeBytes);
-
-    private long Setting(string name) => Path.Join(Netfilter, name) is var path && File.Exists(path)
-        ? Unsigned.Parse<long>(FileErrors.OrDefault(() => File.ReadAllText(path))?.Trim() ?? "") ?? 0 : 0;
 
     private ServiceFinding Finding(string kind, Message problem, Message remedy) =>
         new(node, node, kind, problem.Text, remedy.Text);
