@@ -108,7 +108,8 @@ public static class RemedyMessages
         Message.Of($"check the service and the firewall on {node}, then run 'ha-agent cleanup'");
 
     public static Message RemedyCheckService(IReadOnlyList<string> nodes) =>
-        Message.Of($"check 'ha-agent haproxy' and the service's log on {nodes:and}");
+        Message.Of($"check 'ha-agent haproxy' and the service's log on {nodes:and}; if the port is closed on "
+            + $"purpose, run 'ha-agent cleanup'");
 
     public static Message RemedyCheckVirtualIp(IReadOnlyList<string> nodes, string peer) =>
         Message.Of($"verify that the virtual IP is configured on {nodes:and}, and check the network path from {peer}");

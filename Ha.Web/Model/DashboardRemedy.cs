@@ -34,7 +34,9 @@ public sealed record DashboardRemedy(string Text, (string Name, string Link) Pag
         nameof(RemedyMessages.RemedyCheckNames) => new(problem.Remedy!, Servers(problem)),
         nameof(RemedyMessages.RemedyCheckApplication) when problem.Service is { } id =>
             new(problem.Remedy!, ("Request log", Url.Of("services/log", ("id", id)))),
-        nameof(RemedyMessages.RemedyCheckService) => new("check the service and its servers", Servers(problem)),
+        nameof(RemedyMessages.RemedyCheckService) =>
+            new("check the service and its servers; if the port is closed on purpose, clear the failure under Nodes",
+                Servers(problem)),
         nameof(RemedyMessages.RemedyCheckReceivers) => new("see the delivery errors", ("Alerts", "alerts")),
         nameof(RemedyMessages.RemedyAddResource) => new("add a resource", Configuration),
         nameof(RemedyMessages.RemedyRemoveNodeSetting) => new("remove that setting from the node", Configuration),
