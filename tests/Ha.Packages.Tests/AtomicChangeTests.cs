@@ -10,6 +10,9 @@ namespace Ha.Packages.Tests;
 /// <summary>A change or a setup works completely, or changes nothing; a node repairs its own files.</summary>
 public sealed class AtomicChangeTests : PackageScenario
 {
+    private const string Readdress = "systemctl stop ha-agent; route=$(ip route show default); "
+        + "ip address del 192.168.1.203/24 dev eth0; ip address add 192.168.1.213/24 dev eth0; ip route replace $route";
+
     private const string Vip = "192.168.1.100", Edited = "/run/edited.json";
     private const string Generated = "/etc/haproxy/ha-appliance/services.cfg";
     private const string Document = "/var/lib/ha-appliance/cluster.json";
@@ -147,8 +150,7 @@ public sealed class AtomicChangeTests : PackageScenario
         AssertExit(0, S2, "backup /var/backup");
         S2.Shell("systemctl stop ha-agent");
         AssertExit(1, S2, "restore /var/outdated --force");
-        S2.Shell("systemctl stop ha-agent; route=$(ip route show default); ip address del 192.168.1.203/24 dev eth0; "
-            + "ip address add 192.168.1.213/24 dev eth0; ip route replace $route");
+        S2.Shell(Readdress);
         AssertExit(1, S2, "restore /var/backup --force");
         AssertExit(0, S1, "node replace s2 192.168.1.213");
         AssertExit(0, S2, "restore /var/backup --force --new-address 192.168.1.203=192.168.1.213");
@@ -246,8 +248,7 @@ public sealed class AtomicChangeTests : PackageScenario
     public async Task NodeWithANewAddress_HasADashboardWithoutItsPeer()
     {
         BootCluster();
-        S2.Shell("systemctl stop ha-agent; ip address del 192.168.1.203/24 dev eth0; "
-            + "ip address add 192.168.1.213/24 dev eth0");
+        S2.Shell(Readdress);
         AssertExit(0, S1, "node replace s2 192.168.1.213");
         S2.Shell("systemctl restart ha-agent ha-api ha-web");
         WaitUntilReadyForFailover(S2);

@@ -63,7 +63,8 @@ public sealed class OperationsManualTests : PackageScenario
             ("Renew the API token", [], RenewToken),
             ("Move a service", ["s2", "s1"], MoveService),
             ("Run a failover drill", ["s2", "s1", "s2", "s1"], TryTakeover),
-            ("Update a kernel", ["s2", "s1"], UpdateKernel),
+            ("Update a kernel", ["s2", "s1"], RunUntilReady),
+            ("Suspend the cluster", [], RunUntilReady),
             ("Investigate an incident", [], ReadEvents),
             ("Collect a support bundle", [], CollectSupportBundle),
             ("Back up", [], run => backup = BackUp(run)),
@@ -181,7 +182,7 @@ public sealed class OperationsManualTests : PackageScenario
         S1.Run("systemctl", "start", "ha-drill.service");
     }
 
-    private void UpdateKernel(Func<string> run)
+    private void RunUntilReady(Func<string> run)
     {
         run();
         WaitUntilReady(Pair);

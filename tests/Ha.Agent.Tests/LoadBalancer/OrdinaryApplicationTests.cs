@@ -38,11 +38,14 @@ public sealed class OrdinaryApplicationTests : HaproxyScenario
 
     [Theory]
     [InlineData("608202C406092A864886F71201020201006E", false)]
+    [InlineData("608202C406092A864886F71201020201006E", false, "http-reuse always")]
+    [InlineData("608202C406092A864886F71201020201006E", true, "http-reuse never")]
     [InlineData("4E544C4D5353500001000000", true)]
-    public void ServerConnection_EndsAfterAKerberosTicket_ButNotWithinNtlm(string token, bool isKept)
+    public void ServerConnection_EndsAfterAKerberosTicket_ButNotWithinNtlm(
+        string token, bool isKept, params string[] lines)
     {
         StartNginx(9600, "location / { return 200 <$connection_requests>; }");
-        Start(Site("app", 80, 9600));
+        Start(Site("app", 80, 9600) with { BackendLines = [.. lines] });
         var encoded = Convert.ToBase64String(Convert.FromHexString(token.PadRight(1400, '0')));
 
         var text = Haproxy.Get("http://a.test/[1-3]", "-H", $"Authorization: Negotiate {encoded}").Text;
