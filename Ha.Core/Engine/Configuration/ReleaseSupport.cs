@@ -69,6 +69,8 @@ internal static class ReleaseSupport
         _ when configuration.Groups.Any(static group => !group.NonPreempting.IsEmpty) => "preempt",
         _ when configuration.Groups.SelectMany(static group => group.Resources).Any(static resource =>
             resource.IsVip && resource.Parameters.ContainsKey(VipParameters.Mac)) => "a virtual MAC address",
+        _ when configuration.Groups.SelectMany(static group => group.Resources).Any(static resource =>
+            resource.IsHaproxy && resource.Parameters.ContainsKey(HaproxyParameters.Unit)) => "the parameter unit",
         _ => configuration.Checks.Where(static check => check.Kind == CheckKind.Interface
                 || check.Parameters.Keys.Any(static name => name is CheckParameters.Command or CheckParameters.User)
                 || check.Parameter(CheckParameters.State) == CheckParameters.Zero)
