@@ -45,7 +45,7 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
         string[] commands =
         [
             Files, .. Examples("failure-scenarios"), .. Examples("troubleshooting"), .. Examples("sign-in"),
-            "ha-api user remove anna", .. Examples("security"), .. Examples("services"),
+            .. Examples("security"), .. Examples("services"),
             .. Examples("certificates")[1..], Sites, .. Examples("forward-authentication"),
             "ha-agent service set wiki --unset forward-auth --wait", .. Examples("routing-and-access"),
             .. Examples("diagnosing-a-service"), .. Examples("request-log"), .. Examples("statistics"),
