@@ -45,6 +45,7 @@ public static class ServiceControl
             UnitFileState) echo enabled ;;
             esac ;;
         "show "*) [ $property != LoadState ] || echo not-found ;;
+        "is-active ha-agent"*) [ -e $on ] ;;
         "kill ha-agent"*) kill -KILL "$(agent)" ;;
         "restart ha-agent"*) stop; start ;;
         "start ha-agent"*) start ;;
