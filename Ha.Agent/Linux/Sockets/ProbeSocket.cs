@@ -96,9 +96,9 @@ internal sealed class ProbeSocket(AddressFamily family, SocketType type, Protoco
         return Socket.Receive(buffer);
     }
 
-    /// <summary>Whether data arrives within the given time and before the timeout.</summary>
-    public bool Arrives(TimeSpan within) =>
-        Left is { Ticks: > 0 } left && Socket.Poll(within < left ? within : left, SelectMode.SelectRead);
+    /// <summary>Whether data arrives within the given time, which may have passed, and before the timeout.</summary>
+    public bool Arrives(TimeSpan within) => within > TimeSpan.Zero && Left is { Ticks: > 0 } left
+        && Socket.Poll(within < left ? within : left, SelectMode.SelectRead);
 
     /// <summary>Whether a datagram or an ICMP error arrives within the given time.</summary>
     public bool Reacts(TimeSpan within)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Ha.Agent.Checks;
+using Ha.Agent.Linux.Sockets;
 using Ha.Core.Model;
 using static Ha.Agent.Tests.Health.Looking;
 using static Ha.Core.Catalog.CheckResultMessages;
@@ -72,6 +73,16 @@ public sealed class PingAndTcpTests
             if (datagram.Length > 0 && random.Next(2) == 0) datagram[0] = (byte)(0x40 | random.Next(16));
             Assert.Null(PingCheck.Evaluate(datagram, request, random.Next(2) == 0));
         }
+    }
+
+    [Theory]
+    [InlineData(-1)]
+    [InlineData(-20)]
+    public void WaitWhoseTimeHasPassed_EndsWithoutData(int milliseconds)
+    {
+        using var socket = new ProbeSocket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp, WaitTimeout);
+
+        Assert.False(socket.Arrives(TimeSpan.FromMilliseconds(milliseconds)));
     }
 
     private static void Fails(string message, ICheckKind kind, CheckAttempt probe) =>
