@@ -104,7 +104,8 @@ public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterScenar
         var good = S1.Cli("config", "show").Output;
         S1.Node.Write("/run/good.json", good);
         S1.Node.Write(File, good.Replace("\"eth0", "\"eth1", StringComparison.Ordinal));
-        S1.Cli("config", "set", File, "--wait");
+        Assert.Equal(6, S1.Cli("config", "set", File, "--wait").ExitCode);
+        S1.Cli("config", "set", File, "--force", "--wait");
         var condition = WaitMessages.WaitForInterface("eth1").Description;
         var missing = $"s1 is the preferred node but is waiting for {condition}; s2 is waiting for {condition}";
         WaitUntil(

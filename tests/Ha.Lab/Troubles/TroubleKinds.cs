@@ -34,7 +34,7 @@ internal static class TroubleKinds
             _ => Patient.Over) { FollowsSwitchover = true, StrikesAll = true, IsHarmless = true },
         new("firewall-reload", "nft flush ruleset and a rule reload interrupt a drain", NodeWell,
             on => on.FirewallReloaded())
-            { FollowsSwitchover = true, IsBlow = true, Needs = Service.Warm, IsHarmless = true },
+            { FollowsSwitchover = true, IsBlow = true, Needs = Service.Warm },
 
         // The disks: the agent dies while they are sick.
         new("disk-full", "the disk with /var and /etc is full", NodeWell,
