@@ -93,9 +93,11 @@ public sealed class ApplyTests : PackageScenario
         services[0]!["backendLines"]![0] = $"http-request set-header X-Api-Key {Canary}";
         var certificate = random.Next(2) == 0 ? """ "pem": { "$file": "a.pem" } """
             : $""" "source": "selfSigned", "names": ["N{random.Next(2)}.test"] """;
+        var chosen = Some([.. services.Select(static service => service!.ToJsonString())]);
+        var staff = $$"""{ "id": "staff", "access": { "basicAuth": {{Login}} } }""";
         return $$"""
-            { "services": [{{Some([.. services.Select(static service => service!.ToJsonString())])}}],
-              "accessLists": [{{Some($$"""{ "id": "staff", "access": { "basicAuth": {{Login}} } }""")}}],
+            { "services": [{{chosen}}],
+              "accessLists": [{{(chosen.Contains("staff", StringComparison.Ordinal) ? staff : Some(staff))}}],
               "certificates": [{ "name": "portal", {{certificate}}, {{Some("\"dashboard\": true")}} }],
               "files": [{ "path": "/etc/haproxy/round", "content": "{{round}} ü\r\n" }, {{Some(
                 """{ "path": "/etc/haproxy/a.pem", "content": { "$file": "a.pem" } }""",

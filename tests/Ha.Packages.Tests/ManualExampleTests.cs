@@ -54,13 +54,12 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
                 " --resource nginx", "", StringComparison.Ordinal)),
         ];
 
-        Assert.Multiple(() => Assert.All(commands, Type), () =>
-        {
-            S2.Shell("echo '# drifted' >>/etc/haproxy/haproxy.cfg");
-            Eventually(() => S1.StatusText().Contains("haproxy.cfg", StringComparison.Ordinal), S1.StatusText);
-            Assert.All([.. files[^3..], .. Examples("automation"), .. Examples("backup-and-restore"),
-                .. Examples("cluster-settings")], Type);
-        });
+        Assert.All(commands, Type);
+
+        S2.Shell("echo '# drifted' >>/etc/haproxy/haproxy.cfg");
+        Eventually(() => S1.StatusText().Contains("haproxy.cfg", StringComparison.Ordinal), S1.StatusText);
+        Assert.All([.. files[^3..], .. Examples("automation"), .. Examples("backup-and-restore"),
+            .. Examples("cluster-settings")], Type);
     }
 
     private static string[] Examples(string page) =>
@@ -75,8 +74,9 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
 
     private void Type(string command)
     {
+        var input = command.StartsWith("ha-api", StringComparison.Ordinal) ? "correct horse battery" : "y";
         var result = S1.Try("bash", "-ec", $$"""
-            cd /root; touch password.txt; exec <password.txt
+            cd /root; exec <<<'{{input}}'
             export EDITOR=/root/editor TOKEN=$(cat /etc/ha-appliance/api-token)
             curl() { command curl --fail "$@"; }
             {{command}}
