@@ -192,7 +192,6 @@ public sealed class WitnessTests : PackageScenario
         await page.ClickAsync("#open-witness");
         await page.FillAsync("#item-address", s3.Host.Address);
         await page.ClickAsync("#item-review");
-        await page.ClickAsync("#change-apply");
         await Expect(page.Locator("#item-address-error")).ToBeVisibleAsync();
         await ClientBrowser.PictureAsync(page, "witness-form");
 
