@@ -15,7 +15,7 @@ public sealed partial class RecipeRunner(Func<string, string, Process> start, Ac
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
 
     /// <summary>Runs the commands in order. A non-zero exit code is an error.</summary>
-    /// <returns>The standard output of all commands that do not wait for later ones.</returns>
+    /// <returns>The standard output of all commands; of one that waits, only up to its join code.</returns>
     public string Run(IEnumerable<RecipeStep> steps)
     {
         var (code, output) = ("", "");
@@ -36,7 +36,8 @@ public sealed partial class RecipeRunner(Func<string, string, Process> start, Ac
                 step.Edit is null ? code : "y");
             if (step.Waits)
             {
-                code = ReadCode(step, process);
+                var first = ReadUpToCode(step, process);
+                (code, output) = (JoinCode().Match(first).Value, output + first);
                 waiting.Add((step, process));
             }
             else
@@ -65,7 +66,7 @@ public sealed partial class RecipeRunner(Func<string, string, Process> start, Ac
         return process;
     }
 
-    private static string ReadCode(RecipeStep step, Process process)
+    private static string ReadUpToCode(RecipeStep step, Process process)
     {
         var output = "";
         while (!JoinCode().IsMatch(output))
@@ -74,7 +75,7 @@ public sealed partial class RecipeRunner(Func<string, string, Process> start, Ac
                 $"{step.Command} printed no join code: {output}{process.StandardError.ReadToEnd()}")) + "\n";
         }
 
-        return JoinCode().Match(output).Value;
+        return output;
     }
 
     private static string Finish(string command, Process started, Action<string> log)
