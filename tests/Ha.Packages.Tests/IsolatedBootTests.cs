@@ -12,6 +12,8 @@ public sealed class IsolatedBootTests : PackageScenario
     {
         BootCluster();
         WaitForDashboards();
+        // The time in which the prepared disks were off is an outage.
+        Eventually(() => Incidents(S1) is [_, ..] all && all.TrueForAll(static one => one.IsClosed), S1.StatusText);
         using var receiver = new WebhookReceiver(Lab.Gateway);
         Webhooks(S1, "--json", new JsonObject { ["url"] = receiver.Url, ["content"] = "incidents" }.ToJsonString());
         Eventually(() => Webhooks(S2).Contains(Lab.Gateway.Address, StringComparison.Ordinal), S2.StatusText);
@@ -20,8 +22,8 @@ public sealed class IsolatedBootTests : PackageScenario
         S2.Host.Die();
         Lab.Switch.Cut(S2.Host);
         S2.Boot();
-        Eventually(() => ControlClient.Request(S2.Host, new(ControlMethod.Incidents))?.Incidents?.Incidents
-            .Any(static one => one is { IsClosed: false, AlertSeverity: not null }) == true, S2.StatusText);
+        Eventually(() => Incidents(S2).Exists(static one => one is { IsClosed: false, AlertSeverity: not null }),
+            S2.StatusText);
         LabClock.Pause(TimeSpan.FromSeconds(8));
         Lab.Switch.Heal();
 
@@ -30,6 +32,9 @@ public sealed class IsolatedBootTests : PackageScenario
 
         IEnumerable<JsonNode> Alerts() => receiver.Messages.Select(static one => JsonNode.Parse(one.Body)!["data"]!);
     }
+
+    private static List<Incident> Incidents(Server on) =>
+        [.. ControlClient.Request(on.Host, new(ControlMethod.Incidents))?.Incidents?.Incidents ?? []];
 
     private string Webhooks(Server on, params string[] options) => Lab.Client.Run(["curl", "-ks", "--fail-with-body",
         "--oauth2-bearer", on.Run("cat", "/etc/ha-appliance/api-token").Trim(), .. options,

@@ -102,4 +102,23 @@ public sealed class ReleaseSupportTests
         Assert.NotNull(ReleaseSupport.Reject([peer], options.Configuration,
             () => options.Configuration with { RoleHooks = [new() { Id = "a", Group = "web", Command = "true" }] }));
     }
+
+    [Theory]
+    [InlineData("haproxy.service", true)]
+    [InlineData(null, false)]
+    public void HaproxyUnit_IsRejectedWhileAnOlderReleaseRuns(string? unit, bool isRejected)
+    {
+        var options = new ScenarioCluster().Options("s1", 1);
+        var peer = new NodeTable(options).Peers.Single();
+        (peer.State, peer.Product, peer.Heartbeats.LacksManagedFiles) =
+            (NodeState.Online, NodeProduct.HaAppliance, true);
+        var group = options.Configuration.Groups[0];
+        var haproxy = group.Resources[^1] with { Class = "builtin", Type = "haproxy" };
+        if (unit is not null) haproxy = haproxy with { Parameters = haproxy.Parameters.Add("unit", unit) };
+
+        var rejection = ReleaseSupport.Reject([peer], options.Configuration,
+            () => options.Configuration with { Groups = [group with { Resources = [haproxy] }] });
+
+        Assert.Equal(isRejected, rejection is not null);
+    }
 }
