@@ -152,11 +152,12 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         WaitUntilReadyForFailover(standby);
         // Its outcome does not matter here.
         output.WriteLine(standby.Try("ha-agent", "drill", "kill-haproxy", "--force").Output);
-        Run(S1, "ha-agent service add closed --listen 192.168.1.100:8001 --server 192.168.1.2:9 --wait");
+        // So many failed servers are sent in pages.
+        Run(S1, "ha-agent service add closed --listen 192.168.1.100:8001 --server=192.168.1.2:{9001..9256} --wait");
         using (var clients = new ConnectedClients(Lab, 2))
         {
             RepeatUntil(Lab.Client, ["curl", "-sm1", "http://192.168.1.100:8001/"],
-                static cluster => !cluster.EmptyBackends.IsEmpty);
+                static cluster => !cluster.EmptyBackends.IsEmpty && cluster.DownServers.Length >= 2 * 256);
         }
 
         Run(S1, "ha-agent service set closed --server 192.168.1.2:80 --wait");
