@@ -32,7 +32,7 @@ public sealed class AlertRuleTests
     [Fact]
     public void AnyOutage_IsReportedAsLasting_WithAtMostTwoAlerts() => Assert.All(Enumerable.Range(1, 200), seed =>
     {
-        var (random, chat, alerts, isTold) = (new Random(seed), Receiver(WebhookFormat.Slack), 0, false);
+        var (random, chat, isTold) = (new Random(seed), Receiver(WebhookFormat.Slack), false);
         var incident = Open with { Id = $"{seed}", AlertSeverity = EventSeverity.Critical, Outages = [] };
         for (var step = 0; step < 8; step++)
         {
@@ -42,12 +42,10 @@ public sealed class AlertRuleTests
                 Outages = [.. incident.Outages.Select(static earlier => earlier with { To = Now }),
                     new("vip", Now, lasts ? null : Now) { Service = random.Next(2) == 0 ? "shop" : null }],
             };
-            var sent = Deliver(chat, incident).Count;
-            Assert.Equal(step == 0 || (lasts && !isTold) ? 1 : 0, sent);
-            (alerts, isTold) = (alerts + sent, isTold || lasts);
+            Assert.Equal(step == 0 ? [$"{seed}/opened"] : lasts && !isTold ? [$"{seed}/escalated/relapse"] : [],
+                Deliver(chat, incident));
+            isTold |= lasts;
         }
-
-        Assert.InRange(alerts, 1, 2);
     });
 
     [Theory]

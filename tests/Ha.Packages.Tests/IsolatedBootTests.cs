@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
+using Ha.Lab.Reporting;
 
 namespace Ha.Packages.Tests;
 
@@ -27,10 +28,8 @@ public sealed class IsolatedBootTests : PackageScenario
         LabClock.Pause(TimeSpan.FromSeconds(8));
         Lab.Switch.Heal();
 
-        Eventually(() => Alerts().Any(static alert => (bool)alert["isClosed"]!), S1.StatusText);
-        Assert.All(Alerts(), static alert => Assert.True(alert["outages"] is JsonArray { Count: 0 }, $"{alert}"));
-
-        IEnumerable<JsonNode> Alerts() => receiver.Messages.Select(static one => JsonNode.Parse(one.Body)!["data"]!);
+        Eventually(() => ReceivedAlert.Of(receiver).Exists(static alert => alert.Incident.IsClosed), S1.StatusText);
+        Assert.All(ReceivedAlert.Of(receiver), static alert => Assert.Empty(alert.Incident.Outages));
     }
 
     private static List<Incident> Incidents(Server on) =>
