@@ -21,6 +21,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private string? holder;
     private DateTimeOffset runningChangedAt;
     private DateTimeOffset? movedAt;
+    private DateTimeOffset lastGapBeforeMove;
     private DateTimeOffset? undoneAt;
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
@@ -63,6 +64,8 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (Interruption is { } away && (!isServed || (away.HasStoppedServices && condition.Node == cluster.Node)))
             Resume(cluster, group, away, now);
         Interruption = null;
+        if (runs && holder is not null && condition.Node != holder)
+            (movedAt, lastGapBeforeMove) = (now, gaps.LastOrDefault()?.From ?? DateTimeOffset.MinValue);
         // A virtual IP can fail over between two snapshots.
         failingCheck = FailingCheck.Follow(failingCheck, cluster, group, condition, holder, now);
         if (hasJumped && causes.OfFailover(cluster, group, holder, now) is { } failover)
@@ -71,7 +74,6 @@ internal sealed class GroupGaps(OutageCauses causes)
         else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
             gaps[^1] = open with { Addresses = [.. open.Addresses, .. more] };
-        if (runs && holder is not null && condition.Node != holder) movedAt = now;
         (holder, unmanagedFrom) = (condition.Node ?? holder, null);
 
         OutageCause Dated(OutageCause cause) => unmanagedFrom < cause.From && condition.Fault is null
@@ -116,7 +118,8 @@ internal sealed class GroupGaps(OutageCauses causes)
     public void UndoMove(GroupSnapshot group, string target, DateTimeOffset now)
     {
         if (holder != target || movedAt is not { } moved || now - moved > UndoWindow) return;
-        gaps.RemoveAll(gap => gap.From >= moved);
+        // The gap of a failed probe begins at its last success, when the former owner still served.
+        gaps.RemoveAll(gap => gap.From >= moved || gap.From > lastGapBeforeMove);
         if (gaps is [.., var last] && !(last.To <= moved)) gaps[^1] = last with { To = moved, After = target };
         gaps.Add(new(group.Id, moved, Period.Later(moved, now))
         {

@@ -132,6 +132,36 @@ public sealed class IsolationIncidentTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void ProbeFailsBeforeTheMoveIsUndone_TheOutageBeginsAtTheMove_AndNamesIt(bool missesTheStop)
+    {
+        var tracked = Serving("pair", "s1");
+        tracked.Run(10);
+        var probe = new ServiceProbe("s1", ScenarioCluster.Group, "s2", TrackedCluster.Vip, 80, "timeout")
+        {
+            Since = tracked.Now.AddSeconds(-1),
+        };
+        var askedAt = tracked.Now;
+        tracked.SkipsSnapshots = missesTheStop;
+        tracked.Cluster["s2"].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = "s2" });
+        tracked.Run(1);
+        (tracked.SkipsSnapshots, tracked.Observations) = (false, static cluster => cluster);
+        tracked.Run(2);
+        tracked.Observations = cluster => cluster with { ServiceProbes = [probe] };
+        tracked.Run(1);
+
+        tracked.Cluster["s1"].Reports(EventKind.TransitionAborted, "cluster",
+            MoveMessages.MoveUndone([ScenarioCluster.Group], "s1", "s2", MoveMessages.MoveSuspectsLink("s2")));
+        tracked.Observations = static cluster => cluster;
+        tracked.Run(5);
+
+        var outage = Assert.Single(tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages));
+        Assert.Equal(IncidentMessages.OutageOwnerUnreachable("s2").Text, outage.Cause);
+        Assert.InRange(outage.From, askedAt, askedAt.AddSeconds(1));
+    }
+
+    [Theory]
     [InlineData("pair", "s1", "s2")]
     [InlineData("pair", "s2", "s1")]
     [InlineData("witness", "s2", "s1")]
