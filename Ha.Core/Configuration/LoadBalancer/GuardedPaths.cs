@@ -50,6 +50,7 @@ internal sealed class GuardedPaths(IEnumerable<ServiceDefinition> services)
 
         var guard = guards.Find(one => !one.OpenPorts.Contains(port)
             && (UrlPaths.ResolvesWithin(path, one.Path) || UrlPaths.ResolvesWithin(WithoutHost(path), one.Path))
+            && !one.OpenHosts.Contains(request.Address.Host)
             && (one.Hosts.Count == 0 || one.Hosts.Exists(host => host.Covers(request.Address.Host)))
             && !ExemptPrefixes(backend, one).Exists(prefix => UrlPaths.IsWithin(path, prefix)));
         if (guard is null) return null;
@@ -99,8 +100,10 @@ internal sealed class GuardedPaths(IEnumerable<ServiceDefinition> services)
         foreach (var prefix in own) output.Line($"acl {acl}_exempt path,concat(/) -m beg {Quote(prefix)}");
         foreach (var port in guard.OpenPorts.Select(ProxyNames.Frontend))
             output.Line($"acl {acl}_exempt fe_name -m str {port} {port}{ProxyNames.TlsSuffix}");
+        foreach (var host in guard.OpenHosts)
+            output.Line($"acl {acl}_exempt {FrontendSection.HttpHost(HostMatch.Exact)} -m str {Quote(host)}");
         var condition = acl + (guard.Hosts.Count == 0 ? "" : $" {acl}_host")
-            + (own.Count + guard.OpenPorts.Count == 0 ? "" : $" !{acl}_exempt");
+            + (own.Count + guard.OpenPorts.Count + guard.OpenHosts.Count == 0 ? "" : $" !{acl}_exempt");
         // The links of a case-insensitive application keep working.
         var path = guard.Path.TrimEnd('/');
         output.Line($"http-request redirect code 307 location {Literal(path)}%[pathq,bytes({path.Length})] "
@@ -146,15 +149,26 @@ internal sealed class GuardedPaths(IEnumerable<ServiceDefinition> services)
             from route in guarded[listener.Address]
             where own.Exists(mine => mine.Covers(route.Host)
                 && UrlPaths.ResolvesWithin(route.Path, mine.Path) && !UrlPaths.ResolvesWithin(mine.Path, route.Path))
-            group (listener, route) by route.Path into found
-            let hosts = found.Select(static entry => entry.route).DistinctBy(static route => route.Host).ToList()
-            select new Guard(found.Key, own.TrueForAll(mine => hosts.Exists(one => one.Covers(mine.Host))) ? [] : hosts,
-                [.. listeners.Except(found.Select(static entry => entry.listener))
-                    .Where(static open => open.RedirectPort is null).Select(static open => open.Address)]),
+            group route by (route.Path, Listener: listener) into onPort
+            // Each port can guard a path for other hosts.
+            let hosts = onPort.DistinctBy(static route => route.Host).ToList()
+            group (onPort.Key.Listener, Hosts: hosts)
+                by (onPort.Key.Path, string.Join(' ', hosts.Select(static route => route.Host))) into alike
+            select GuardOf(own, alike.First().Hosts, listeners.Except(alike.Select(static port => port.Listener))),
         ];
+    }
+
+    private static Guard GuardOf(List<ServiceRoute> own, List<ServiceRoute> hosts, IEnumerable<ServiceListener> others)
+    {
+        var covered = own.FindAll(mine => hosts.Exists(host => host.Covers(mine.Host)));
+        return new(hosts[0].Path, covered.Count == own.Count ? [] : hosts,
+            [.. others.Where(static open => open.RedirectPort is null).Select(static open => open.Address)],
+            [.. covered.Select(static mine => mine.Host).Except(hosts.Select(static host => host.Host))]);
     }
 
     /// <param name="Hosts">The hosts on which it is guarded; empty for all of the backend's.</param>
     /// <param name="OpenPorts">The backend's ports on which it is not guarded.</param>
-    private sealed record Guard(string Path, List<ServiceRoute> Hosts, List<HostPort> OpenPorts);
+    /// <param name="OpenHosts">The backend's exact hosts that take precedence over a guarded wildcard.</param>
+    private sealed record Guard(
+        string Path, List<ServiceRoute> Hosts, List<HostPort> OpenPorts, List<string> OpenHosts);
 }

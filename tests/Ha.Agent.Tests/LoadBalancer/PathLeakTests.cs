@@ -120,7 +120,8 @@ public sealed class PathLeakTests : HaproxyScenario
             var service = Site($"s{seed}-{number}", FirstPort + (seed % AtOnce), One(random, servers))
                 .With(random.Next(paths.Count == 0 ? 4 : 2) == 0 ? Guard() : new()) with
             {
-                Hosts = One<ImmutableArray<string>>(random, [], [Hosts[0]], [Hosts[0]], ["*.x.test"], [.. Hosts[..2]]),
+                Hosts = One<ImmutableArray<string>>(random,
+                    [], [Hosts[0]], [Hosts[0]], ["*.x.test"], [.. Hosts[..2]], ["*.x.test", Hosts[1]]),
                 Paths = [.. paths], StripPath = paths.Count > 0 && random.Next(4) == 0,
                 AddPath = random.Next(8) == 0 ? "/app" : null, Check = new() { Type = ServerCheckType.None },
                 PathRules = [.. Directories[1..].Where(path => random.Next(4) == 0

@@ -98,6 +98,23 @@ public sealed class ServiceOracleTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData("*.x.test", "*.x.test")]
+    [InlineData("a.x.test", "c.x.test")]
+    public void GuardOfAPath_SparesTheHostsAndPortsOnWhichAnotherServiceHasIt(string first, string second)
+    {
+        int[] ports = [80, 444];
+        ServiceDefinition Guarded(int port, string host) =>
+            Site($"api{port}", port, 9002) with { Hosts = [host], Paths = ["/api"], Allow = [Networks[2]] };
+        var site = Site("site") with
+        {
+            Listen = [.. ports.Select(static port => $"{Vip}:{port}")], Hosts = [first, "c.x.test"],
+        };
+
+        Assert.Null(FindMismatch([site, Guarded(ports[0], first), Guarded(ports[1], second)],
+            from port in ports from host in Hosts select new ClientRequest(Clients[0], port, host, "/api/v1")));
+    }
+
     private static T One<T>(Random random, T[] items) => items[random.Next(items.Length)];
 
     private static ImmutableArray<T> Some<T>(Random random, T[] items, int min, int max) =>
