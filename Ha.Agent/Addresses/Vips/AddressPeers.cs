@@ -12,6 +12,10 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
     public string? NodeOf(string hardware) =>
         cluster()?.Nodes.FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;
 
+    /// <summary>Whether a peer has reported its MAC addresses. Release 0.1.0 never does.</summary>
+    public bool KnowsHardware() =>
+        cluster()?.Nodes.Any(static node => node is { IsLocal: false, Hardware.IsEmpty: false }) == true;
+
     /// <summary>The MAC addresses of a node; empty if they are unknown.</summary>
     public ImmutableArray<string> HardwareOf(string node) => Find(node)?.Hardware ?? [];
 

@@ -65,6 +65,8 @@ internal sealed class NeighbourProbes(
             return;
         }
 
+        // If the peer passed for a neighbour, its failure would look like this node's isolation, and get no failover.
+        if (!callbacks.Peers.KnowsHardware()) return;
         (responder, responderLink, unanswered) = (claim.Address, link, 0);
         callbacks.Post(new ProbeAnswered(ProbeAim.Neighbour));
     }
