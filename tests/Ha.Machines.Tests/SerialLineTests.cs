@@ -23,13 +23,21 @@ public sealed class SerialLineTests(ITestOutputHelper output) : MachineScenario(
 
         var requested = LabClock.Now;
         S2.Run("ha-agent", "standby", "s1", "--wait");
-        WaitUntilOwnedBy(S2);
         Print($"the switchover over the serial line took {Seconds(requested)}");
+        AssertMoves(S1, S2);
         S2.Run("ha-agent", "online", "s1", "--wait");
-        WaitUntilOwnedBy(S1);
+        AssertMoves(S2, S1);
 
         S1.PowerOff();
         WaitUntilOwnedBy(S2);
-        Assert.Equal([S1.HardwareAddress, S2.HardwareAddress, S1.HardwareAddress, S2.HardwareAddress], Claims.Owners);
+    }
+
+    // The partition hides the new owner's announcement, so the former owner responds until its timeout for that.
+    private void AssertMoves(Machine from, Machine to)
+    {
+        var due = LabClock.Now + (long)(Deadtime / 4).TotalNanoseconds;
+        WaitUntil(() => Claims.FirstOf(to, due + (long)(Deadtime / 4).TotalNanoseconds) is not null,
+            $"{to.Name} does not get the address");
+        Assert.Null(Claims.FirstOf(from, due));
     }
 }
