@@ -55,7 +55,7 @@ internal sealed class ClusterFencing
         Manual = new ManualFencing(step, nodes, running, fencer);
         arbiter = new ArbiterGrants(step, nodes, events, running, new GrantCession(options, step, nodes, events));
         var holdings = new Holdings(nodes, running, local);
-        pair = new PairDecision(step, nodes, events, running, holdings, fencer, arbiter, Connectivity);
+        pair = new(step, nodes, events, running, holdings, fencer, arbiter, Connectivity, membership.Network);
         authority = new Authority(options, step, nodes, running, local, Quorum, arbiter, pair);
         gate = new StartGate(options, step, nodes, running, membership, Quorum, Connectivity, authority);
         automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);

@@ -1,3 +1,4 @@
+using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Fencing;
@@ -7,8 +8,10 @@ namespace Ha.Core.Engine.Fencing;
 /// row.
 /// </summary>
 internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
-    Holdings holdings, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
+    Holdings holdings, Fencer fencer, ArbiterGrants arbiter, Reachability reach, OwnNetwork network)
 {
+    private AuthorityRow? reported;
+
     public AuthorityRow? Row { get; private set; }
 
     public Holdings Holdings => holdings;
@@ -39,12 +42,19 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
                 : UnprotectedMode.Classic,
         };
         var row = AuthorityTable.Decide(inputs);
-        if (ReferenceEquals(row, Row)) return;
-        var before = Row;
-        Row = row;
-        step.RequestPlan();
-        arbiter.QuerySoon();
-        step.RequestSnapshot();
+        if (!ReferenceEquals(row, Row))
+        {
+            Row = row;
+            step.RequestPlan();
+            arbiter.QuerySoon();
+            step.RequestSnapshot();
+        }
+
+        // A node that may be isolated takes nothing over yet.
+        if (ReferenceEquals(row, reported)
+            || (row.Action == AuthorityAction.TakeOverUnprotected && network.PossiblyServing is not null)) return;
+        var before = reported;
+        reported = row;
         // The normal state at startup needs no event, and the VRRP bridge reports its own elections.
         if ((row.Action == AuthorityAction.NormalPolicy && before is null) || !running.Active.Vrrp.IsEmpty) return;
         // A routine decision adds nothing to nodeDead. A change between unprotected rows is still the same failure.

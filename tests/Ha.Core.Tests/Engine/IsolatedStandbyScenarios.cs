@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using static Ha.Core.Tests.Engine.EarlyPair;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
@@ -15,6 +16,19 @@ public sealed class IsolatedStandbyScenarios
         cluster["s2"].HasNeighbour = true;
 
         Assert.InRange(cluster.RunUntil(() => cluster["s2"].Runs(Group), 2 * Deadtime), Deadtime, 1.2 * Deadtime);
+    }
+
+    [Fact]
+    public void Takeover_IsReportedOnlyWhenItBegins()
+    {
+        var cluster = OwnerFailsDuringIsolation();
+        var takeover = AuthorityMessages.AuthorityTakesOverUnprotected("s2", "s1").Text;
+        Assert.DoesNotContain(cluster["s2"].Events, one => one.Sentence == takeover);
+
+        cluster["s2"].HasNeighbour = true;
+        cluster.Run(2 * Deadtime);
+
+        Assert.Contains(cluster["s2"].Events, one => one.Sentence == takeover);
     }
 
     [Fact]
