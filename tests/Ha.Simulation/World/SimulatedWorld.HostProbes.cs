@@ -24,7 +24,7 @@ public sealed partial class SimulatedWorld
 
         var (peer, address) = (nodes[1 - node.Index], Checker.Cluster.IndexOf(probe.Resource));
         if (node.Host[address] != ResourceTruth.Stopped || peer.Host[address] != ResourceTruth.Running
-            || Suffers(at, peer, FaultKind.MachineFrozen)
+            || IsFrozen(at, peer)
             || Network.RoundTrip(node.Index, peer.Index) is not { } delay) return;
         Answer(ProbeAim.Host, delay);
         var group = Profile.Groups[Checker.Cluster.Places[address].Group];
@@ -41,8 +41,12 @@ public sealed partial class SimulatedWorld
     internal bool Transmits(long at, SimulatedNode node) =>
         IsAttached(at, node) && !Suffers(at, node, FaultKind.OneWay);
 
-    private bool IsAttached(long at, SimulatedNode node) => !Suffers(at, node, FaultKind.Isolate, FaultKind.NoCarrier,
-        FaultKind.MediumDown, FaultKind.MachineFrozen, FaultKind.PowerLost);
+    private bool IsAttached(long at, SimulatedNode node) => !IsFrozen(at, node)
+        && !Suffers(at, node, FaultKind.Isolate, FaultKind.NoCarrier, FaultKind.MediumDown, FaultKind.PowerLost);
+
+    // A reboot, or the end of an overlapping pause, ends a freeze early.
+    private bool IsFrozen(long at, SimulatedNode node) =>
+        node.State != AgentState.Running && Suffers(at, node, FaultKind.MachineFrozen);
 
     /// <summary>Whether a fault affects the node as a whole, or the medium of its virtual IPs.</summary>
     internal bool Suffers(long at, SimulatedNode node, params ReadOnlySpan<FaultKind> kinds)
