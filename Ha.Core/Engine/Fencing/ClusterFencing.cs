@@ -55,7 +55,7 @@ internal sealed class ClusterFencing
         Manual = new ManualFencing(step, nodes, running, fencer);
         arbiter = new ArbiterGrants(step, nodes, events, running, new GrantCession(options, step, nodes, events));
         var holdings = new Holdings(nodes, running, local);
-        pair = new(step, nodes, events, running, holdings, fencer, arbiter, Connectivity, membership.Network);
+        pair = new PairDecision(step, nodes, events, running, holdings, fencer, arbiter, Connectivity);
         authority = new Authority(options, step, nodes, running, local, Quorum, arbiter, pair);
         gate = new StartGate(options, step, nodes, running, membership, Quorum, Connectivity, authority);
         automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);
@@ -209,7 +209,8 @@ internal sealed class ClusterFencing
         arbiter.Cession.RevokeWhenRejoined();
         if (Quorum.IsMissing) released.NoteLoss();
         else released.ForgetRunning();
-        if (nodes.IsPair && nodes.View is not null) pair.Evaluate(nodes.Peers[0], Quorum.Current.SeenFullView);
+        if (nodes.IsPair && nodes.View is not null)
+            pair.Evaluate(nodes.Peers[0], Quorum.Current.SeenFullView, membership.Network.PossiblyServing is not null);
         return authority.FindLoss();
     }
 

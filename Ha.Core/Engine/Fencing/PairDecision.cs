@@ -1,4 +1,3 @@
-using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Fencing;
@@ -8,7 +7,7 @@ namespace Ha.Core.Engine.Fencing;
 /// row.
 /// </summary>
 internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog events, RunningConfiguration running,
-    Holdings holdings, Fencer fencer, ArbiterGrants arbiter, Reachability reach, OwnNetwork network)
+    Holdings holdings, Fencer fencer, ArbiterGrants arbiter, Reachability reach)
 {
     private AuthorityRow? reported;
 
@@ -25,7 +24,7 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
         NodeState.Dead or NodeState.Unknown => PeerEvidence.Lost,
     };
 
-    public void Evaluate(Peer peer, bool hasSeenAll)
+    public void Evaluate(Peer peer, bool hasSeenAll, bool mayBeIsolated)
     {
         var inputs = new AuthorityInputs
         {
@@ -51,8 +50,8 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
         }
 
         // A node that may be isolated takes nothing over yet.
-        if (ReferenceEquals(row, reported)
-            || (row.Action == AuthorityAction.TakeOverUnprotected && network.PossiblyServing is not null)) return;
+        if (ReferenceEquals(row, reported) || (mayBeIsolated && row.Action == AuthorityAction.TakeOverUnprotected))
+            return;
         var before = reported;
         reported = row;
         // The normal state at startup needs no event, and the VRRP bridge reports its own elections.
