@@ -12,7 +12,7 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
     public string? NodeOf(string hardware) =>
         cluster()?.Nodes.FirstOrDefault(node => !node.IsLocal && node.Hardware.Contains(hardware))?.Name;
 
-    /// <summary>Whether a peer has reported its MAC addresses. Release 0.1.0 never does.</summary>
+    /// <summary>Whether a peer has reported its MAC addresses. The first release never does.</summary>
     public bool KnowsHardware() =>
         cluster()?.Nodes.Any(static node => node is { IsLocal: false, Hardware.IsEmpty: false }) == true;
 
