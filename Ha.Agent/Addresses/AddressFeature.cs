@@ -77,6 +77,7 @@ internal sealed class AddressFeature : Feature
     {
         LimitArp(configuration);
         routing.Configure(configuration);
+        Keeper.Changed();
     }
 
     public override void Observe(ClusterSnapshot snapshot) => bridge.Observe();

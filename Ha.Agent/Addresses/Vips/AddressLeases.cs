@@ -25,7 +25,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
 
     public void Renew(ManagedAddress vip, MonotonicTime now)
     {
-        if (now < vip.NextRenewal) return;
+        if (now < vip.NextRenewal && !IsLeaseTooLong(vip, now)) return;
         bool late;
         int errno;
         lock (vip.Gate)
@@ -140,10 +140,17 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
         }
     }
 
+    private uint ConfiguredLease(ManagedAddress vip) =>
+        (uint)LeaseRule.Lease((int)vip.Settings.LeaseSeconds, callbacks.Configuration().StallTolerance);
+
+    // The peer relies on a shorter lease at once, as after a witness is added. An extension for a restart stays.
+    private bool IsLeaseTooLong(ManagedAddress vip, MonotonicTime now) => vip.NextRenewal != MonotonicTime.Never
+        && now >= vip.RenewedAt && ConfiguredLease(vip) is > 0 and var seconds && vip.Claim?.LeaseSeconds > seconds;
+
     // The stall tolerance changes without a restart of the address.
     private void AdjustLease(ManagedAddress vip)
     {
-        var seconds = (uint)LeaseRule.Lease((int)vip.Settings.LeaseSeconds, callbacks.Configuration().StallTolerance);
+        var seconds = ConfiguredLease(vip);
         if (seconds == 0 || seconds == vip.Claim!.LeaseSeconds) return;
         vip.Claim = vip.Claim with { LeaseSeconds = seconds };
         vip.Renewal = routes.BuildRenewal(vip.Claim);

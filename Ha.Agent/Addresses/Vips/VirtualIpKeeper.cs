@@ -113,7 +113,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         Changed();
     }
 
-    /// <summary>Loop: a virtual IP was claimed or given back.</summary>
+    /// <summary>Loop: a virtual IP was claimed, given back or reconfigured.</summary>
     public void Changed()
     {
         LoopCalls.Signal(wake);

@@ -10,6 +10,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Tests.Resources;
 
@@ -28,16 +29,19 @@ public abstract class KeeperOnAHost : IDisposable
     private protected readonly ConcurrentQueue<AddressMapping> mappings = new();
     private protected volatile bool mayClaim = true;
     private protected TimeSpan returnDelay;
+    private protected StallTolerance stallTolerance;
     private readonly TemporaryFolder folder = new();
     private long number;
 
     protected KeeperOnAHost()
     {
         (routes, announcer) = hosts.One.Run(() => (new RouteSocket(), new ArpAnnouncer(() => mayClaim)));
+        var callbacks = KeeperParts.Callbacks(() => mayClaim, Post);
         keeper = hosts.One.Run(() => new VirtualIpKeeper(
-            announcer, ["eth0"], KeeperParts.Callbacks(() => mayClaim, Post) with
+            announcer, ["eth0"], callbacks with
             {
                 ReturnDelay = _ => returnDelay, Paths = new ClientPaths(folder.File("paths")),
+                Configuration = () => callbacks.Configuration() with { StallTolerance = stallTolerance },
             },
             // As in the agent: a busy machine must not keep it from renewing a lease of a second.
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));

@@ -5,6 +5,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Tests.Resources;
 
@@ -83,6 +84,18 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
         bool IsExpected() => Regex.IsMatch(Shown(), expected, RegexOptions.None, WaitTimeout);
         Wait.Until(IsExpected, Shown);
         AssertStays(IsExpected, TimeSpan.FromMilliseconds(300), "the lifetime");
+    }
+
+    [Fact]
+    public void StallToleranceEnds_TheLeaseIsShortenedBeforeItsNextRenewal()
+    {
+        stallTolerance = new(TimeSpan.FromSeconds(999), StallObstacle.None);
+        Do(Vip(Address, ("lease", "1")), OperationKind.Start);
+        Wait.Until(() => Shown().Contains("valid_lft 9", StringComparison.Ordinal), Shown);
+
+        stallTolerance = stallTolerance with { Obstacle = StallObstacle.Protection };
+
+        Wait.Until(() => Shown().Contains("valid_lft 1sec", StringComparison.Ordinal), Shown, seconds: 60);
     }
 
     [Fact]
