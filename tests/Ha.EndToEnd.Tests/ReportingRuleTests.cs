@@ -68,6 +68,16 @@ public sealed class ReportingRuleTests
     public void Incident_MayBeFollowedByAFailback() => Assert.Empty(IncidentRule.Check(LongOutage,
         OnBoth(Failure("a", (10, 39.5)), Failure("b", (39.6, 40)) with { Kind = IncidentKind.Switchover })));
 
+    [Theory]
+    [InlineData(10.2, true)]
+    [InlineData(15, false)]
+    public void Incident_MayFollowAShutdownThatEndsWithItsStart(double end, bool isRight)
+    {
+        var shutdown = Failure("b", (9, end)) with { Kind = IncidentKind.Maintenance };
+
+        Assert.Equal(isRight, !IncidentRule.Check(LongOutage, OnBoth(Failure("a", (10, 40)), shutdown)).Any());
+    }
+
     [Fact]
     public void Incident_MustBeTheSameSingleOneOnAllNodes()
     {

@@ -44,8 +44,13 @@ internal static class IncidentRule
     internal static List<Incident> During(Period period, IEnumerable<Incident> incidents) =>
     [
         .. incidents.Where(incident =>
-            incident.Kind != IncidentKind.Switchover && Outages(incident, period.To).Any(period.Overlaps)),
+            incident.Kind != IncidentKind.Switchover && Outages(incident, period.To).Any(period.Overlaps)
+            && !IsShutdownBefore(period, incident)),
     ];
+
+    // The shutdown of the last node is planned, and the time without a node is a failure of its own.
+    private static bool IsShutdownBefore(Period period, Incident incident) => incident.Kind == IncidentKind.Maintenance
+        && incident.Outages.All(outage => outage.To <= period.From.AddSeconds(PrecisionSeconds));
 
     private static string? CheckDuration(ClientRecord client, Period span, Incident incident)
     {
