@@ -116,6 +116,27 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    public void AddedAddress_WhoseFirstSessionIsTheStandbys_MovesNothing_AndResetsNoClient()
+    {
+        using var router = BgpRouter.Start(pair.Lab, "bird");
+        SetUp();
+        Birdc("disable s1_v6");
+        using var waiting = new WaitingClients(S1.Host, 5, Address);
+
+        Follow("Add an address, or IPv6");
+        pair.Await(() => S2.Try("ha-agent", "bgp").ExitCode == 0);
+        pair.AwaitFinding(S1, ServiceFinding.RouteNotAnnounced);
+        LabClock.Pause(TimeSpan.FromSeconds(15));
+        Birdc("enable s1_v6");
+
+        AwaitBothServedBy(S1);
+        Assert.Equal(0, waiting.Told);
+        pair.AwaitHealthy(S1);
+        Birdc("disable s1_v6");
+        AwaitBothServedBy(S2);
+    }
+
+    [Fact]
     public void ExistingBirdAndFrr_StayUnchanged_AndWorkWithThePrintedLines()
     {
         using var router = BgpRouter.Start(pair.Lab, "bird");
@@ -270,9 +291,11 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
         pair.AwaitHealthy(S1);
     }
 
-    private bool IsAnnouncedBy(Server node) => pair.Lab.Gateway
-        .Run("birdc", "-s", BgpRouter.SocketOf(pair.Lab, pair.Lab.Gateway), $"show route protocol {node.Host.Name}")
-        .Contains(Address, StringComparison.Ordinal);
+    private string Birdc(string command) =>
+        pair.Lab.Gateway.Run("birdc", "-s", BgpRouter.SocketOf(pair.Lab, pair.Lab.Gateway), command);
+
+    private bool IsAnnouncedBy(Server node) =>
+        Birdc($"show route protocol {node.Host.Name}").Contains(Address, StringComparison.Ordinal);
 
     private string DaemonFiles() => S1.Host.Read("/etc/bird/bird.conf") + S2.Host.Read("/etc/frr/frr.conf")
         + S2.Host.Read("/etc/bird/bird.conf");

@@ -25,6 +25,7 @@ internal sealed class RouteWatch : IDisposable
     private readonly VirtualIpKeeper keeper;
     private readonly OnDemandThread thread;
     private readonly BirdFiles files = new();
+    private readonly AddedAddresses added = new();
     private readonly ConcurrentQueue<PendingStart> starts = new();
     private volatile ServiceFinding[] findings = [];
     private ServiceFinding[] suspected = [];
@@ -71,12 +72,7 @@ internal sealed class RouteWatch : IDisposable
         if (isDue || daemon is null)
             (routing, daemon) = (NodeRouting.Of(configuration, view.Node), SessionReading.DaemonOfHost());
         var reading = routing is null ? null : SessionReading.Of(daemon, routing);
-        foreach (var vip in keeper.Managed)
-        {
-            var condition = vip.Settings.IsRouted ? reading?.ConditionOf(vip.AddressText) : null;
-            keeper.SetRouteCondition(vip, condition ?? WaitCondition.None);
-        }
-
+        SetConditions(reading, LoopClocks.Monotonic);
         CompleteStarts(reading);
         if (isDue)
         {
@@ -89,6 +85,19 @@ internal sealed class RouteWatch : IDisposable
         }
 
         return !starts.IsEmpty ? StartInterval : routing is null ? InspectionInterval : SessionInterval;
+    }
+
+    private void SetConditions(SessionReading? reading, MonotonicTime now)
+    {
+        var owned = keeper.Managed.Where(static vip => vip.IsServing).Select(static vip => vip.AddressText).ToHashSet();
+        added.Update(reading?.Routing.Addresses ?? [], one => reading!.ConditionOf(one).IsNone, owned.Contains, now);
+        foreach (var vip in keeper.Managed)
+        {
+            // The keeper can have an address before it is in the configuration of this reading.
+            var isDue = vip.Settings.IsRouted && reading?.Routing.Addresses.Contains(vip.AddressText) == true
+                && !added.AwaitsFirstSession(vip.AddressText, now);
+            keeper.SetRouteCondition(vip, isDue ? reading!.ConditionOf(vip.AddressText) : WaitCondition.None);
+        }
     }
 
     private void CompleteStarts(SessionReading? reading)
