@@ -26,7 +26,11 @@ public sealed class IsolatedBootTests : PackageScenario
         Eventually(() => Incidents(S2).Exists(static one => one is { IsClosed: false, AlertSeverity: not null }),
             S2.StatusText);
         LabClock.Pause(TimeSpan.FromSeconds(8));
+        // The receiver becomes reachable before the peer.
+        S2.Run("nft", "table ip late { chain input { type filter hook input priority 0; udp dport 694 drop; }; }");
         Lab.Switch.Heal();
+        LabClock.Pause(TimeSpan.FromSeconds(1.5));
+        S2.Run("nft", "delete table ip late");
 
         Eventually(() => ReceivedAlert.Of(receiver).Exists(static alert => alert.Incident.IsClosed), S1.StatusText);
         Assert.All(ReceivedAlert.Of(receiver), static alert => Assert.Empty(alert.Incident.Outages));

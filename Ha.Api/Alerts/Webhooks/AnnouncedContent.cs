@@ -7,9 +7,9 @@ namespace Ha.Api.Alerts.Webhooks;
 internal sealed class AnnouncedContent : HttpContent
 {
     private readonly HttpContent content;
-    private readonly Action sending;
+    private readonly Func<Task> sending;
 
-    public AnnouncedContent(HttpContent content, Action sending)
+    public AnnouncedContent(HttpContent content, Func<Task> sending)
     {
         (this.content, this.sending) = (content, sending);
         Headers.ContentType = content.Headers.ContentType;
@@ -18,11 +18,11 @@ internal sealed class AnnouncedContent : HttpContent
     protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>
         SerializeToStreamAsync(stream, context, CancellationToken.None);
 
-    protected override Task SerializeToStreamAsync(
+    protected override async Task SerializeToStreamAsync(
         Stream stream, TransportContext? context, CancellationToken cancellationToken)
     {
-        sending();
-        return content.CopyToAsync(stream, context, cancellationToken);
+        await sending();
+        await content.CopyToAsync(stream, context, cancellationToken);
     }
 
     protected override bool TryComputeLength(out long length)

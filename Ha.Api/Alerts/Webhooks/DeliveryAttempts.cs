@@ -26,10 +26,10 @@ internal sealed class DeliveryAttempts(
         await retries.ExecuteAsync(attempt, cancel);
 
     /// <summary>Makes one attempt, within a time limit.</summary>
-    /// <param name="sending">Called when the connection is ready, just before the message leaves.</param>
+    /// <param name="sending">Awaited when the connection is ready, just before the message leaves.</param>
     /// <exception cref="OperationCanceledException">The caller canceled the attempt.</exception>
     public async Task<AttemptResult> SendAsync(
-        WebhookRow webhook, string messageId, string body, CancellationToken cancel, Action? sending = null)
+        WebhookRow webhook, string messageId, string body, CancellationToken cancel, Func<Task>? sending = null)
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(options.AttemptSeconds), clock);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);

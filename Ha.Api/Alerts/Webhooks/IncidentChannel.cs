@@ -14,6 +14,9 @@ internal sealed class IncidentChannel(
     private const int MinPollMs = 50;
     private const int MaxPollMs = 1000;
 
+    /// <summary>A connection that takes this long has probably needed a second SYN or ARP request.</summary>
+    private static readonly TimeSpan SlowConnection = TimeSpan.FromMilliseconds(900);
+
     private readonly Lock gate = new();
     private volatile FailureCounts retries = FailureCounts.None;
     private volatile bool isReset;
@@ -177,11 +180,12 @@ internal sealed class IncidentChannel(
     {
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         lock (gate) (doubtfulAttempt, sentAt) = (isIsolated || retries.Failures > 0 ? attempt : null, null);
+        var startedAt = clock.GetTimestamp();
         ledger.Received += CancelIfAnotherNodeDelivered;
         try
         {
             return sync.Settled() is null ? null
-                : await attempts.SendAsync(receiver, message.Id, message.Body, attempt.Token, NoteSending);
+                : await attempts.SendAsync(receiver, message.Id, message.Body, attempt.Token, PrepareSendingAsync);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -193,8 +197,15 @@ internal sealed class IncidentChannel(
             lock (gate) doubtfulAttempt = null;
         }
 
-        void NoteSending()
+        // A returning network can reach the receiver before the first heartbeat, which cancels this attempt.
+        async Task PrepareSendingAsync()
         {
+            if (isIsolated && (retries.Failures > 0 || clock.GetElapsedTime(startedAt) >= SlowConnection))
+            {
+                var wait = TimeSpan.FromMilliseconds(Math.Min(options.SyncWaitMs, ResponseTime.TotalMilliseconds));
+                await Task.Delay(wait, clock, attempt.Token);
+            }
+
             lock (gate) sentAt = clock.GetTimestamp();
         }
 

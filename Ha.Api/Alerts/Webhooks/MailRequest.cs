@@ -21,7 +21,7 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
 
     /// <exception cref="MailException">The attempt failed without a reply code.</exception>
     public async Task<WebhookResponse> SendAsync(
-        string to, string messageId, string text, CancellationToken cancel, Action? sending = null)
+        string to, string messageId, string text, CancellationToken cancel, Func<Task>? sending = null)
     {
         var shared = settings.MailServer;
         var server = shared ?? options.NodeMailServer() ?? throw new MailException(
@@ -38,7 +38,7 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
             await ConnectAsync(client, server, guarded, cancel);
             if (server is { User: { } user, Password: { } password })
                 await client.AuthenticateAsync(user, password, cancel);
-            sending?.Invoke();
+            if (sending is not null) await sending();
             var reply = await client.SendAsync(message, cancel);
             // The server has the message, so a failed QUIT must not cause a retry.
             await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

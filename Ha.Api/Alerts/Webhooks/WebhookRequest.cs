@@ -59,7 +59,7 @@ internal sealed class WebhookRequest : IDisposable
 
     /// <exception cref="HttpRequestException">There was no response.</exception>
     public async Task<WebhookResponse> SendAsync(
-        WebhookRow webhook, string messageId, string body, CancellationToken cancel, Action? sending = null)
+        WebhookRow webhook, string messageId, string body, CancellationToken cancel, Func<Task>? sending = null)
     {
         var service = AlertService.Of(webhook.Format);
         using var request = service?.Request(webhook, body) ?? Signed(webhook, messageId, body);
