@@ -1,6 +1,5 @@
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
@@ -10,17 +9,13 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 internal sealed record MergeAttempt(string Id, bool WithUserFiles, bool IsRepeat);
 
 /// <summary>
-/// Decides when the coordinator tries a merge: once for each revision and configuration, and periodically while it
-/// fails validation. One that was rolled back disturbs the service, so it is repeated only twice. The certificates
-/// alone follow a failure, so that no service loses one.
+/// Decides when the coordinator tries a merge: once for each revision and configuration, and for each retry. The
+/// certificates alone follow a failure, so that no service loses one.
 /// </summary>
-internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterval)
+internal sealed class MergeSchedule(RolloutContext context)
 {
-    private const int MaxRollbacks = 3;
-
-    private int _rollbacks;
+    private readonly RolloutRetry _retry = new(context);
     private (string Head, ConfigurationVersion? Version) _basis;
-    private MonotonicTime _retryAt = MonotonicTime.Never;
     private bool _needsCertificates;
 
     public MergeAttempt? Last { get; private set; }
@@ -32,10 +27,8 @@ internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterv
     public MergeAttempt? Next(Revision? head, ConfigurationVersion? version)
     {
         HasTried &= head is { IsMerging: true } && _basis == (head.Hash, version);
-        if (head is not { IsMerging: true } || (HasTried && !_needsCertificates && !context.IsDue(_retryAt)))
-            return null;
+        if (head is not { IsMerging: true } || (HasTried && !_needsCertificates && !_retry.IsDue)) return null;
         _basis = (head.Hash, version);
-        if (!HasTried) _rollbacks = 0;
         return Last = new(context.NewId(), WithUserFiles: !(HasTried && _needsCertificates), IsRepeat: HasTried);
     }
 
@@ -44,9 +37,6 @@ internal sealed class MergeSchedule(RolloutContext context, TimeSpan retryInterv
     {
         (HasTried, _basis.Head) = (true, head.Hash);
         _needsCertificates = Last!.WithUserFiles && state != RolloutState.Succeeded;
-        if (!Last.WithUserFiles) return;
-        var isRepeated =
-            state == RolloutState.Rejected || (state == RolloutState.RolledBack && ++_rollbacks < MaxRollbacks);
-        _retryAt = isRepeated ? context.Now + retryInterval : MonotonicTime.Never;
+        if (Last.WithUserFiles) _retry.Record(state, Last.IsRepeat);
     }
 }

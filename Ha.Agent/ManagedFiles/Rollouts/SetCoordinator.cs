@@ -2,7 +2,6 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
@@ -15,10 +14,10 @@ internal sealed class SetCoordinator(
 {
     private const string NotAdopted = "another part of the change has failed; 'ha-agent events' names it";
 
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ReplicationLimit = TimeSpan.FromSeconds(15);
 
-    private readonly MergeSchedule _merges = new(context, RetryInterval);
+    private readonly MergeSchedule _merges = new(context);
+    private readonly RolloutRetry _configurationRetry = new(context);
     private RolloutRun? _run;
 
     // Set while the run is that of a proposed configuration.
@@ -26,7 +25,6 @@ internal sealed class SetCoordinator(
 
     // The last configuration that was rolled out, and the last that succeeded.
     private ConfigurationVersion? _attempted, _live;
-    private MonotonicTime _retryAt = MonotonicTime.Never;
 
     public RolloutOrder? Order => _run?.Order;
 
@@ -96,7 +94,7 @@ internal sealed class SetCoordinator(
         if (rollout.State != RolloutState.Succeeded) return rollout;
         if (trial.IsAdopted == false)
         {
-            _retryAt = context.Now;
+            _configurationRetry.MakeDue();
             return RecentRollouts.Interrupted(trial.Queued(replica.Name) with { Steps = rollout.Steps }, context.Node,
                 NotAdopted);
         }
@@ -129,13 +127,13 @@ internal sealed class SetCoordinator(
         if (rollout.State != RolloutState.Succeeded && !_merges.Last!.IsRepeat) ReportFailure(rollout);
         _merges.End(rollout.State, replica.Head!);
         // The merged files may be what a failed configuration has lacked.
-        _retryAt = context.Now;
+        _configurationRetry.MakeDue();
     }
 
     private RolloutRun? NextOfConfiguration()
     {
         if (context.Cluster.Obstacle is not null || Configuration is not { } document
-            || (document.Version == _attempted && !context.IsDue(_retryAt))) return null;
+            || (document.Version == _attempted && !_configurationRetry.IsDue)) return null;
         var id = RecentRollouts.IdOf(replica.Name, document.Version);
         var builder = NewBuilder();
         return Begin(RecentRollouts.Queued(id, replica.Name),
@@ -173,7 +171,7 @@ internal sealed class SetCoordinator(
         // A configuration that fails must not block other changes. It is tried again after each, which may repair it.
         var document = Configuration is { } active && active.Version == _live ? active : null;
         var (builder, change) = (NewBuilder(), ChangeOf(submission.Change));
-        if (document is null && !RecentRollouts.IsCheck(submission.Id)) _retryAt = context.Now;
+        if (document is null && !RecentRollouts.IsCheck(submission.Id)) _configurationRetry.MakeDue();
         return () => change.Configuration is not { } proposed ? builder.Build(submission.Id, change, document)
             : builder.BuildConfiguration(
                 submission.Id, ConfigurationText.Read(context.Store.Disk.ReadBlob(proposed)), change);
@@ -199,8 +197,7 @@ internal sealed class SetCoordinator(
     private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
     {
         var isRetry = version == _attempted;
-        // Only validation is retried automatically, because it disturbs no service.
-        _retryAt = rollout.State == RolloutState.Rejected ? context.Now + RetryInterval : MonotonicTime.Never;
+        _configurationRetry.Record(rollout.State, isRetry);
         _attempted = version;
         if (rollout.State == RolloutState.Succeeded) _live = version;
         else if (!isRetry) ReportFailure(rollout);

@@ -15,8 +15,9 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
     private const int MaxResolutions = 8;
 
     // A rollback that follows a merge, a merged service without its certificate, a change lost with the coordinator,
-    // a rollback that follows a successful retry, and five merges that a full disk interrupts.
-    private static readonly int[] Regressions = [2597, 3090, 3584, 7323, 9858, 15536, 19619, 200_952, 202_377];
+    // a rollback that follows a successful retry, five merges and a configuration that a full disk interrupts.
+    private static readonly int[] Regressions =
+        [2597, 3090, 3584, 7323, 9858, 15536, 19619, 200_952, 202_377, 94_149_257];
 
     [Fact]
     public void EveryAcknowledgedChange_IsLive_Replaced_OrInAnOpenConflict()
