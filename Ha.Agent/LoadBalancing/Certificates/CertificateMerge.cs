@@ -20,10 +20,11 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
         var edits = new Dictionary<string, ManagedFile?>();
         foreach (var path in open)
         {
-            var kept = files.Values[path].Select(static value => value.File).OfType<ManagedFile>();
-            var chosen = Path.GetDirectoryName(path) == layout.CertificateDirectory ? kept.MaxBy(Rank)
-                : kept.MaxBy(file => file == current.GetValueOrDefault(path));
-            if (chosen is not null || needed is not null) edits[path] = chosen;
+            var kept = files.Values[path].Where(static value => !IsRemoval(value));
+            var chosen = Path.GetDirectoryName(path) == layout.CertificateDirectory
+                ? kept.MaxBy(value => Rank(value.File!, files.Restored.Contains(value)))
+                : kept.MaxBy(value => (!files.Restored.Contains(value), value.File == current.GetValueOrDefault(path)));
+            if (chosen is not null || needed is not null) edits[path] = chosen?.File;
         }
 
         // One side has removed a certificate that the other has put to use, or has renewed.
@@ -52,10 +53,11 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
     private static Dictionary<string, ManagedFile> ByPath(FileSetContent content) =>
         content.Files.ToDictionary(static file => file.Path);
 
-    // A self-signed certificate is valid for years, but clients reject it.
-    private (bool, bool, DateTimeOffset) Rank(ManagedFile file)
+    // A self-signed certificate is valid for years, but clients reject it. A restored one may be what the other side
+    // has deliberately replaced.
+    private (bool, bool, bool, DateTimeOffset) Rank(ManagedFile file, bool isRestored)
     {
         var facts = CertificateFacts.Parse(blobs.Read(file.Hash));
-        return (!facts.IsPlaceholder, !facts.IsSelfSigned, facts.NotAfter);
+        return (!facts.IsPlaceholder, !facts.IsSelfSigned, !isRestored, facts.NotAfter);
     }
 }

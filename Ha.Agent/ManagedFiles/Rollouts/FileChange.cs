@@ -52,7 +52,8 @@ internal sealed record Generation(ImmutableArray<GeneratedFile> Files, Immutable
 
 /// <summary>A set before the other side's changes, or those of a configuration, are in use.</summary>
 /// <param name="Earlier">The versions of both sides that this node stores, newest first.</param>
+/// <param name="Restored">The disputed values that only bring back a file of an earlier version.</param>
 /// <param name="Configuration">The merged configuration; null until the members agree on it.</param>
 internal sealed record MergingFiles(
-    FileSetContent Content, FileValues Values, IEnumerable<FileSetContent> Earlier,
+    FileSetContent Content, FileValues Values, IEnumerable<FileSetContent> Earlier, IReadOnlySet<FileValue> Restored,
     ConfigurationDocument? Configuration);

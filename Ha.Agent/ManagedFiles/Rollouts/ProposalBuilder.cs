@@ -126,7 +126,20 @@ internal sealed class ProposalBuilder(
     private List<FileEdit> Certificates(ConfigurationDocument? configuration) =>
         [.. context.Effects.MergeCertificates(new(committed!, values,
             head!.History.Select(entry => context.Store.FindContent(entry.Manifest)).OfType<FileSetContent>(),
-            configuration))];
+            Restored(), configuration))];
+
+    private HashSet<FileValue> Restored()
+    {
+        var disputed = values.Unused(committed).SelectMany(unused => values[unused.Path])
+            .ToLookup(static value => value.File);
+        return disputed.Count == 0 ? [] : [..
+            from entry in head!.History
+            where entry.Kind != VersionKind.Superseded
+            from file in context.Store.FindContent(entry.Manifest)?.Files ?? []
+            from value in disputed[file]
+            where value.Version > entry.Summary.Version
+            select value];
+    }
 
     private FileSetContent WithGenerated(FileSetContent content, ImmutableArray<GeneratedFile> generated) =>
         FileEdits.Apply(

@@ -63,7 +63,7 @@ public sealed class CertificateMergeTests : IDisposable
             Values =
                 [.. values.Select(static (file, side) => new FileValue(Layout.Certificate("shop"), "w", side, file))],
         };
-        return new CertificateMerge(cluster.Blobs, static _ => Layout)
-            .Resolve(new(With(inUse), FileValues.Of(head, With(inUse)), [With(other)], configuration));
+        return new CertificateMerge(cluster.Blobs, static _ => Layout).Resolve(
+            new(With(inUse), FileValues.Of(head, With(inUse)), [With(other)], new HashSet<FileValue>(), configuration));
     }
 }
