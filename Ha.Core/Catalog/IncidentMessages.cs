@@ -6,6 +6,8 @@ public static class IncidentMessages
 
     public static Message OutageNodeStalled(string node) => Message.Of($"node {node} stalled or was cut off");
 
+    public static Message OutageNodeRestarted(string node) => Message.Of($"node {node} restarted");
+
     public static Message OutageClusterDown() => Message.Of($"no node of the cluster was serving");
 
     /// <summary>A group has stopped without a transition. The reason is that of its placement.</summary>

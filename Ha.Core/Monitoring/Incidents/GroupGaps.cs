@@ -19,6 +19,7 @@ internal sealed class GroupGaps(OutageCauses causes)
 
     private readonly List<ServiceOutage> gaps = [];
     private string? holder;
+    private long? holderGeneration;
     private DateTimeOffset runningChangedAt;
     private DateTimeOffset? movedAt;
     private DateTimeOffset lastGapBeforeMove;
@@ -26,6 +27,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
     private DateTimeOffset? unmanagedFrom;
+    private DateTimeOffset? resumedFrom;
     private FailingCheck? failingCheck;
     private Lapse? lapse;
     private bool isRunning;
@@ -71,10 +73,11 @@ internal sealed class GroupGaps(OutageCauses causes)
         if (hasJumped && causes.OfFailover(cluster, group, holder, now) is { } failover)
             Open(group, Dated(failover), now);
         if (isServed) Close(condition, isConfirmed, hasTimeline, now);
-        else Extend(cluster, group, Dated(causes.Of(cluster, group, condition, holder, now)), now);
+        else Extend(cluster, group, Dated(FindCause(cluster, group, condition, now)), now);
         if (Current is { } open && condition.Unavailable.Except(open.Addresses).ToList() is [_, ..] more)
             gaps[^1] = open with { Addresses = [.. open.Addresses, .. more] };
         (holder, unmanagedFrom) = (condition.Node ?? holder, null);
+        if (runs) holderGeneration = GenerationOfHolder(cluster);
 
         OutageCause Dated(OutageCause cause) => unmanagedFrom < cause.From && condition.Fault is null
             ? cause with { From = unmanagedFrom.Value, IsUpperBound = true }
@@ -89,6 +92,14 @@ internal sealed class GroupGaps(OutageCauses causes)
     {
         if (Current is not { IsPlanned: true } open) return;
         (gaps[^1], Interruption) = (open with { To = Period.Later(open.From, away.From) }, away);
+    }
+
+    /// <summary>A peer has received a heartbeat of the previous run, which may be later than its last write.</summary>
+    public void ShortenInterruption(DateTimeOffset heardAt)
+    {
+        if (Interruption?.From < heardAt) Interruption = Interruption with { From = heardAt };
+        if (gaps is [.., var last] && last.From == resumedFrom && Period.Of(last.From, last.To).Contains(heardAt))
+            gaps[^1] = last with { From = heardAt };
     }
 
     /// <summary>A node has stalled or was isolated. If it held the group, clients were not served.</summary>
@@ -143,6 +154,20 @@ internal sealed class GroupGaps(OutageCauses causes)
         (holder, Interruption) = (null, null);
     }
 
+    private long? GenerationOfHolder(ClusterSnapshot cluster) =>
+        cluster.Nodes.FirstOrDefault(node => node.Name == holder)?.Generation;
+
+    // A holder that reboots within deadtime is never unreachable, and its recovery looks like a planned failback.
+    private OutageCause FindCause(
+        ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition, DateTimeOffset now)
+    {
+        var cause = causes.Of(cluster, group, condition, holder, now);
+        if (Current is not null || cause.Evidence != OutageEvidence.Stop || cluster.Maintenance
+            || Deliberate.IsStopped(cluster, group) || !(GenerationOfHolder(cluster) > holderGeneration)) return cause;
+        var text = IncidentMessages.OutageNodeRestarted(holder!).Text;
+        return cause with { Text = text, IsPlanned = false, Evidence = OutageEvidence.Failure };
+    }
+
     // Reports are missing after a view change or a restart of the agent. In maintenance mode, an absent agent may have
     // left its resources running.
     private bool IsUnknown(ClusterSnapshot cluster, GroupSnapshot group)
@@ -176,11 +201,14 @@ internal sealed class GroupGaps(OutageCauses causes)
         gaps[^1] = last with { From = Period.Later(PreviousEnd, by.Period.From) };
     }
 
-    private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>
+    private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now)
+    {
+        resumedFrom = away.From;
         Open(group, new(IncidentMessages.OutageClusterDown().Text, away.From, OutageEvidence.Absence)
         {
             IsPlanned = Deliberate.IsStopped(cluster, group), IsUpperBound = true,
         }, now);
+    }
 
     private void Extend(ClusterSnapshot cluster, GroupSnapshot group, OutageCause cause, DateTimeOffset now)
     {

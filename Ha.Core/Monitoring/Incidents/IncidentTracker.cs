@@ -145,6 +145,8 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         }
 
         if (latest is null || Lapse.Of(happened, latest, now) is not { } lapse) return;
+        if (happened.Kind == EventKind.NodeRestarted && lapse.Node == localNode)
+            recorder.ShortenInterruption(lapse.Period.From);
         recorder.Note(latest, lapse);
         // No snapshot need follow the end of an isolation.
         if (lapse.IsIsolation) Observe(latest, now);

@@ -98,6 +98,28 @@ public sealed class NodeFailureIncidentTests
         Assert.Equal((true, false), (tracked["s1"].IsLeader, tracked["s2"].IsLeader));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    [InlineData(20)]
+    public void ActiveNodeRebootsWithinDeadtime_AnUnplannedOutageBeginsAtItsLastHeartbeat(int standbyUptime)
+    {
+        var tracked = new TrackedCluster();
+        tracked.PowerOff("s2");
+        tracked.Run(4);
+        tracked.Start("s2");
+        tracked.DelaysWrites = true;
+        tracked.Run(standbyUptime);
+        tracked.PowerOff("s1");
+        tracked.Run(0.1);
+        tracked.Start("s1");
+        tracked.Run(20);
+
+        var outages = tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages).ToList();
+        Assert.True(outages is [{ IsPlanned: false }], $"{tracked}");
+        Assert.Equal(tracked.ClientOutages[0].From, outages[0].From, TimeSpan.FromSeconds(2 * KeepaliveSeconds));
+    }
+
     [Fact]
     public void ActiveNodeFreezes_OnlyTheFailoverCountsAsAnOutage()
     {

@@ -57,6 +57,9 @@ internal sealed class TrackedCluster
     /// <summary>Whether the trackers' messages are lost for good.</summary>
     public bool LosesMessages { get; set; }
 
+    /// <summary>Whether the trackers' writes stay in the page cache, which a power loss discards.</summary>
+    public bool DelaysWrites { get; set; }
+
     /// <summary>The periods in which no reachable node ran the whole group.</summary>
     public List<Period> ClientOutages { get; } = [];
 
@@ -179,8 +182,8 @@ internal sealed class TrackedCluster
             node.Relay(null, "incidents", (messages.Count - 1).ToString(CultureInfo.InvariantCulture));
         }
 
-        if (agent.Tracker.IsIdle) disks[name] = disks[name] with { At = now };
-        else if (node.Halted is not null || node.Snapshot.View is not null) disks[name] = (agent.Tracker.Stored, now);
+        if (!DelaysWrites && (agent.Tracker.IsIdle || node.Halted is not null || node.Snapshot.View is not null))
+            disks[name] = (agent.Tracker.IsIdle ? disks[name].State : agent.Tracker.Stored, now);
         if (node.Halted is not null) agents.Remove(name);
         if (agent.Tracker.IsLeader && !unplugged.Contains(name))
         {
