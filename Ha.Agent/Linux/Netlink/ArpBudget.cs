@@ -33,16 +33,22 @@ internal sealed class ArpBudget
 
     private readonly Lock gate = new();
     private readonly Queue<TimeSpan> sent = new(PerAddress);
-    private TimeSpan? firstAt;
+    private TimeSpan? startedAt;
 
     public int Limit { get; set; } = PerAddress;
+
+    /// <summary>A peer that starts resolves all addresses of this node, and the kernel needs room to reply.</summary>
+    public void NotePeerStart(TimeSpan now)
+    {
+        lock (gate) startedAt = now;
+    }
 
     public bool TryTake(ArpPriority priority, TimeSpan now)
     {
         lock (gate)
         {
             while (sent.TryPeek(out var oldest) && now - oldest >= Window) sent.Dequeue();
-            var share = now - (firstAt ??= now) >= StartPhase ? (int)priority
+            var share = now - (startedAt ??= now) >= StartPhase ? (int)priority
                 : priority == ArpPriority.Background ? 0 : (int)priority - StartReserve;
             if (sent.Count >= Limit * share / PerAddress) return false;
             sent.Enqueue(now);

@@ -34,7 +34,7 @@ public sealed class ArpBudgetTests
     }
 
     [Fact]
-    public void AfterAStart_TheKernelHasMoreRoom()
+    public void AfterAStartOfAnyNode_TheKernelHasMoreRoom()
     {
         var budget = new ArpBudget();
         int Taken(ArpPriority priority, int second) =>
@@ -42,5 +42,8 @@ public sealed class ArpBudgetTests
 
         Assert.Equal((0, 8), (Taken(ArpPriority.Background, 0), Taken(ArpPriority.Urgent, 0)));
         Assert.Equal((3, 6), (Taken(ArpPriority.Background, 3), Taken(ArpPriority.Urgent, 3)));
+        budget.NotePeerStart(TimeSpan.FromSeconds(60));
+        Assert.Equal((0, 8), (Taken(ArpPriority.Background, 60), Taken(ArpPriority.Urgent, 60)));
+        Assert.Equal((3, 6), (Taken(ArpPriority.Background, 63), Taken(ArpPriority.Urgent, 63)));
     }
 }

@@ -75,6 +75,7 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
             .Select(static one => $"via {one.Via} from {Time(one.OpenedAt)}: cut at {Time(one.CutAt!.Value)}"),
         .. seen.Incidents.SelectMany(static incident => incident.Outages)
             .Select(static outage => $"reported {outage.From:mm:ss.fff} to {outage.To:mm:ss.fff}: {outage.Cause}"),
+        .. seen.ArpBurst.Select(static frame => $"ARP at {Time(frame.At)}: {frame.DescribeArp()}"),
     ]);
 
     private static string Time(long at) => $"{LabClock.ToUtc(at):mm:ss.fff}";

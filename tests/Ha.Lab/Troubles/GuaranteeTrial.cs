@@ -10,10 +10,12 @@ namespace Ha.Lab.Troubles;
 /// <summary>What the clients, the switch and an operator have seen of one fault.</summary>
 /// <param name="Active">The source address of the node that served before the fault.</param>
 /// <param name="Connections">Those that were open at the fault or later, and that no requested drain limits.</param>
-/// <param name="ArpRate">The most ARP frames that one node has sent within a second.</param>
+/// <param name="ArpBurst">The most ARP frames that one node has sent within a second.</param>
 internal sealed record Experience(Stretch Fault, string Active, string Victim, Stretch Outage,
-    IReadOnlyList<HeldConnection> Connections, IReadOnlyList<Incident> Incidents, int ArpRate)
+    IReadOnlyList<HeldConnection> Connections, IReadOnlyList<Incident> Incidents, IReadOnlyList<Frame> ArpBurst)
 {
+    internal int ArpRate => ArpBurst.Count;
+
     internal int CutOnActive => Connections.Count(one => one.CutAt is not null && one.Via == Active);
 }
 
@@ -49,7 +51,7 @@ internal sealed class GuaranteeTrial(GuaranteePlan plan, GuaranteeCluster at)
             return new(fault, source, at.SourceOf(victim), clients.LongestOutage(began),
                 [.. clients.Held.Where(one => (plan.History != ClusterHistory.RequestedDrain && !plan.IsRouted)
                     || one.OpenedAt > began || one.Via == source)],
-                ControlClient.Incidents(Lab.S1), captures.Max(static capture => PeakRate(capture.Frames)));
+                ControlClient.Incidents(Lab.S1), LargestBurst(captures));
         }
         finally
         {
@@ -63,8 +65,11 @@ internal sealed class GuaranteeTrial(GuaranteePlan plan, GuaranteeCluster at)
         return PacketCapture.AtPortOf(node, frame => frame.Bytes.AsSpan(6).StartsWith(sourceAndType));
     }
 
-    private static int PeakRate(IReadOnlyList<Frame> frames) => frames.Select(first =>
-        frames.Count(frame => LabClock.Milliseconds(first.At, frame.At) is >= 0 and < 1000)).DefaultIfEmpty().Max();
+    private static List<Frame> LargestBurst(List<PacketCapture> captures) => (
+        from frames in captures.Select(static capture => capture.Frames)
+        from first in frames
+        select frames.Where(frame => LabClock.Milliseconds(first.At, frame.At) is >= 0 and < 1000).ToList())
+        .MaxBy(static burst => burst.Count) ?? [];
 
     private static void Last(double seconds, Action? end = null)
     {

@@ -26,6 +26,10 @@ public sealed record Frame(long At, byte[] Bytes)
         && Bytes.AsSpan(22, 6).SequenceEqual(Convert.FromHexString(host.HardwareAddress.Replace(":", "")))
         && Bytes.AsSpan(28, 4).SequenceEqual(IPAddress.Parse(address).GetAddressBytes());
 
+    internal string DescribeArp() => $"{(Bytes[21] == 1 ? "request" : "reply")} "
+        + $"{new IPAddress(Bytes.AsSpan(28, 4))} > {new IPAddress(Bytes.AsSpan(38, 4))}, "
+        + $"{Convert.ToHexString(Bytes, 6, 6)} > {Convert.ToHexString(Bytes, 0, 6)}";
+
     /// <summary>True for the first packet of a TCP connection to a host's network card.</summary>
     /// <param name="hardwareAddress">The card's address, for example <c>02:68:c0:a8:01:ca</c>.</param>
     public bool IsConnectionAttempt(string hardwareAddress)
