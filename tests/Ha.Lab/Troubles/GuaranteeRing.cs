@@ -7,7 +7,11 @@ namespace Ha.Lab.Troubles;
 internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
 {
     private const double PrecisionSeconds = 0.5;
-    private const double PollSeconds = 1;
+    private const double ProviderPollSeconds = 1;
+
+    /// <summary>The active node reads HAProxy every 2 s, and the coordinator reads its report every second.</summary>
+    private const double ServerPollSeconds = 3;
+
     private const int ArpLimit = 15;
 
     /// <summary>The violated guarantees. A pair runs the plan with and without early takeover.</summary>
@@ -114,9 +118,9 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
     {
         var isDetected = Reported(seen) > 0 || Seconds(seen) >= SetupTimers.Deadtime.TotalSeconds + PrecisionSeconds;
         // No node sees that HAProxy serves until a stalled agent's lease ends. A provider and the servers are polled.
-        var isPolled = plan.Cluster == ClusterShape.Cloud
-            || seen.Incidents.Any(static incident => incident.Outages.Any(static outage => outage.Service is not null));
-        var unseen = (plan.Fault == Disturbance.AgentStalled ? SetupTimers.Lease : 0) + (isPolled ? PollSeconds : 0);
+        var polling = seen.Incidents.Any(static one => one.Outages.Any(static outage => outage.Service is not null))
+            ? ServerPollSeconds : plan.Cluster == ClusterShape.Cloud ? ProviderPollSeconds : 0;
+        var unseen = (plan.Fault == Disturbance.AgentStalled ? SetupTimers.Lease : 0) + polling;
         var excess = Reported(seen) - Seconds(seen);
         if (isDetected && (excess > Tolerance(seen) + unseen || -excess > Tolerance(seen)))
             yield return $"6: the outage lasted {Seconds(seen):0.0} s, but {Reported(seen):0.0} s are reported";
