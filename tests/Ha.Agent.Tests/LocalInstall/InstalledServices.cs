@@ -78,14 +78,20 @@ internal sealed class InstalledServices : IDisposable
         return Bench.FindWorker() != worker;
     }
 
-    /// <summary>The servers once their checks agree with their ports, their pools, the certificates and the keys.
-    /// </summary>
-    public List<string> ReadState()
+    /// <summary>The servers once their checks agree with their ports.</summary>
+    public ImmutableArray<HaproxyServer> AwaitChecks()
     {
         ImmutableArray<HaproxyServer> servers = [];
         Wait.Until(() => (servers = Servers) is [_, ..] && servers.All(static server => server.Check is null
                 || (server.Address.Contains(":91") ? server.Status is "UP" or "DRAIN" : server.Status == "DOWN")),
             () => string.Join(", ", servers.Select(static server => (server.Name, server.Status))));
+        return servers;
+    }
+
+    /// <summary>The checked servers, their pools, the certificates and the keys.</summary>
+    public List<string> ReadState()
+    {
+        var servers = AwaitChecks();
         return
         [
             .. servers.Select(static server =>

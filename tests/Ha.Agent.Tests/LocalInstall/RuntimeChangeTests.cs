@@ -32,6 +32,8 @@ public sealed class RuntimeChangeTests : IDisposable
         {
             Change(random, port: (random.Next(4) == 0 ? 9200 : 9100) + step);
             node.Install();
+            // Such a service may be a database, whose unchecked server may be a replica and must wait.
+            if (node.Service is { Mode: ServiceMode.Tcp, Balance: BalanceMethod.First }) node.AwaitChecks();
             var servers = node.Servers;
             if (servers.Any(static server => server is { Weight: > 0, IsBackup: false, Admin: HaproxyServerAdmin.Ready }
                 && server.Address.Contains(":91"))) Assert.Contains(servers, ReturningServers.Serves);
