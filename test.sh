@@ -20,7 +20,7 @@
 #                                  the simulator with that many seeds (docs/internals/simulation-testing.md)
 #   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
 #   ./test.sh leaks [2000]         the same with protected paths, real servers, and many spellings of each request
-#   ./test.sh runtime [2000]       that many series of changes without a reload, compared with a reload
+#   ./test.sh runtime [800]        that many series of changes without a reload, compared with a reload
 #   ./test.sh merges [20000] [--from N]
 #                                  that many seeds of changes during partitions, crashes and full disks
 #   ./test.sh keepalived [200] [--from N]
@@ -58,10 +58,12 @@ run_seeds() {
     exec dotnet artifacts/bin/Ha.Simulation/release/Ha.Simulation.dll --seeds "$count" --hours 0.1 --profile all "$@"
 }
 
-# run_model TEST [COUNT] : a test of generated services, on two versions of HAProxy side by side.
+# run_model TEST SEEDS [COUNT] : a test of generated services, on two versions of HAProxy side by side. By default, it
+# runs 100 times its usual number of SEEDS.
 run_model() {
-    local count=${2:-2000} binary newer run runs=() bad=0
-    if [ $# -gt 2 ] || ! [[ "$count" =~ ^[1-9][0-9]*$ ]]; then usage >&2 && exit 2; fi
+    local count=${3:-$((100 * $2))} times binary newer run runs=() bad=0
+    if [ $# -gt 3 ] || ! [[ "$count" =~ ^[1-9][0-9]*$ ]]; then usage >&2 && exit 2; fi
+    times=$(((count + $2 - 1) / $2))
     need_dotnet
     need_root
     need_packages apache2-bin haproxy iproute2 mmdebstrap nginx-light
@@ -70,9 +72,7 @@ run_model() {
     step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
     for binary in /usr/sbin/haproxy "$newer"; do
         "$binary" -v | sed -n 1p
-        # The test has 20 seeds.
-        HAPROXY=$binary HA_PROPERTY_TIMES=$(((count + 19) / 20)) \
-            run_tests $((count * 3 + 300)) Ha.Agent.Tests "$1" &
+        HAPROXY=$binary HA_PROPERTY_TIMES=$times run_tests $((times * 60 + 300)) Ha.Agent.Tests "$1" &
         runs+=($!)
     done
     for run in "${runs[@]}"; do wait "$run" || bad=$((bad + 1)); done
@@ -170,9 +170,9 @@ golden)
 faults | troubles) run_troubles "${@:2}" ;;
 keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
-leaks) run_model PathLeakTests "${@:2}" ;;
-model) run_model ServiceOracleTests "${@:2}" ;;
-runtime) run_model RuntimeChangeTests "${@:2}" ;;
+leaks) run_model PathLeakTests 20 "${@:2}" ;;
+model) run_model ServiceOracleTests 20 "${@:2}" ;;
+runtime) run_model RuntimeChangeTests 8 "${@:2}" ;;
 oldest-sdk) exit_with_result build_with_oldest_sdk ;;
 release)
     run_release "${@:2}"

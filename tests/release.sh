@@ -21,7 +21,8 @@ plan_release() {
         echo "guarantee-seeds-$n seeds 10000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))"
         echo "merges-$n merges 10000 --from $((SRANDOM % 1000000000 + 1))"
     done
-    for suite in model leaks runtime; do echo "$suite $suite 2000"; done
+    for suite in model leaks; do echo "$suite $suite 2000"; done
+    echo "runtime runtime 800"
     echo "keepalived keepalived 200 --from $((SRANDOM % 1000000000 + 1))"
     echo "seeds seeds 5000 --from $((SRANDOM % 1000000000 + 1))"
 }
