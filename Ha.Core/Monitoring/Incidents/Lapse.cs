@@ -18,7 +18,7 @@ internal sealed record Lapse(string Node, string? Group, Period Period)
     /// <summary>Whether clients were affected even if no resource has stopped.</summary>
     public bool IsIsolation { get; init; }
 
-    public static Lapse? Of(ClusterEvent happened, ClusterSnapshot cluster, DateTimeOffset now)
+    public static Lapse? Of(ClusterEvent happened, ClusterSnapshot? cluster, DateTimeOffset now)
     {
         if ((now - happened.At).Duration() > MaxAge) return null;
         var end = Period.Earlier(happened.At, now);
@@ -27,11 +27,11 @@ internal sealed record Lapse(string Node, string? Group, Period Period)
             EventKind.NetworkChanged when DurationOf(happened, "isolationMs") is { } isolation =>
                 new(happened.Node, null, new(end - isolation, end)) { IsIsolation = true },
             EventKind.LoopStalled when DurationOf(happened, "stallMs") is { } stall
-                && cluster.Nodes.Any(node => node.IsLocal && stall.TotalMilliseconds < node.DeadtimeMs) =>
+                && cluster?.Nodes.Any(node => node.IsLocal && stall.TotalMilliseconds < node.DeadtimeMs) == true =>
                 new(happened.Node, null, new(end - stall, end)),
             EventKind.NodeRestarted when DurationOf(happened, "silenceMs") is { } silence =>
                 new(happened.Subject, null, new(end - silence, end)),
-            EventKind.ConditionAwaited when cluster.Groups.FirstOrDefault(group =>
+            EventKind.ConditionAwaited when cluster?.Groups.FirstOrDefault(group =>
                 RoutedGroups.Addresses(group).Any(address => address.Id == happened.Subject)) is { } routed =>
                 new(happened.Node, routed.Id, new(end - RouteDetection, now)),
             _ => null,

@@ -112,7 +112,11 @@ public sealed class NodeFailureIncidentTests
         tracked.Run(standbyUptime);
         tracked.PowerOff("s1");
         tracked.Run(0.1);
+        // The peer's report of the restart precedes the first snapshot.
+        tracked.SkipsSnapshots = true;
         tracked.Start("s1");
+        tracked.Run(0.05);
+        tracked.SkipsSnapshots = false;
         tracked.Run(20);
 
         var outages = tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages).ToList();
