@@ -22,7 +22,7 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
         {
             var kept = files.Values[path].Where(static value => !IsRemoval(value));
             var chosen = Path.GetDirectoryName(path) == layout.CertificateDirectory
-                ? kept.MaxBy(value => Rank(value.File!, files.Restored.Contains(value)))
+                ? kept.MaxBy(value => Rank(value.File!, files.Restored.Contains(value), files.Now))
                 : kept.MaxBy(value => (!files.Restored.Contains(value), value.File == current.GetValueOrDefault(path)));
             if (chosen is not null || needed is not null) edits[path] = chosen?.File;
         }
@@ -55,9 +55,9 @@ internal sealed class CertificateMerge(BlobStore blobs, Func<string, GeneratedLa
 
     // A self-signed certificate is valid for years, but clients reject it. A restored one may be what the other side
     // has deliberately replaced.
-    private (bool, bool, bool, DateTimeOffset) Rank(ManagedFile file, bool isRestored)
+    private (bool, bool, bool, bool, DateTimeOffset) Rank(ManagedFile file, bool isRestored, DateTimeOffset now)
     {
         var facts = CertificateFacts.Parse(blobs.Read(file.Hash));
-        return (!facts.IsPlaceholder, !facts.IsSelfSigned, !isRestored, facts.NotAfter);
+        return (!facts.IsPlaceholder, !facts.IsSelfSigned, facts.NotAfter > now, !isRestored, facts.NotAfter);
     }
 }

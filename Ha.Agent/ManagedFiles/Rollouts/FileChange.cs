@@ -56,4 +56,4 @@ internal sealed record Generation(ImmutableArray<GeneratedFile> Files, Immutable
 /// <param name="Configuration">The merged configuration; null until the members agree on it.</param>
 internal sealed record MergingFiles(
     FileSetContent Content, FileValues Values, IEnumerable<FileSetContent> Earlier, IReadOnlySet<FileValue> Restored,
-    ConfigurationDocument? Configuration);
+    ConfigurationDocument? Configuration, DateTimeOffset Now);

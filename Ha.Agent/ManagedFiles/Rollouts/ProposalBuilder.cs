@@ -126,7 +126,7 @@ internal sealed class ProposalBuilder(
     private List<FileEdit> Certificates(ConfigurationDocument? configuration) =>
         [.. context.Effects.MergeCertificates(new(committed!, values,
             head!.History.Select(entry => context.Store.FindContent(entry.Manifest)).OfType<FileSetContent>(),
-            Restored(), configuration))];
+            Restored(), configuration, now))];
 
     private HashSet<FileValue> Restored()
     {

@@ -35,6 +35,16 @@ public sealed class CertificateMergeTests : IDisposable
     }
 
     [Fact]
+    public void NewCertificate_PrecedesARestoredOne_UntilItExpires()
+    {
+        var (fresh, restored) = (Pem(cluster.Issue(days: 6)), Pem(cluster.Issue(days: 90)));
+        ManagedFile? After(int days) =>
+            Assert.Single(Resolve(fresh, restored, [fresh, restored], new(), restored, days)).File;
+
+        Assert.Equal((fresh, restored), (After(days: 1), After(days: 7)));
+    }
+
+    [Fact]
     public void RemovedCertificate_StaysOrReturns_IfAMergedServiceUsesIt()
     {
         var shop = Pem(cluster.Issue(days: 90));
@@ -55,7 +65,8 @@ public sealed class CertificateMergeTests : IDisposable
     };
 
     private IEnumerable<FileEdit> Resolve(
-        ManagedFile? inUse, ManagedFile? other, ManagedFile?[] values, ConfigurationDocument? configuration)
+        ManagedFile? inUse, ManagedFile? other, ManagedFile?[] values, ConfigurationDocument? configuration,
+        ManagedFile? restored = null, int daysLater = 0)
     {
         var summary = new FileSetVersion { Version = 1, At = cluster.Now, Author = "", Reason = "" };
         var head = new Revision([new(summary, VersionKind.Derived, "", "w", "", 0)], [], 0, cluster.Now)
@@ -64,6 +75,8 @@ public sealed class CertificateMergeTests : IDisposable
                 [.. values.Select(static (file, side) => new FileValue(Layout.Certificate("shop"), "w", side, file))],
         };
         return new CertificateMerge(cluster.Blobs, static _ => Layout).Resolve(
-            new(With(inUse), FileValues.Of(head, With(inUse)), [With(other)], new HashSet<FileValue>(), configuration));
+            new(With(inUse), FileValues.Of(head, With(inUse)), [With(other)],
+                head.Values.Value.Where(value => restored is not null && value.File == restored).ToHashSet(),
+                configuration, cluster.Now.AddDays(daysLater)));
     }
 }
