@@ -56,6 +56,25 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "sched_setscheduler", SetLastError = true)]
     public static partial int SetScheduler(int thread, int policy, int* priority);
 
+    [LibraryImport(Library, EntryPoint = "sched_getscheduler")]
+    public static partial int GetScheduler(int thread);
+
+    /// <summary>The priority of an ordinary thread is 0.</summary>
+    [LibraryImport(Library, EntryPoint = "sched_getparam")]
+    public static partial int GetRealTimePriority(int thread, int* priority);
+
+    /// <summary>Of <c>d_name</c> in the result of <see cref="ReadDirectory"/>.</summary>
+    public const int EntryNameOffset = 19;
+
+    [LibraryImport(Library, EntryPoint = "opendir", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial nint OpenDirectory(string path);
+
+    [LibraryImport(Library, EntryPoint = "readdir64")]
+    public static partial byte* ReadDirectory(nint directory);
+
+    [LibraryImport(Library, EntryPoint = "closedir")]
+    public static partial int CloseDirectory(nint directory);
+
     /// <summary>Makes <see cref="SetNice"/> apply to one thread, or to a single-threaded process.</summary>
     public const int OneThread = 0;
 

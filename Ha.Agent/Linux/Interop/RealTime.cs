@@ -11,12 +11,16 @@ internal static unsafe class RealTime
     private const string ScorePath = "/proc/self/oom_score_adj";
     private const int PreferredNice = -10;
 
+    /// <summary>Keeps the end of a <see cref="PriorityLoan"/> from undoing a thread's own change.</summary>
+    public static Lock Gate { get; } = new();
+
     /// <summary>
     /// Gives the calling thread SCHED_RR. Threads and programs that it starts are ordinary ones again.
     /// </summary>
     /// <param name="priority">1 to 99 (<c>rtprio</c>).</param>
     public static string? ScheduleCallingThread(int priority)
     {
+        using var held = Gate.EnterScope();
         if (Libc.SetScheduler(0, Libc.SchedulerRoundRobin | Libc.SchedulerResetOnFork, &priority) == 0) return null;
         var errno = Marshal.GetLastPInvokeError();
         return $"Real-time scheduling (SCHED_RR {priority}) was denied: {Errno.Text(errno)}. Heartbeats may be "

@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Interop;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Node.Loop;
@@ -27,6 +28,10 @@ internal sealed class CollectionScheduler
     // cost depends on live objects and stacks.
     private static readonly TimeSpan QuietPeriod = TimeSpan.FromMilliseconds(500);
 
+    // The runtime signals each running thread every 128 µs until it stops. On an overloaded machine, an ordinary thread
+    // gets too little processor time to handle these signals, so the collection would never begin.
+    private readonly PriorityLoan loan = new("/proc/self/task");
+
     private long collectedAt;
     private long knownVersion;
     private MonotonicTime quietAt;
@@ -55,8 +60,14 @@ internal sealed class CollectionScheduler
     {
         collectedAt = Allocated;
         if (isReleaseDue) releaseAt = MonotonicTime.Never;
-        if (isReleaseDue && GC.GetTotalMemory(forceFullCollection: false) < MaxReleasedHeap)
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        else GC.Collect(0, GCCollectionMode.Forced, blocking: true);
+        loan.During(isReleaseDue ? Release : CollectYoung);
+    }
+
+    private static void CollectYoung() => GC.Collect(0, GCCollectionMode.Forced, blocking: true);
+
+    private static void Release()
+    {
+        if (GC.GetTotalMemory(forceFullCollection: false) >= MaxReleasedHeap) CollectYoung();
+        else GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
     }
 }
