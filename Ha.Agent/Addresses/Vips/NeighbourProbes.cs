@@ -66,10 +66,14 @@ internal sealed class NeighbourProbes(
         }
 
         // If the peer passed for a neighbour, its failure would look like this node's isolation, and get no failover.
-        if (!callbacks.Peers.KnowsHardware()) return;
+        if (!callbacks.Peers.KnowsHardware() || MayBePeer(claim)) return;
         (responder, responderLink, unanswered) = (claim.Address, link, 0);
         callbacks.Post(new ProbeAnswered(ProbeAim.Neighbour));
     }
+
+    // A peer does not report the virtual MAC addresses of its keepalived instances. Redundant routers have one too.
+    private bool MayBePeer(NeighbourClaim claim) => HostHardware.IsVirtual(claim.HardwareAddress)
+        && !claim.Address.Equals(routes.FindDefaultGateway(claim.Address.AddressFamily, link));
 
     // The default gateway, and each time other hosts that the kernel knows.
     private IEnumerable<IPAddress> FindOthers(NetworkInterface on)

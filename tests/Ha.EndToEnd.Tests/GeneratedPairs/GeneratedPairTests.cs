@@ -10,10 +10,14 @@ namespace Ha.EndToEnd.Tests.GeneratedPairs;
 /// </summary>
 public sealed class GeneratedPairTests(ITestOutputHelper output)
 {
+    // In this pair, the standby hears no host except the owner, which also responds with keepalived's virtual MAC.
+    private const int FirstSeed = 125281493;
+
     [Fact]
     public async Task SameFaults_GiveKeepalivedsOwner_OrADocumentedDifference()
     {
-        var seeds = new ConcurrentQueue<int>(Enumerable.Range(Setting("HA_PAIRS_FROM", 1), Setting("HA_PAIRS", 4)));
+        var seeds =
+            new ConcurrentQueue<int>(Enumerable.Range(Setting("HA_PAIRS_FROM", FirstSeed), Setting("HA_PAIRS", 4)));
         var (count, trials) = (seeds.Count, new ConcurrentBag<PairTrial>());
         ConcurrentDictionary<int, string> failures = [];
 
