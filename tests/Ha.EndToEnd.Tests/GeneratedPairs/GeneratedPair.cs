@@ -46,6 +46,12 @@ internal sealed class GeneratedPair
 
     public bool HasVrrpNetwork { get; }
 
+    /// <summary>
+    /// The IPv6 macvlan of keepalived 2.2.7 answers ARP for its host. Both hosts have its MAC address, so IPv4 unicast
+    /// between them fails for seconds. That fault would strike only the agent.
+    /// </summary>
+    public bool DisruptsUnicast => IsV6 && hasVirtualMac;
+
     /// <summary><c>advert_int</c> in seconds.</summary>
     public double Interval { get; }
 

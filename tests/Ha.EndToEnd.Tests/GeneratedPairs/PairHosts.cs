@@ -53,9 +53,9 @@ internal sealed class PairHosts : IDisposable
             host.Write("/etc/ha.d/haresources", "");
             ClusterFiles.Set(host, "ping", null);
             ClusterFiles.Set(host, "respawn", null);
-            // The links that setup writes.
+            // The links that setup writes, and broadcast where keepalived disrupts them.
             ClusterFiles.UseMedia(host, $"ucast {pair.VrrpInterface(node)} {pair.VrrpAddress(peer)}",
-                pair.HasVrrpNetwork ? $"bcast {pair.ClientInterface(node)}" : "");
+                pair.HasVrrpNetwork || pair.DisruptsUnicast ? $"bcast {pair.ClientInterface(node)}" : "");
             ConfigureNetwork(node);
         }
     }
