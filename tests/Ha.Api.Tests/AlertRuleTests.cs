@@ -48,22 +48,46 @@ public sealed class AlertRuleTests
         }
     });
 
-    [Theory]
-    [InlineData("ha.shop:path.api", "ha.shop", "a/escalated/spread")]
-    [InlineData("ha.shop", "ha.shop:path.api", "")]
-    public void OutageOfAPath_EscalatesOnce_WhenTheWholeServiceFollows(string first, string second, string expected)
+    [Fact]
+    public void AnyFaultThatJoins_IsNamedInOneAlert_IfItLasts() => Assert.All(Enumerable.Range(1, 200), seed =>
     {
-        static Incident Failing(params string[] backends) => Open with
+        var random = new Random(seed);
+        var chat = Receiver(WebhookFormat.Mail, random.Next(2) == 0 ? EventSeverity.Info : EventSeverity.Critical);
+        var incident = Open with { Id = $"{seed}", AlertSeverity = EventSeverity.Critical, Problems = [] };
+        var (at, seen) = (Now, new HashSet<string>());
+        Deliver(chat, incident);
+        for (var step = 0; step < 6; step++)
         {
-            AlertSeverity = EventSeverity.Critical,
-            Problems = [.. backends.Select(static backend => new IncidentProblem(
-                new(VerdictLevel.Down, "haproxy", "", null) { Id = $"empty/{backend}" }, Now, null))],
-        };
-        var chat = Receiver(WebhookFormat.Slack);
-        Deliver(chat, Failing(first));
+            var level = random.Next(2) == 0 ? VerdictLevel.Down : VerdictLevel.Warning;
+            var (name, lasts) = ($"{level}-{random.Next(3)}", random.Next(4) > 0);
+            var added = new IncidentProblem(new(level, "s1", name, null) { Id = name }, at = at.AddSeconds(1), null);
+            var failing = incident with { Problems = incident.Problems.Add(added) };
+            incident = incident with { Problems = incident.Problems.Add(added with { EndedAt = at.AddSeconds(90) }) };
 
-        Assert.Equal(expected, string.Concat(Deliver(chat, Failing(first, second))));
-        Assert.Empty(Deliver(chat, Failing(first, second)));
+            var titles = Enumerable.Range(0, lasts ? 60 : 3)
+                .SelectMany(second => Send(chat, failing, at.AddSeconds(second)))
+                .Select(alert => WebhookBody.Of(chat, alert, "reference", Link, Now).Title).ToList();
+
+            var isWanted = level == VerdictLevel.Down || chat.MinimumSeverity == EventSeverity.Info;
+            Assert.Equal(seen.Add(name) && lasts && isWanted ? 1 : 0, titles.Count);
+            Assert.All(titles, title => Assert.Contains(name, title, StringComparison.Ordinal));
+            at = at.AddSeconds(90);
+        }
+    });
+
+    [Fact]
+    public void SecondShortOutage_GetsAnAlert_ButTheProblemsOfALastingOneDoNot()
+    {
+        var (chat, later) = (Receiver(WebhookFormat.Slack), Now.AddMinutes(1));
+        var probes = new IncidentProblem(new(VerdictLevel.Down, "vip", "", null) { Id = "probes" }, later, null);
+        var lasting = Open with { Id = "b", Outages = [new("vip", Now, null)] };
+        Deliver(chat, Open);
+        Deliver(chat, lasting);
+
+        Assert.Empty(Send(chat, lasting with { Problems = [probes] }, later.AddMinutes(1)));
+        Assert.Equal(later, Assert.Single(Send(chat,
+            Open with { Outages = Open.Outages.Add(new("vip", later, later.AddSeconds(1))) }, later.AddMinutes(1)))
+            .FurtherFaultAt);
     }
 
     [Theory]
@@ -314,12 +338,15 @@ public sealed class AlertRuleTests
     private static WebhookRow Receiver(WebhookFormat format, EventSeverity minimum = EventSeverity.Info) =>
         new SharedWebhook("wh-1", "", "", true, null, minimum, "[]", 0, 0) { Format = format }.ToRow();
 
-    private List<string> Deliver(WebhookRow receiver, Incident incident)
+    private List<string> Deliver(WebhookRow receiver, Incident incident) =>
+        Send(receiver, incident, Now).ConvertAll(static alert => alert.MessageId);
+
+    private List<IncidentAlert> Send(WebhookRow receiver, Incident incident, DateTimeOffset at)
     {
-        var due = IncidentAlert.Due(incident, receiver, id => ledger.GetValueOrDefault(id), Now.AddHours(-1), Now)
+        var due = IncidentAlert.Due(incident, receiver, id => ledger.GetValueOrDefault(id), Now.AddHours(-1), at)
             .ToList();
-        foreach (var entry in due.SelectMany(alert => alert.EntriesFor(receiver, Now)))
+        foreach (var entry in due.SelectMany(alert => alert.EntriesFor(receiver, at)))
             ledger[entry.Subject] = ledger.GetValueOrDefault(entry.Subject, entry).Merge(entry);
-        return due.ConvertAll(alert => alert.MessageId);
+        return due;
     }
 }

@@ -1,4 +1,3 @@
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;
@@ -9,15 +8,15 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
     /// <summary>Whether it escalates because an outage begins after an alert has reported the recovery.</summary>
     public bool IsRelapse { get; init; }
 
-    /// <summary>Whether it escalates because a whole service fails after an alert about only its paths.</summary>
-    public bool HasSpread { get; init; }
+    /// <summary>The start of the first fault after the last alert, if that is what this one reports.</summary>
+    public DateTimeOffset? FurtherFaultAt { get; init; }
 
     public EventSeverity Severity => Incident.AlertSeverity ?? Incident.Severity;
 
     /// <summary>The same on every node and in every attempt.</summary>
-    public string MessageId => Stage == AlertStage.Escalated
-        ? $"{KnownAs}/{StageName}/{(IsRelapse ? "relapse" : HasSpread ? "spread" : SeverityName)}"
-        : $"{KnownAs}/{StageName}";
+    public string MessageId => $"{KnownAs}/{StageName}" + (Stage != AlertStage.Escalated ? ""
+        : FurtherFaultAt is { } at ? $"/fault-{at.ToUnixTimeMilliseconds()}"
+        : IsRelapse ? "/relapse" : $"/{SeverityName}");
 
     public string StageName => Stage.ToString().ToLowerInvariant();
 
@@ -56,15 +55,17 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
         {
             yield return new(AlertStage.Escalated, incident, open[0]) { IsRelapse = true };
         }
-        else if (isWanted && open.Count > 0 && FailedBackends(incident).Exists(IsWhole)
-            && delivered(PathsOf(open[0])) is { IsResolved: false })
+        else if (isWanted && open.Count > 0 && FurtherFault.In(incident).FirstOrDefault(IsUnreported) is { } fault)
         {
-            yield return new(AlertStage.Escalated, incident, open[0]) { HasSpread = true };
+            yield return new(AlertStage.Escalated, incident, open[0]) { FurtherFaultAt = fault.StartedAt };
         }
 
         if (!incident.IsClosed) yield break;
         // PagerDuty has one alert for each id that was triggered. Other receivers need one resolution for all.
         foreach (var id in isPager ? open : open.Take(1)) yield return new(AlertStage.Resolved, incident, id);
+
+        bool IsUnreported(FurtherFault further) => further.Severity >= receiver.MinimumSeverity
+            && now - further.StartedAt >= further.Delay && sent.All(entry => entry.SentAt() < further.StartedAt);
     }
 
     /// <summary>The ledger entries that record the delivery of this alert.</summary>
@@ -76,28 +77,10 @@ internal sealed record IncidentAlert(AlertStage Stage, Incident Incident, string
         return ids.Select(id => new LedgerEntry(receiver.Id, id, now + LedgerEntry.IncidentLifetime)
         {
             Severity = Severity, IsResolved = isResolved,
-        }).Concat(IsRelapse || ReportsRecovery() ? [Mark(RecoveryOf(KnownAs), IsRelapse)] : [])
-            .Concat(HasSpread || ReportsOnlyPaths() ? [Mark(PathsOf(KnownAs), HasSpread)] : []);
-
-        LedgerEntry Mark(string subject, bool hasEscalated) =>
-            new(receiver.Id, subject, now + LedgerEntry.IncidentLifetime) { IsResolved = hasEscalated };
+        }).Concat(IsRelapse || ReportsRecovery()
+            ? [new(receiver.Id, RecoveryOf(KnownAs), now + LedgerEntry.IncidentLifetime) { IsResolved = IsRelapse }]
+            : []);
     }
-
-    private static string PathsOf(string incident) => $"{incident}/paths";
-
-    private static bool IsWhole(string backend) => ProxyNames.WholeServiceOf(backend) is not null;
-
-    private static List<string> FailedBackends(Incident incident) =>
-    [
-        .. from entry in incident.Problems
-           where entry is { EndedAt: null, Problem: { Level: VerdictLevel.Down, Id: not null } }
-           let backend = entry.Problem.Id!.Split('/')[^1]
-           where ProxyNames.ServiceOf(backend) is not null
-           select backend,
-    ];
-
-    private bool ReportsOnlyPaths() =>
-        Severity == EventSeverity.Critical && FailedBackends(Incident) is [_, ..] failed && !failed.Exists(IsWhole);
 
     private static string RecoveryOf(string incident) => $"{incident}/recovery";
 

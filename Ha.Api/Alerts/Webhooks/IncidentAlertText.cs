@@ -7,7 +7,7 @@ namespace Ha.Api.Alerts.Webhooks;
 
 internal static class IncidentAlertText
 {
-    private const int MaxServices = 10;
+    private const int MaxServices = 10, MaxFaults = 5;
 
     private static readonly string ResetCode = Message.CodeOf(nameof(IncidentMessages.IncidentClientsReset));
 
@@ -15,8 +15,13 @@ internal static class IncidentAlertText
     {
         var incident = alert.Incident;
         var isResolved = alert.Stage == AlertStage.Resolved;
+        var further = FurtherFault.In(incident).Where(fault => fault.StartedAt >= alert.FurtherFaultAt).ToList();
+        var (title, remedy) = further is [var first, ..]
+            ? (first.Text, first.Remedy ?? incident.Remedy) : (incident.Title, incident.Remedy);
         (string Label, string? Value)[] details =
         [
+            ("Also", string.Join("; ", further.Skip(1).Take(MaxFaults).Select(static fault => fault.Text))),
+            ("Incident", further.Count > 0 ? incident.Title : null),
             ("Effect", incident.Effect),
             ("Details", DetailOf(incident)),
             ("Connections", incident.Problems.Select(static entry => entry.Problem).LastOrDefault(problem =>
@@ -27,13 +32,13 @@ internal static class IncidentAlertText
                 + (incident.Services.Length > MaxServices ? " and more" : "")),
             (incident.Nodes.Length == 1 ? "Node" : "Nodes", string.Join(", ", incident.Nodes)),
             (incident.Addresses.Length == 1 ? "Address" : "Addresses", string.Join(", ", incident.Addresses)),
-            ("Remedy", isResolved ? null : incident.Remedy ?? DefaultRemedy(incident)),
+            ("Remedy", isResolved ? null : remedy ?? DefaultRemedy(incident)),
             ("Started", $"{incident.StartedAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC"),
             ("Duration", incident.EndedAt is { } end && end > incident.StartedAt
                 ? ElapsedText.Of(end - incident.StartedAt) : null),
         ];
         var severity = isResolved ? EventSeverity.Info : alert.Severity;
-        return new($"{AlertText.SignOf(severity, isResolved)} {cluster}: [{Label(alert)}] {incident.Title}", severity)
+        return new($"{AlertText.SignOf(severity, isResolved)} {cluster}: [{Label(alert)}] {title}", severity)
         {
             Details = [.. details.Where(static detail => !string.IsNullOrEmpty(detail.Value))
                 .Select(static detail => $"{detail.Label}: {detail.Value}")],
@@ -56,6 +61,7 @@ internal static class IncidentAlertText
         (AlertStage.Resolved, IncidentKind.Drill) => "Drill ended",
         (AlertStage.Resolved, _) => "Planned work ended",
         (AlertStage.Escalated, _) when alert.IsRelapse => "Failed again",
+        (AlertStage.Escalated, _) when alert.FurtherFaultAt is not null => "Further fault",
         (AlertStage.Escalated, IncidentKind.Failure) => $"Escalated to {alert.SeverityName}",
         (_, IncidentKind.Failure) => alert.Severity.ToString(),
         (_, IncidentKind.Drill) => "Drill",

@@ -28,6 +28,9 @@ internal sealed record LedgerEntry(string Receiver, string Subject, DateTimeOffs
 
     string IReplicated.Id => $"{Receiver} {Subject}";
 
+    /// <summary>For an incident, the time of its last alert, or of the entry's daily renewal.</summary>
+    public DateTimeOffset SentAt() => KeptUntil - IncidentLifetime;
+
     public LedgerEntry Merge(LedgerEntry other)
     {
         var isLater = KeptUntil != other.KeptUntil
