@@ -138,6 +138,7 @@ internal sealed class ServiceGenerator(
             TicketKeys = user.ForbidsTickets ? null : layout.TicketKeysFile,
             MaxConnections = user.MaxConnections,
             LimitsOldWorkers = user.LimitsOldWorkers,
+            LimitsCheckSpread = user.LimitsCheckSpread,
             BufferSize = user.BufferSize,
             Peers = ServicesOf(topology, content).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],

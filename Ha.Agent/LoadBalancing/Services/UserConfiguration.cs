@@ -27,6 +27,9 @@ internal sealed class UserConfiguration
     /// <summary>Whether it sets <c>mworker-max-reloads</c>.</summary>
     public bool LimitsOldWorkers { get; private set; }
 
+    /// <summary>Whether it sets <c>max-spread-checks</c>.</summary>
+    public bool LimitsCheckSpread { get; private set; }
+
     /// <summary>The value of <c>maxconn</c>.</summary>
     public int? MaxConnections { get; private set; }
 
@@ -92,6 +95,7 @@ internal sealed class UserConfiguration
             FiltersDebug |= words[0] == "log" && words.Contains("info");
             ForbidsTickets |= words[0] == "ssl-default-bind-options" && words.Contains("no-tls-tickets");
             LimitsOldWorkers |= words[0] == "mworker-max-reloads";
+            LimitsCheckSpread |= words[0] == "max-spread-checks";
             if (words is ["localpeer", var name]) LocalPeer = name;
             if (words is ["tune.bufsize", var size])
                 BufferSize = Unsigned.Parse<int>(size) ?? (Unsigned.Parse<int>(size.TrimEnd('k', 'K')) << 10);

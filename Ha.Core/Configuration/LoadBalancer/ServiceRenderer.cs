@@ -127,8 +127,11 @@ public static class ServiceRenderer
         var access = services.SelectMany(AccessRules.In).Select(static entry => entry.Access)
             .Where(AccessRules.HasCredentials).ToList();
         var addsMuch = services.Any(AddsLargeHeaders);
-        if (context.LimitsOldWorkers && !forbidsResumption && access.Count == 0 && !addsMuch) return;
+        var checksSoon = !context.LimitsCheckSpread && services.Any(static service => !service.IsOfOldRelease);
+        if (context.LimitsOldWorkers && !forbidsResumption && access.Count == 0 && !addsMuch && !checksSoon) return;
         output.Begin("global");
+        // Each reload spreads the first checks over a whole interval, so frequent ones would never check some servers.
+        if (checksSoon) output.Line("max-spread-checks 1s");
         if (!context.LimitsOldWorkers) output.Line($"mworker-max-reloads {MaxReloads}");
         if (forbidsResumption) output.Line("tune.ssl.cachesize 0");
         if (addsMuch)

@@ -31,6 +31,20 @@ public sealed class ReturningServerTests : IDisposable
     }
 
     [Fact]
+    public void AfterAReload_EveryServerIsChecked_WithoutWaitingForItsInterval()
+    {
+        cluster.Put(Site("app", 80, 9002, 9003, 9004, 9010) with
+        {
+            Check = new() { Type = ServerCheckType.Tcp, Interval = "30min" },
+        });
+        haproxy.Start();
+
+        haproxy.ReloadByHand();
+
+        Wait.Until(() => haproxy.Ask("show stat").Contains(",L4CON,"), "the check of the last server");
+    }
+
+    [Fact]
     public void AfterAPassedCheck_AServerGetsClients()
     {
         StartAndEnable(new() { Type = ServerCheckType.Tcp, Interval = "500ms", Fall = 1 });
