@@ -1,3 +1,4 @@
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -55,7 +56,7 @@ internal sealed class ForwardingFindings(string node)
     private ServiceFinding? Find(SelectedServers selected, Dictionary<uint, int> open)
     {
         var (service, history) = (selected.Service, histories.GetValueOrDefault(selected.Service.Id));
-        if (history.Dropped >= MinDropped && HostSettings.IsOnFilteringBridge(service.Listeners[0].Address))
+        if (history.Dropped >= MinDropped && ForwardingRisks.IsOnFilteringBridge(service.Listeners[0].Address))
             return Finding(service.Id, ForwardingDroppedByBridge(node, service.Id), ForwardingBridgeRemedy(), selected);
         if (history.Dropped >= MinDropped)
             return Finding(service.Id, ForwardingDropped(node, service.Id), ForwardingFirewallRemedy(), selected);

@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Netlink;
-using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Forwarding;
 
@@ -34,15 +33,6 @@ internal sealed class HostSettings(string recordFile)
             .. closed.Select(FourOf), .. closesSix ? (string[])[AllSix] : [],
         ], [.. closed.Select(static link => UnroutedLink.Of(link, isSix: false)),
             .. closesSix ? AllLinksForSix() : []]);
-    }
-
-    /// <summary>Whether br_netfilter translates the packets for a local address before they are routed.</summary>
-    public static bool IsOnFilteringBridge(HostPort local)
-    {
-        if (Read($"bridge/bridge-nf-call-{(local.IsIPv6 ? "ip6" : "ip")}tables") != "1") return false;
-        using var routes = new RouteSocket();
-        return routes.ListAddresses().Exists(own => own.Address.Equals(IPAddress.Parse(local.Host))
-            && routes.FindInterface(own.InterfaceIndex)?.Kind == "bridge");
     }
 
     public void Enable(IEnumerable<string> settings)

@@ -154,6 +154,33 @@ public sealed class ForwardedServiceTests(ITestOutputHelper output) : Forwarding
     }
 
     [Fact]
+    public void BridgeThatDropsClients_IsAWarningOfTheChange_AndWorksWithTheRemedy()
+    {
+        const string Filter = "net.bridge.bridge-nf-call-iptables";
+        Start(prepare: static node => node.Run("sh", "-ec", $"""
+            ip addr flush dev eth0; ip link set eth0 down; ip link set eth0 name port0 up
+            ip link add eth0 address {node.HardwareAddress} up type bridge; ip link set port0 master eth0
+            ip addr add {node.Address}/24 dev eth0; sysctl -w {Filter}=1
+            """));
+        Assert.NotEmpty(Warnings());
+        Put(Service);
+        Await(() => !Connects(Service.Listen[0]) && Health.State == ServiceState.Down, "the outage is not reported");
+
+        foreach (var node in Lab.Nodes) node.Run("sysctl", "-w", $"{Filter}=0");
+
+        Assert.Empty(Warnings());
+        var clients = Open();
+        foreach (var node in Cluster.Nodes) AwaitFinding(node, null);
+        Active.Node.Die();
+        Assert.Empty(clients.DescribeLost());
+
+        IEnumerable<string> Warnings() => ControlClient.Request(Lab.S1, new(ControlMethod.Services)
+        {
+            Services = new() { Action = ServiceAction.Put, Service = Service with { Mirror = true }, Preview = true },
+        })!.Preview!.Warnings.Where(static warning => warning.Contains(Filter, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void DropPolicyOfIptables_IsReported_UntilItHasTheManualsRemedy()
     {
         Start();

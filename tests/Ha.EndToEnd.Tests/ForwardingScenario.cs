@@ -37,7 +37,9 @@ public abstract class ForwardingScenario(ITestOutputHelper output) : ClusterScen
     }
 
     /// <summary>Starts the cluster, without adding <see cref="Service"/>.</summary>
-    protected void Start(string topology = "plain", int nodes = 2, ReferenceHaproxy haproxy = ReferenceHaproxy.Setup)
+    /// <param name="prepare">Changes each node before its agent starts.</param>
+    protected void Start(string topology = "plain", int nodes = 2, ReferenceHaproxy haproxy = ReferenceHaproxy.Setup,
+        Action<LabNode>? prepare = null)
     {
         Build(TimerProfile.Setup, nodes, haproxy, Topology.Named(topology));
         var servers = EchoServers.In(Lab);
@@ -47,6 +49,7 @@ public abstract class ForwardingScenario(ITestOutputHelper output) : ClusterScen
         {
             node.Node.Write(LoadBalancerClient.HaproxyFile,
                 $"{LoadBalancerCluster.GlobalSection}    stats socket {LoadBalancerCluster.StatsSocket}\n");
+            prepare?.Invoke(node.Node);
             node.KeepAgent();
         }
 

@@ -1,4 +1,6 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Netlink;
+using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 
@@ -24,6 +26,12 @@ internal static class ForwardingRisks
 
         foreach (var vip in ServiceListener.Of(service).Select(static port => port.Address).DistinctBy(vip => vip.Host))
         {
+            if (IsOnFilteringBridge(vip))
+            {
+                yield return $"{vip.Host} is on a bridge, which drops a client if its server is behind the same port. "
+                    + $"To prevent that, {ForwardingMessages.ForwardingBridgeRemedy().Text}.";
+            }
+
             if (service.PreserveClientAddress == true)
             {
                 yield return $"Servers that reply must do so through {vip.Host}: run "
@@ -36,6 +44,22 @@ internal static class ForwardingRisks
                     + "address. Give it such a route, or turn off mirroring, which uses the node's own address.";
             }
         }
+    }
+
+    /// <summary>Whether br_netfilter translates the packets for a virtual IP before they are routed.</summary>
+    public static bool IsOnFilteringBridge(HostPort vip)
+    {
+        var setting = $"/proc/sys/net/bridge/bridge-nf-call-{(vip.IsIPv6 ? "ip6" : "ip")}tables";
+        if (FileErrors.OrDefault(() => File.ReadAllText(setting).Trim()) != "1") return false;
+        using var routes = new RouteSocket();
+        return FindLink(routes, vip) is { } link && routes.FindInterface(link)?.Kind == "bridge";
+    }
+
+    private static int? FindLink(RouteSocket routes, HostPort vip)
+    {
+        var address = IPAddress.Parse(vip.Host);
+        return routes.ListAddresses().Find(own => own.Address.Equals(address))?.InterfaceIndex
+            ?? routes.FindRoute(address)?.InterfaceIndex;
     }
 
     private static bool HasInputFirewall()
@@ -55,9 +79,7 @@ internal static class ForwardingRisks
     private static HostPort? FindServerOnOtherLink(ServiceDefinition service, HostPort vip)
     {
         using var routes = new RouteSocket();
-        var address = IPAddress.Parse(vip.Host);
-        var link = routes.ListAddresses().Find(own => own.Address.Equals(address))?.InterfaceIndex
-            ?? routes.FindRoute(address)?.InterfaceIndex;
+        var link = FindLink(routes, vip);
         return service.Servers.Select(static server => HostPort.Parse(server.Address)).FirstOrDefault(server =>
             server.IsIPv6 == vip.IsIPv6 && routes.FindRoute(IPAddress.Parse(server.Host))?.InterfaceIndex != link);
     }
