@@ -33,7 +33,8 @@ release_directory() {
         echo "$0: the results would belong to no commit, because files have changed; commit or stash them" >&2
         return 1
     fi
-    echo "artifacts/release/$(git rev-parse --short=12 'HEAD^{tree}')"
+    # Outside the clone, so that another clone of the same files continues the run.
+    echo "${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/release-runs/$(git rev-parse --short=12 'HEAD^{tree}')"
 }
 
 # has_passed PART : whether its last attempt has. A line of PART.attempts has the seconds, passed and failed tests.
