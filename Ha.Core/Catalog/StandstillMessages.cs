@@ -15,6 +15,9 @@ public static class StandstillMessages
     public static Message StandstillPeerHoldsGrant(string peer, string arbiter) =>
         Message.Of($"{peer} holds the grant of the {arbiter}");
 
+    public static Message StandstillPeerHoldsAddress(string peer) =>
+        Message.Of($"it receives no heartbeats, but {peer} responds for a virtual IP");
+
     public static Message HealthVoteMissing(Message cause) =>
         Message.Of($"no failover is possible, because the remaining nodes would have no quorum: {cause}");
 

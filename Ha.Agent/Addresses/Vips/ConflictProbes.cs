@@ -35,7 +35,7 @@ internal sealed class ConflictProbes(
     public bool TakeClaim(NeighbourClaim claim)
     {
         var index = running.FindIndex(probe => probe.Vip.Settings.Address.Equals(claim.Address)
-            && probe.Link.Index == claim.InterfaceIndex
+            && claim.ArrivesFor(probe.Link)
             && !probe.Link.HardwareAddress.Span.SequenceEqual(claim.HardwareAddress));
         if (index < 0) return false;
         var probe = running[index];

@@ -141,7 +141,7 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: questions since the last answer.</summary>
     public int Requests { get; set; }
 
-    /// <summary>Keeper: the link that was asked last; 0: none is shared with others.</summary>
+    /// <summary>Keeper: the link on which responses are expected; 0: any.</summary>
     public int QueriedLink { get; set; }
 
     /// <summary>Keeper: the owner that was last reported to the engine.</summary>

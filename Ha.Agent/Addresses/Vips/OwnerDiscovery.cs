@@ -85,7 +85,8 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
             return;
         }
 
-        vip.QueriedLink = link.Index;
+        // The response to a port arrives on its bridge or bond.
+        vip.QueriedLink = link.IsPort ? 0 : link.Index;
         // OVN takes a solicitation for a claim of the virtual port. The owner's announcements keep this entry current.
         if (vip is { Settings.Address.AddressFamily: AddressFamily.InterNetworkV6, Foreign: null }
             && callbacks.Peers.OwnerOf(vip.Resource) is { } owner

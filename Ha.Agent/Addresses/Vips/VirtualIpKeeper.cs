@@ -39,6 +39,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly PeerProbes peerProbes;
     private readonly RouterUpdates routers;
     private readonly AddressDefence defence;
+    private readonly PeerTakeovers takeovers;
     private readonly ClientConnections connections;
     private readonly ConnectionForwarding forwarding;
     private readonly PreparedForwarding prepared;
@@ -72,6 +73,8 @@ internal sealed class VirtualIpKeeper : IDisposable
         peerProbes = new PeerProbes(addresses, callbacks, routes, frames, resource);
         routers = new RouterUpdates(callbacks, routes, frames);
         defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
+        Reception = new ReceptionFaults([.. mediaInterfaces], addresses, callbacks.Peers, routes);
+        takeovers = new PeerTakeovers(addresses, callbacks, Reception, frames);
         connections = new ClientConnections(callbacks, routes);
         var events = new DrainEvents(callbacks, rateLimit);
         forwarding = new ConnectionForwarding(callbacks, routes, resource, connections, events);
@@ -97,6 +100,8 @@ internal sealed class VirtualIpKeeper : IDisposable
     public IReadOnlyList<ManagedAddress> Managed => addresses.All;
 
     public DuplicateDetector Duplicates { get; }
+
+    public ReceptionFaults Reception { get; }
 
     /// <summary>Loop: these are all virtual IPs from now on.</summary>
     public void Manage(ManagedAddress[] all) => addresses.All = all;
@@ -270,10 +275,16 @@ internal sealed class VirtualIpKeeper : IDisposable
         foreach (var claim in claims)
         {
             if (probes.TakeClaim(claim)) continue;
+            var isTakenOver = false;
             foreach (var vip in addresses.All)
-                if (vip.Settings.Address.Equals(claim.Address)) Duplicates.Observe(vip, claim);
+            {
+                if (!vip.Settings.Address.Equals(claim.Address)) continue;
+                isTakenOver |= takeovers.TakeClaim(vip, claim);
+                Duplicates.Observe(vip, claim);
+            }
+
             // A response to this node's probe misleads no client, so it needs no defence.
-            if (claim.Kind != ClaimKind.Response) defence.NoteConflict(claim);
+            if (claim.Kind != ClaimKind.Response && !isTakenOver) defence.NoteConflict(claim);
             owners.NoteHolder(claim);
             peerProbes.Note(claim);
         }
@@ -330,6 +341,8 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         probes.Advance(now);
         handovers.Advance(now);
+        Reception.Advance(now);
+        takeovers.Advance(now);
         foreach (var vip in heals.TakeDue(addresses.All, now))
             vip.AnnounceAt = now + callbacks.ReturnDelay(vip.Resource);
         var mustCheck = guardChanged;
@@ -361,7 +374,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     {
         if (!moves.IsEmpty) return default;
         var next = MonotonicTime.Min(probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next,
-            Duplicates.Next, returning.Next, handovers.Next, peerProbes.Connections.Next);
+            Duplicates.Next, returning.Next, handovers.Next, peerProbes.Connections.Next, takeovers.Next);
         foreach (var vip in addresses.All)
         {
             next = MonotonicTime.Min(
@@ -399,6 +412,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         interfaces.Receive(change, addresses.All);
         awaited.OnLinkChanged(change, LoopClocks.Monotonic);
         links.NoteOwnAddress(change);
+        Reception.Receive(change, LoopClocks.Monotonic);
         foreach (var vip in addresses.All) Apply(change, vip);
     }
 

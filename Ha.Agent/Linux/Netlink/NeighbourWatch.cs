@@ -24,6 +24,9 @@ internal sealed record NeighbourClaim(int InterfaceIndex, IPAddress Address, byt
 
     /// <summary><c>02:00:00:00:00:99</c>.</summary>
     public string HardwareText => NeighbourFrames.Text(HardwareAddress);
+
+    /// <summary>Whether it can be from an interface's link. A port's frames arrive on its bridge or bond.</summary>
+    public bool ArrivesFor(NetworkInterface link) => link.Index == InterfaceIndex || link.IsPort;
 }
 
 /// <summary>Captures other hosts' claims: ARP senders and neighbour advertisement targets.</summary>

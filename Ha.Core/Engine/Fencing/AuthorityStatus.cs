@@ -1,10 +1,11 @@
+using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>What keeps the members from serving, and what would if one of them were gone.</summary>
 internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration running, QuorumTracker quorum,
-    ArbiterGrants arbiter, Fencer fencer, OwnNetwork network)
+    ArbiterGrants arbiter, Fencer fencer, OwnNetwork network, LocalResourceSet local)
 {
     public AuthoritySnapshot? Read()
     {
@@ -46,6 +47,7 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
         if (quorum.IsMissing) return AuthorityObstacle.NoQuorum;
         if (nodes.Peers.Where(peer => !nodes.IsMember(peer) && !fencer.IsConfirmed(peer.Name, peer.Generation))
             .ToList() is not [var first, ..] absent) return AuthorityObstacle.None;
+        if (nodes.IsPair && RespondsForAddress(first)) return AuthorityObstacle.PeerHoldsAddress;
         var hasLeft = first.State == NodeState.Left;
         return arbiter.Evidence() switch
         {
@@ -57,6 +59,9 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
         };
     }
 
+    private bool RespondsForAddress(Peer peer) => peer.State == NodeState.Dead
+        && local.All.Any(resource => resource.ForeignHolder is { } hardware && peer.Hardware.Contains(hardware));
+
     private bool CannotBeFenced(Peer peer) => running.FencingEnabled && peer.State == NodeState.Dead
         && fencer.EvidenceFor(peer.Name, peer.Generation) == FencingEvidence.Unreachable;
 
@@ -65,7 +70,8 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
         AuthorityObstacle.NoQuorum => quorum.MayBeElsewhere,
         AuthorityObstacle.NoGrant =>
             nodes.Peers[0].State != NodeState.Left && nodes.Peers[0].Past.Report?.ArbiterProblem is null,
-        AuthorityObstacle.PeerHoldsGrant or AuthorityObstacle.GrantCeded or AuthorityObstacle.NoNetwork => true,
+        AuthorityObstacle.PeerHoldsGrant or AuthorityObstacle.GrantCeded or AuthorityObstacle.NoNetwork
+            or AuthorityObstacle.PeerHoldsAddress => true,
         AuthorityObstacle.None or AuthorityObstacle.WaitsForAll or AuthorityObstacle.FencingFailed => false,
     };
 

@@ -55,11 +55,12 @@ public static class Standstill
             AuthorityObstacle.NoNetwork => StandstillWithoutNetwork(),
             AuthorityObstacle.NoQuorum => StandstillWithoutQuorum(),
             AuthorityObstacle.PeerHoldsGrant => StandstillPeerHoldsGrant(peer, arbiter),
+            AuthorityObstacle.PeerHoldsAddress => StandstillPeerHoldsAddress(peer),
             AuthorityObstacle.GrantCeded => AuthorityMessages.AuthorityGrantCeded(),
             _ => StandstillWithoutGrant(arbiter),
         });
 
-        // Only the grant proves that another node is running.
+        // Only the grant or the address proves that another node is running.
         problems.Insert(0, Remedy(cluster) is { } remedy
             ? Problems.Down(node, message, remedy).On(node) with { IsUrgent = true }
             : Problems.Warning(node, message, reconnect).On(node));

@@ -87,6 +87,24 @@ public sealed class IsolatedStandbyScenarios
         Assert.DoesNotContain($"Stop {Group}", cluster[owner].Carried);
     }
 
+    [Theory]
+    [InlineData("s1", "s2")]
+    [InlineData("s2", "s1")]
+    public void TakeoverThatTheOwnerSeesOnTheLink_StopsItsAddress_OnlyWithoutHeartbeats(string owner, string standby)
+    {
+        var cluster = Serving(owner);
+        cluster[owner].Carried.Clear();
+        cluster[owner].SeesTakeover(Group, standby);
+        cluster.CutBoth(owner, standby);
+        cluster.Run(2 * Deadtime);
+        Assert.DoesNotContain($"Stop {Group}", cluster[owner].Carried);
+
+        cluster[owner].SeesTakeover(Group, standby);
+        cluster.Run(Delay);
+
+        Assert.Contains($"Stop {Group}", cluster[owner].Carried);
+    }
+
     private static ScenarioCluster OwnerFailsDuringIsolation()
     {
         var cluster = Serving();

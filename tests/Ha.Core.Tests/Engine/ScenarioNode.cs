@@ -205,6 +205,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void See(string resource, string hash, string problem = "") =>
         Step(new ServiceConfigurationSeen(resource, hash, problem));
 
+    public void SeesTakeover(string resource, string peer) => Step(new AddressTakenOver(resource, peer));
+
     /// <summary>The agent sees which precondition a start would lack.</summary>
     public void Misses(string resource, WaitCondition condition) => Step(new ConditionSeen(resource, condition));
 

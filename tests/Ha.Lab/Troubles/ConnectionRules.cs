@@ -11,7 +11,7 @@ internal static class ConnectionRules
     /// <summary>Time for the agent to notice that its rules are gone, and to restore them or end the drain.</summary>
     private static readonly TimeSpan RepairTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>During a drain, only the new owner responds to address resolution.</summary>
+    /// <summary>Only the owner responds to address resolution, also during a drain.</summary>
     internal static IReadOnlyList<string> CheckResponders(ReferenceCluster cluster)
     {
         var count = 0;

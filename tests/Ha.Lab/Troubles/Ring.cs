@@ -204,6 +204,8 @@ internal sealed class Ring(MachinePauses pauses) : IDisposable
             Last(Math.Max(0, trouble.Seconds - SecondsSince(begun)));
             if (trouble is { Kind.DisablesStandby: true, IsUndetectable: false })
                 broken = CheckUnreadyStandby(at, course, begun);
+            if (trouble is { Kind.LeavesOneResponder: true, Seconds: >= LongFaultSeconds } && patients.Count == 1)
+                broken = ConnectionRules.CheckResponders(at.Cluster);
             if (rollout is not null) broken = rollout.DuringFault(patients);
         }
         finally

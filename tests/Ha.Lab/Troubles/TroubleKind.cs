@@ -81,6 +81,9 @@ internal sealed record TroubleKind(string Name, string What, Leaves Leaves, Func
     /// </summary>
     internal bool DisablesStandby { get; init; }
 
+    /// <summary>Clients reach both sides of the partition, so only one node may respond meanwhile.</summary>
+    internal bool LeavesOneResponder { get; init; }
+
     /// <summary>The cluster can react only if a healthy standby gets responses from the backend.</summary>
     internal bool NeedsBackendOnStandby { get; init; }
 

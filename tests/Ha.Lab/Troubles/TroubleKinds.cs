@@ -27,7 +27,7 @@ internal static class TroubleKinds
         new("network-restart", "the network is restarted (ifdown, then ifup)", OthersWell,
             on => on.NetworkRestart()),
         new("own-address", "the node's own address is removed and restored", OthersWell,
-            on => on.OwnAddressGone()),
+            on => on.OwnAddressGone()) { LeavesOneResponder = true },
 
         // Planned moves.
         new("switchover", "an operator moves the service with connections open", NodeWell,
