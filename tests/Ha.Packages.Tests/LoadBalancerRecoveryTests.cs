@@ -102,6 +102,9 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
             File.WriteAllBytes(server.Host.PathOf(Archive), archive);
         });
         Parallel.ForEach(Both, server => Run(server, $"ha-agent restore {Archive}"));
+        // The command returns only after the restart with which HAProxy loads the services.
+        Assert.All(Both, static server =>
+            Assert.Equal(0, server.Try("pgrep", "-f", "^/usr/sbin/haproxy .*/ha-appliance").ExitCode));
     }
 
     private void ReplaceS2()

@@ -135,9 +135,9 @@ internal static class NodeStart
     /// <returns>Whether a heartbeat of every node has arrived.</returns>
     public static bool ShowMeeting(AgentPaths paths)
     {
-        var snapshot = Await(paths, MeetingLimit, static met => met.Transition is null
+        var snapshot = Await(paths, MeetingLimit, met => met.Transition is null
             && met.Nodes.All(static node => node is { State: NodeState.Online, Product: not NodeProduct.Keepalived })
-            && met.Groups.All(static group => group.State == GroupState.Active));
+            && met.Groups.All(static group => group.State == GroupState.Active) && !AreFilesUpdating(paths));
         if (snapshot is null) return false;
         Console.Out.WriteLine();
         TerminalText.Write(StatusSummary.Of(snapshot, [], DateTimeOffset.UtcNow));
@@ -159,6 +159,21 @@ internal static class NodeStart
         }
 
         return snapshot;
+    }
+
+    // The installation of the first services restarts HAProxy.
+    private static bool AreFilesUpdating(AgentPaths paths)
+    {
+        try
+        {
+            var list = new ControlRequest(ControlMethod.Files) { Files = new() { Action = FileAction.List } };
+            return (ControlClient.Request(paths, list).Files?.Sets ?? [])
+                .SelectMany(static set => set.Nodes).Any(static node => node.State == FileSetState.Updating);
+        }
+        catch (Exception e) when (e is NotRunningException or RequestFailedException)
+        {
+            return true;
+        }
     }
 
     private static string FirstAddress(ConfigurationDocument document) => document.Resources
