@@ -212,9 +212,11 @@ internal sealed class IncidentRevision(
     private IncidentKind KindOf(ServiceOutage outage) => Outages.IsDrill(outage, drills, now) ? IncidentKind.Drill
         : outage.IsPlanned ? IncidentKind.Switchover : IncidentKind.Failure;
 
-    // A problem's later messages describe the recovery, such as a service that has not started yet.
+    // A problem's later messages describe the recovery, such as a service that has not started yet. That step counts as
+    // planned, but the failure before it does not.
     private static VerdictProblem KeepTitle(VerdictProblem first, VerdictProblem current) =>
-        first.Title is null && BackendProblems.NamesSharedServer(current) ? current
+        current.IsPlanned && !first.IsPlanned ? first
+        : first.Title is null && BackendProblems.NamesSharedServer(current) ? current
         : current with { Title = first.Brief() == current.Sentence ? null : first.Brief() };
 
     // Planned work that turns into a failure gets an incident of its own, which pages.
