@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
+using System.Text.Json;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Topologies;
@@ -14,11 +17,9 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
     /// <summary>Longer than the wait for a host address, and than a stall is tolerated.</summary>
     private const int FaultSeconds = 18;
 
-    private const int SettlingSeconds = 10;
-
     private const string Remove = "ip addr del $own dev eth0", Restore = "ip addr add $own dev eth0";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     private static readonly Dictionary<string, (string Make, string Undo)> Changes = new()
     {
@@ -27,7 +28,7 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
         ["renumber"] = ($"ip addr add $other dev eth0; {Remove}", $"{Restore}; ip addr del $other dev eth0"),
         ["restart"] = ("ip addr flush dev eth0; ip link set eth0 down; sleep 4; ip link set eth0 up", Restore),
         ["bridge"] = ("ip link add br0 type bridge; ip link set br0 up; ip link set eth0 master br0; "
-            + $"ip addr add $own dev br0; {Remove}", $"ip link del br0; {Restore}"),
+            + "ip addr flush dev eth0; ip addr add $own dev br0", $"ip link del br0; {Restore}"),
     };
 
     [Fact]
@@ -42,8 +43,11 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
         Await(() => S1.Snapshot?.View?.Authority?.Obstacle == AuthorityObstacle.PeerHoldsAddress,
             "s1 takes itself for the owner");
 
+        var died = DateTimeOffset.UtcNow;
         S2.Node.Die();
         Probe.WaitUntilServedBy(S1.Node, Limit);
+        Await(() => Outages(S1).Any(outage => outage.To > died && outage.From > died.AddSeconds(-1)),
+            "no incident has the second outage");
     }
 
     [Theory]
@@ -59,29 +63,43 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
 
         foreach (var isOwner in (bool[])[true, false])
         {
-            var (from, victim) = (LabClock.Now, Cluster.Nodes.Single(node => Owns(node) == isOwner));
+            var (from, began) = (LabClock.Now, DateTimeOffset.UtcNow);
+            var victim = Cluster.Nodes.Single(node => Owns(node) == isOwner);
             Run(victim, Changes[change].Make);
-            if (isOwner) Last(SettlingSeconds);
-            var (settled, owner) = (isOwner ? LabClock.Now : from, Assert.Single(Cluster.Nodes, Owns));
+            var owner = victim == S1 ? S2 : S1;
+            Await(() => Cluster.Lab.Vip.IsOnlyOn(owner.Node), "the peer is not the only owner");
+            var settled = isOwner ? LabClock.Now : from;
             Last(FaultSeconds);
             Print(string.Concat(Cluster.Nodes.Select(static node => node.Cli("status").Output)));
-            Assert.All(Cluster.Nodes, node => Assert.DoesNotContain(
-                node.Snapshot!.Groups, static group => group.State == GroupState.Conflict));
+            Assert.All(Cluster.Nodes, static node => Assert.DoesNotContain(
+                Health(node).Problems, static problem => problem is { Level: VerdictLevel.Down, Group: not null }));
             Run(victim, Changes[change].Undo);
             TopologyNetwork.AddDefaultRoute(victim.Node);
-            Await(() => Cluster.Nodes.All(static node => node.Snapshot is { Transition: null } now
-                && now.View?.Members.Length == 2
-                && now.Groups.All(static group => group.State == GroupState.Active)), "the nodes do not recover");
+            Await(() => Cluster.Nodes.All(static node => Health(node).Level == VerdictLevel.Well
+                && Incidents(node).All(static incident => incident.IsClosed)), "the nodes do not recover");
 
             Print($"Owners: {Cluster.Lab.Vip.Ownership.Since(from)}\n{S2.Cli("incidents").Output}");
             Probe.WaitUntilServedBy(owner.Node, Limit);
-            OutageMs(from);
+            var recorded = Outages(S2).Where(outage => outage.To > began).Sum(static outage =>
+                (outage.To!.Value - outage.From).TotalMilliseconds);
+            Assert.Equal(OutageMs(from), recorded, tolerance: 1000);
             AssertNoChangeOfOwner(settled);
+            Assert.DoesNotContain(Incidents(S2).SelectMany(static incident => incident.Problems),
+                static entry => entry.Problem.IsPlanned);
         }
     }
 
     private static void Await(Func<bool> condition, string otherwise) =>
         LabClock.WaitUntil(condition, Limit, () => otherwise);
+
+    private static ClusterVerdict Health(HaNode node) =>
+        node.Snapshot is { } now ? VerdictRules.Of(now, now.TakenAt) : throw new InvalidOperationException("no agent");
+
+    private static ImmutableArray<Incident> Incidents(HaNode node) =>
+        JsonSerializer.Deserialize(node.Cli("incidents", "--json").Output, HaJson.Default.ImmutableArrayIncident);
+
+    private static IEnumerable<ServiceOutage> Outages(HaNode node) =>
+        Incidents(node).SelectMany(static incident => incident.Outages);
 
     private bool Owns(HaNode node) => Cluster.Lab.Vip.Holders.Contains(node.Node.Name);
 

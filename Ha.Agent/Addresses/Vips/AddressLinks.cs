@@ -81,8 +81,9 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
                 return;
             }
 
-            lack = !place.WaitsFor.IsNone ? place.WaitsFor
-                : vip.RouteCondition.IsNone ? vip.ForeignCondition : vip.RouteCondition;
+            // Another holder comes first, because health must know that a peer serves.
+            lack = vip.Foreign is not null ? vip.ForeignCondition
+                : place.WaitsFor.IsNone ? vip.RouteCondition : place.WaitsFor;
             if (place.Link is { } link) vip.PlaceIndex = link.Index;
             if (!lack.IsNone && vip.NetworkAwaitedUntil != default
                 && place.Link is not { IsUp: true, HasCarrier: true })

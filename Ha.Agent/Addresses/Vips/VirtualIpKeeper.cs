@@ -69,11 +69,11 @@ internal sealed class VirtualIpKeeper : IDisposable
         probes = new ConflictProbes(resource, frames, callbacks.Peers.NodeOf);
         leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
         links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
-        owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
+        Reception = new ReceptionFaults([.. mediaInterfaces], addresses, callbacks.Peers, routes);
+        owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource, Reception);
         peerProbes = new PeerProbes(addresses, callbacks, routes, frames, resource);
         routers = new RouterUpdates(callbacks, routes, frames);
         defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
-        Reception = new ReceptionFaults([.. mediaInterfaces], addresses, callbacks.Peers, routes);
         takeovers = new PeerTakeovers(addresses, callbacks, Reception, frames);
         connections = new ClientConnections(callbacks, routes);
         var events = new DrainEvents(callbacks, rateLimit);

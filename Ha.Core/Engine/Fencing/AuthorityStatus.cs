@@ -43,11 +43,11 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
     private AuthorityObstacle FindObstacle()
     {
         if (!quorum.Current.SeenFullView) return AuthorityObstacle.WaitsForAll;
+        if (nodes.IsPair && RespondsForAddress(nodes.Peers[0])) return AuthorityObstacle.PeerHoldsAddress;
         if (network.PossiblyServing is not null) return AuthorityObstacle.NoNetwork;
         if (quorum.IsMissing) return AuthorityObstacle.NoQuorum;
         if (nodes.Peers.Where(peer => !nodes.IsMember(peer) && !fencer.IsConfirmed(peer.Name, peer.Generation))
             .ToList() is not [var first, ..] absent) return AuthorityObstacle.None;
-        if (nodes.IsPair && RespondsForAddress(first)) return AuthorityObstacle.PeerHoldsAddress;
         var hasLeft = first.State == NodeState.Left;
         return arbiter.Evidence() switch
         {
@@ -59,7 +59,8 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
         };
     }
 
-    private bool RespondsForAddress(Peer peer) => peer.State == NodeState.Dead
+    private bool RespondsForAddress(Peer peer) =>
+        peer.State == NodeState.Dead && running.Active.Protection == ProtectionMode.Unprotected
         && local.All.Any(resource => resource.ForeignHolder is { } hardware && peer.Hardware.Contains(hardware));
 
     private bool CannotBeFenced(Peer peer) => running.FencingEnabled && peer.State == NodeState.Dead

@@ -17,7 +17,12 @@ internal sealed class GroupGaps(OutageCauses causes)
     /// <summary>A planned move is undone within this time or not at all.</summary>
     private static readonly TimeSpan UndoWindow = TimeSpan.FromSeconds(65);
 
+    /// <summary>The silence after which a peer no longer counts as responding for an address.</summary>
+    private static readonly TimeSpan LinkSilence = TimeSpan.FromSeconds(1.2);
+
     private readonly List<ServiceOutage> gaps = [];
+    private ImmutableArray<string> besideOneWayHolder = [];
+    private bool didPeerRespond;
     private string? holder;
     private long? holderGeneration;
     private DateTimeOffset runningChangedAt;
@@ -52,8 +57,10 @@ internal sealed class GroupGaps(OutageCauses causes)
         var condition = RoutedGroups.Revise(
             ServiceCondition.Of(cluster, group, holder), group, hasFailed: Current is { IsPlanned: false });
         var runs = condition.Node is not null;
-        var hasJumped = runs && isRunning && condition.Node != holder && Current is null;
+        var hasJumped = runs && isRunning && condition.Node != holder && Current is null
+            && !besideOneWayHolder.Contains(condition.Node!);
         FollowResources(cluster, group, runs, now);
+        FollowUnheardPeer(cluster, group, runs, now);
         var isConfirmed = !runs && condition.IsConfirmedAfter(switchedAt ?? runningChangedAt);
         if (!runs && !isConfirmed && condition.Fault is null && IsUnknown(cluster, group))
         {
@@ -190,6 +197,24 @@ internal sealed class GroupGaps(OutageCauses causes)
         // Probes of the former owner prove nothing once the address has moved.
         if (runs) switchedAt = null;
         else if (HasAddressMoved(group)) switchedAt ??= now;
+    }
+
+    // A node that takes over from a one-way holder serves before that holder is lost. A holder without any heartbeats
+    // shows its failure only on the link, and earlier than a probe does.
+    private void FollowUnheardPeer(ClusterSnapshot cluster, GroupSnapshot group, bool runs, DateTimeOffset now)
+    {
+        besideOneWayHolder = cluster.Nodes.Any(node => node.Name == holder && node.State == NodeState.HalfConnected)
+            ? group.ActiveOn : [];
+        var responds = cluster.View?.Authority?.Obstacle == AuthorityObstacle.PeerHoldsAddress;
+        if (didPeerRespond && !responds && !runs
+            && cluster.Nodes.FirstOrDefault(static node => node.State == NodeState.Dead) is { } peer)
+        {
+            runningChangedAt = now;
+            var text = IncidentMessages.OutageNodeUnreachable(peer.Name).Text;
+            Open(group, new(text, now - LinkSilence, OutageEvidence.Failure), now);
+        }
+
+        didPeerRespond = responds;
     }
 
     private bool HasAddressMoved(GroupSnapshot group) => holder is not null && group.Resources.Any(resource =>
