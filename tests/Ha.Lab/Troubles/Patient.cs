@@ -233,7 +233,12 @@ internal sealed partial record Patient(ReferenceCluster Cluster, HaNode Sick)
     {
         Node.Run("ip", "addr", "del", $"{Node.Address}/{Cluster.Lab.Topology.Prefix}", "dev", "eth0");
         TopologyNetwork.AddDefaultRoute(Node);
-        return Node.AddOwnAddress;
+        return () =>
+        {
+            Node.AddOwnAddress();
+            // The kernel drops the route if a released virtual IP was the last address.
+            TopologyNetwork.AddDefaultRoute(Node);
+        };
     }
 
     /// <summary>The host's firewall is reloaded, which removes the tables of all other programs.</summary>
