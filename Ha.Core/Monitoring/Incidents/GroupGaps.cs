@@ -206,7 +206,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         besideOneWayHolder = cluster.Nodes.Any(node => node.Name == holder && node.State == NodeState.HalfConnected)
             ? group.ActiveOn : [];
         var responds = cluster.View?.Authority?.Obstacle == AuthorityObstacle.PeerHoldsAddress;
-        if (didPeerRespond && !responds && !runs
+        if (didPeerRespond && !responds && !runs && holder is not null
             && cluster.Nodes.FirstOrDefault(static node => node.State == NodeState.Dead) is { } peer)
         {
             runningChangedAt = now;
