@@ -67,7 +67,7 @@ internal sealed class Leadership(string localNode)
             member.Name == localNode || trackers.GetValueOrDefault(member.Name, -1) == member.Generation).Name;
         if (Leader == localNode)
         {
-            var from = Period.Later(reliableFrom, Period.Earlier(previous?.LastHeardAt ?? now, now) - Overlap);
+            var from = Period.Later(reliableFrom, Period.Earlier(LastContact(cluster, previous, now), now) - Overlap);
             term = new(Period.Earlier(term?.From ?? from, from), now);
         }
         else if (now - term?.To > Overlap + Exchange)
@@ -80,6 +80,13 @@ internal sealed class Leadership(string localNode)
 
     private static bool IsStalled(NodeSnapshot node) => node is not { HostRespondedAt: null, SilentSince: null };
 
+    // A one-way peer stopped receiving a deadtime ago. Only probes show whether it has served clients in that time.
+    private static DateTimeOffset LastContact(ClusterSnapshot cluster, NodeSnapshot? peer, DateTimeOffset now) =>
+        (peer?.LastHeardAt ?? now) - TimeSpan.FromMilliseconds(IsProbedOneWay(cluster, peer) ? peer!.DeadtimeMs : 0);
+
+    private static bool IsProbedOneWay(ClusterSnapshot cluster, NodeSnapshot? peer) =>
+        peer?.State == NodeState.HalfConnected && cluster.ServiceProbes.Any(probe => probe.From == cluster.Node);
+
     // A node that has just joined others lacks their reports and probe results. But from the last heartbeat of a peer
     // that stalls or is lost, it has the only evidence.
     private DateTimeOffset ReliableFrom(ClusterSnapshot cluster, DateTimeOffset now)
@@ -88,6 +95,8 @@ internal sealed class Leadership(string localNode)
         if (cluster.Nodes.FirstOrDefault(node => IsStalled(node)
             || (node.Name == Leader && node.State == NodeState.Dead)) is { LastHeardAt: { } heard })
             to = Period.Earlier(to, Period.Later(from, heard));
+        if (cluster.Nodes.FirstOrDefault(node => node.Name == Leader && IsProbedOneWay(cluster, node)) is { } unheard)
+            to = Period.Earlier(to, Period.Later(from, LastContact(cluster, unheard, now) - Overlap));
         learning = new(from, to);
         return to;
     }
