@@ -1,4 +1,4 @@
-# Runs the checks of a release in parts, and keeps their results for the commit's files. Sourced by test.sh.
+# Runs the checks of a release in parts, and keeps their results for the committed files. Sourced by test.sh.
 # shellcheck shell=bash disable=SC2154
 
 part_limit=60m
@@ -18,33 +18,65 @@ plan_release() {
     echo "faults faults --seed $((SRANDOM % 1000000 + 1))"
     for n in 1 2; do
         echo "guarantees-$n faults --guarantees all --minutes 30 --seed $((SRANDOM % 1000000 + 1))"
-        echo "guarantee-seeds-$n seeds 10000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))"
-        echo "merges-$n merges 10000 --from $((SRANDOM % 1000000000 + 1))"
+    done
+    for n in 1 2 3 4; do
+        echo "guarantee-seeds-$n seeds 5000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))"
+        echo "merges-$n merges 5000 --from $((SRANDOM % 1000000000 + 1))"
     done
     for suite in model leaks; do echo "$suite $suite 2000"; done
     echo "runtime runtime 800"
     echo "keepalived keepalived 200 --from $((SRANDOM % 1000000000 + 1))"
-    echo "seeds seeds 5000 --from $((SRANDOM % 1000000000 + 1))"
+    for n in 1 2; do echo "seeds-$n seeds 2500 --from $((SRANDOM % 1000000000 + 1))"; done
 }
 
-# release_directory : prints where the results of the checked-out files are kept.
+short_hash() {
+    git hash-object --stdin | cut -c1-12
+}
+
+# release_directory : prints where the results are kept. It depends on all files except the test projects, and the
+# documents that only CI checks.
 release_directory() {
     if [ -n "$(git status --porcelain)" ]; then
         echo "$0: the results would belong to no commit, because files have changed; commit or stash them" >&2
         return 1
     fi
     # Outside the clone, so that another clone of the same files continues the run.
-    echo "${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/release-runs/$(git rev-parse --short=12 'HEAD^{tree}')"
+    printf '%s/ha-appliance/release-runs/' "${XDG_CACHE_HOME:-$HOME/.cache}"
+    git ls-tree -r HEAD | grep -vP '\t(tests/Ha\.|docs/internals/|[A-Z]+\.md$)' | short_hash
 }
 
-# has_passed PART : whether its last attempt has. A line of PART.attempts has the seconds, passed and failed tests.
+# test_folders PART : the test project that it runs, and those from which that takes files.
+test_folders() {
+    local project
+    case "$1" in
+    ci) echo . && return ;;
+    oldest-sdk) echo tests && return ;;
+    faults | guarantees-?) project=Ha.Lab ;;
+    seeds-? | guarantee-seeds-?) project=Ha.Simulation ;;
+    merges-? | model | leaks | runtime) project=${projects[agent]} ;;
+    keepalived) project=${projects[end-to-end]} ;;
+    releases | debian13) project=${projects[packages]} ;;
+    *) project=${projects[${1%-[0-9]}]} ;;
+    esac
+    echo "tests/$project"
+    sed -n 's,.*"\.\./\(Ha\.[^/]*\)/.*,tests/\1,p' "tests/$project/$project.csproj"
+}
+
+# attempts_of PART : prints the file whose lines have the seconds, passed and failed tests of each attempt.
+# A corrected test thus repeats only the parts that it can affect.
+attempts_of() {
+    echo "$kept/$1-$(test_folders "$1" | xargs git ls-tree HEAD | short_hash).attempts"
+}
+
+# has_passed PART : whether its last attempt has.
 has_passed() {
-    [ -f "$kept/$1.attempts" ] && [[ "$(tail -n 1 "$kept/$1.attempts")" == *" 0" ]]
+    [[ "$(tail -n 1 "$(attempts_of "$1")" 2>/dev/null)" == *" 0" ]]
 }
 
 # run_part PART : an interrupted attempt leaves no result.
 run_part() {
-    local arguments log=$kept/$1-$EPOCHSECONDS.log began=$SECONDS code=0 ok=0 bad=1
+    local arguments attempts log=$kept/$1-$EPOCHSECONDS.log began=$SECONDS code=0 ok=0 bad=1
+    attempts=$(attempts_of "$1")
     read -ra arguments < <(awk -v part="$1" '$1 == part { $1 = ""; print }' "$kept/plan")
     echo "$1: running ./test.sh ${arguments[*]} >$log"
     timeout --kill-after=1m "$part_limit" ./test.sh "${arguments[@]}" </dev/null >"$log" 2>&1 &
@@ -52,7 +84,7 @@ run_part() {
     trap 'kill $!; wait; exit 130' INT TERM
     wait $! || code=$?
     trap - INT TERM
-    if [ "$(release_directory)" != "$kept" ]; then
+    if [ "$(release_directory)" != "$kept" ] || [ "$(attempts_of "$1")" != "$attempts" ]; then
         echo "$0: the result of $1 is discarded, because the code has changed; run it again" >&2
         exit 1
     fi
@@ -62,18 +94,18 @@ run_part() {
     if ((bad == 0 && (code != 0 || ok == 0))); then bad=1; fi
     if ((code == 124)); then echo "The part has exceeded $part_limit." >>"$log"; fi
     if ((bad > 0)); then tail -n 40 "$log"; fi
-    echo "$((SECONDS - began)) $ok $bad" >>"$kept/$1.attempts"
+    echo "$((SECONDS - began)) $ok $bad" >>"$attempts"
 }
 
 # A part that has not run counts as one failure.
 summarize_release() {
-    local part arguments seconds ok bad state passed=0 failed=0
+    local part arguments attempts seconds ok bad state passed=0 failed=0
     while read -r part arguments; do
-        seconds=0 ok=0 bad=1 state="not run"
-        if [ -f "$kept/$part.attempts" ]; then
-            read -r seconds ok bad < <(tail -n 1 "$kept/$part.attempts")
+        seconds=0 ok=0 bad=1 state="not run" attempts=$(attempts_of "$part")
+        if [ -f "$attempts" ]; then
+            read -r seconds ok bad < <(tail -n 1 "$attempts")
             if ((bad > 0)); then state=FAILED
-            elif grep -qv ' 0$' "$kept/$part.attempts"; then state=flaky
+            elif grep -qv ' 0$' "$attempts"; then state=flaky
             else state=passed; fi
         fi
         passed=$((passed + ok)) failed=$((failed + bad))
@@ -93,7 +125,7 @@ run_release() {
     mapfile -t parts < <(cut -d' ' -f1 "$kept/plan")
     case "$*" in
     --summary) ;;
-    --next) for part in "${parts[@]}"; do [ -f "$kept/$part.attempts" ] || { due=("$part") && break; }; done ;;
+    --next) for part in "${parts[@]}"; do [ -f "$(attempts_of "$part")" ] || { due=("$part") && break; }; done ;;
     "") for part in "${parts[@]}"; do has_passed "$part" || due+=("$part"); done ;;
     *) due=("$@") ;;
     esac
