@@ -114,7 +114,8 @@ public sealed class ClusterSettingsTests(ITestOutputHelper output) : PackageScen
         // Planned restarts neither alert, nor end an open problem.
         await ChangeAsync("Renew key", "succeeded");
         await ChangeAsync("Change timers", "succeeded", ("timers-keepaliveMs", "900"), ("timers-deadtimeMs", "4000"));
-        Assert.Single(receiver.Messages.Select(static alert => alert.Body));
+        List<string> alerts = [.. receiver.Messages.Select(static alert => alert.Body)];
+        Assert.True(alerts.Count == 1, $"{string.Join('\n', alerts)}\n{S1.Run("ha-agent", "incidents", "--json")}");
     });
 
     private static string HaCf(Server server) => server.Host.Read("/etc/ha.d/ha.cf");

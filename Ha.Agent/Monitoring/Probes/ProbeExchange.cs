@@ -83,7 +83,9 @@ internal sealed class ProbeExchange
     }
 
     /// <summary>One result for each group and probing member, in the format of older nodes.</summary>
-    public ImmutableArray<ClientLook> Results(ClusterSnapshot cluster) => looks.All(cluster);
+    /// <remarks>Their message can lag behind the end of a member's last probe, and would revive its failure.</remarks>
+    public ImmutableArray<ClientLook> Results(ClusterSnapshot cluster) =>
+        looks.All(cluster).RemoveAll(result => probes.IsKnownEmpty(result.From));
 
     private static SendSideMessage WithTime(SendSideMessage message, DateTimeOffset now)
     {
