@@ -24,6 +24,9 @@ public sealed record FailoverCandidate(string Node, Message? Obstacle)
 
     /// <summary>Whether a forced switchover overrides the obstacle, such as differing service files.</summary>
     public bool CanBeForced { get; init; }
+
+    /// <summary>The service that has no server on the node; null for other obstacles.</summary>
+    public string? Service { get; init; }
 }
 
 /// <summary>Determines which nodes are ready for the failover of a group, and why the others are not.</summary>
@@ -146,7 +149,7 @@ public static class FailoverCandidates
         .Select(empty => new FailoverCandidate(node,
             CandidateBackendEmpty(node, empty.Resource, empty.Backend, ProxyNames.ServiceOf(empty.Backend)))
         {
-            Remedy = RemedyCheckServers(node),
+            Remedy = RemedyCheckServers(node), Service = ProxyNames.ServiceOf(empty.Backend),
         }).FirstOrDefault();
 
     // One site that is down on all nodes must not keep the others from a switchover.

@@ -19,6 +19,9 @@ internal sealed class IncidentRevision(
     /// <summary>The services of one server notice its failure within this time, with the default checks.</summary>
     private static readonly TimeSpan Spread = TimeSpan.FromSeconds(4);
 
+    /// <summary>The nodes' checks of a flapping server can disagree for this long.</summary>
+    private static readonly TimeSpan CheckSkew = TimeSpan.FromSeconds(30);
+
     private readonly List<Incident> incidents = [.. before];
 
     /// <summary>Whether an agent has just restarted, and may not have found its lasting problems again.</summary>
@@ -103,7 +106,7 @@ internal sealed class IncidentRevision(
             && (incident.Kind == kind || (active.HasLasted && Suits(incident, kind)))
             && (Overflows(incident, problem) || Escalates(incident, problem, since)
                 || Accepts(incident, problem.Topic, since, problem.Level == VerdictLevel.Down)));
-        if (host < 0 && active.HasLasted) host = Open(kind, since);
+        if (host < 0 && active.HasLasted && !IsStandbyLagging(problem)) host = Open(kind, since);
         if (host < 0 || Overflows(incidents[host], problem)) return;
         Change(host, incidents[host] with
         {
@@ -193,6 +196,15 @@ internal sealed class IncidentRevision(
     // An end that a wrong clock has put into the future would cover every outage until then.
     private bool HasCovered(Incident incident, ServiceOutage outage) => incident.StartedAt <= outage.From
         && outage.To <= incident.EndedAt && !Period.IsFuture(incident.EndedAt, now);
+
+    // A standby that has not yet noticed the recovery of a service needs no second alert.
+    private bool IsStandbyLagging(VerdictProblem problem) =>
+        (problem.Is(nameof(ClusterHealthMessages.HealthNoFailover))
+            || problem.Is(nameof(ClusterHealthMessages.HealthNoFailoverOf)))
+        && cluster.Groups.Where(group => group.Id == problem.Group)
+            .SelectMany(group => FailoverCandidates.Of(cluster, group))
+            .Any(standby => standby.Service is { } id && incidents.SelectMany(static incident => incident.Outages)
+                .Any(outage => outage.Service == id && (now - (outage.To ?? now)).Duration() < CheckSkew));
 
     private bool IsSpreading(Incident incident) => incident is { AlertSeverity: null, Problems: [var first, ..] }
         && BackendProblems.NamesSharedServer(first.Problem) && (now - first.StartedAt).Duration() < Spread;

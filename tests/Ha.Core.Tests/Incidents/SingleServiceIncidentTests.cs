@@ -224,6 +224,24 @@ public sealed class SingleServiceIncidentTests
         Assert.Equal((17, 1), (incident.Services.Length, tracked.Alerts.Count));
     }
 
+    [Theory]
+    [InlineData(3, 15, 1)]
+    [InlineData(3, 40, 2)]
+    [InlineData(4, 15, 2)]
+    public void StandbyHasNoServerAfterAnOutage_AlertsAgainOnlyIfThatLasts_OrIsOfAnotherSite(
+        int site, double seconds, int alerts)
+    {
+        Down(10, 3);
+
+        tracked.Observations = cluster => cluster with
+        {
+            Services = Services, EmptyBackends = [new("s2", Proxy, $"ha.site{site}") { IsPartial = true }],
+        };
+        tracked.Run(seconds);
+
+        Assert.True(tracked.Alerts.Count == alerts, $"{tracked}");
+    }
+
     private static ServiceProbe Probe(string from) => new(from, Group, "s1", Vip, 80, null);
 
     private void Down(double seconds, params int[] sites)
