@@ -85,7 +85,8 @@ internal sealed class Leadership(string localNode)
         (peer?.LastHeardAt ?? now) - TimeSpan.FromMilliseconds(IsProbedOneWay(cluster, peer) ? peer!.DeadtimeMs : 0);
 
     private static bool IsProbedOneWay(ClusterSnapshot cluster, NodeSnapshot? peer) =>
-        peer?.State == NodeState.HalfConnected && cluster.ServiceProbes.Any(probe => probe.From == cluster.Node);
+        peer?.State == NodeState.HalfConnected && cluster.ServiceProbes.Any(probe =>
+            probe is { IsStandby: false, IsNeverReached: false } && probe.From == cluster.Node);
 
     // A node that has just joined others lacks their reports and probe results. But from the last heartbeat of a peer
     // that stalls or is lost, it has the only evidence.

@@ -13,24 +13,18 @@ public sealed class OneWayIncidentTests
     [InlineData(6, 10)]
     public void OwnerCannotProbeItself_ThePeersProbesRefuteItsOutage(double deadtime, double age)
     {
-        var cluster = new ScenarioCluster();
-        foreach (var name in cluster.Names) cluster[name].Deadtime = TimeSpan.FromSeconds(deadtime);
-        var tracked = new TrackedCluster(cluster, age);
-        var lastSuccess = tracked.Now.AddSeconds(-1);
-
-        cluster.Cut("s2", "s1");
-        tracked.Observations = snapshot => snapshot with
-        {
-            ServiceProbes = [new(snapshot.Node, Group, snapshot.Groups.Single(IsAddress).ActiveOn.FirstOrDefault(),
-                TrackedCluster.Vip, 80, snapshot.Node == "s1" ? "timeout" : null) { Since = lastSuccess }],
-        };
-        tracked.Run(deadtime + 5);
-        tracked.Observations = static snapshot => snapshot;
-        tracked.Heal();
-        tracked.Run(20);
+        var tracked = FailOwnersProbe(deadtime, age, isPeerProbingItself: false);
 
         Assert.Empty(tracked.ClientOutages);
         Assert.True(tracked.IncidentsOf("s2").All(static incident => incident.Outages.IsEmpty), tracked.ToString());
+    }
+
+    [Fact]
+    public void PeerProbesOnlyItself_TheOwnersOutageRemains()
+    {
+        var tracked = FailOwnersProbe(deadtime: 6, age: 10, isPeerProbingItself: true);
+
+        Assert.Contains(tracked.IncidentsOf("s2"), static incident => !incident.Outages.IsEmpty);
     }
 
     [Fact]
@@ -54,6 +48,29 @@ public sealed class OneWayIncidentTests
         }
 
         Assert.Empty(tracked["s1"].State.Timelines[0].Gaps);
+    }
+
+    private static TrackedCluster FailOwnersProbe(double deadtime, double age, bool isPeerProbingItself)
+    {
+        var cluster = new ScenarioCluster();
+        foreach (var name in cluster.Names) cluster[name].Deadtime = TimeSpan.FromSeconds(deadtime);
+        var tracked = new TrackedCluster(cluster, age);
+        var lastSuccess = tracked.Now.AddSeconds(-1);
+
+        cluster.Cut("s2", "s1");
+        tracked.Observations = snapshot => snapshot with
+        {
+            ServiceProbes = [new(snapshot.Node, Group, snapshot.Groups.Single(IsAddress).ActiveOn.FirstOrDefault(),
+                TrackedCluster.Vip, 80, snapshot.Node == "s1" ? "timeout" : null)
+            {
+                Since = lastSuccess, IsStandby = isPeerProbingItself && snapshot.Node == "s2",
+            }],
+        };
+        tracked.Run(deadtime + 5);
+        tracked.Observations = static snapshot => snapshot;
+        tracked.Heal();
+        tracked.Run(20);
+        return tracked;
     }
 
     private static bool IsAddress(GroupSnapshot group) => group.Id == Group;
