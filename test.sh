@@ -3,7 +3,7 @@
 #   ./test.sh                      the gate: the tests of 'dotnet test' and a real cluster, within 8 minutes
 #   ./test.sh unit                 the gate's tests of Ha.Core; needs no root
 #   ./test.sh ci                   what CI runs: also the agent, Chromium, more clusters and the installed package
-#   ./test.sh release [PART... | --next | --summary]
+#   ./test.sh release [PART... | --next | --summary | --save]
 #                                  every check, in parts of at most an hour; it resumes with those that have not passed
 #   ./test.sh extended SUITE [K/N] the tests of a suite that CI does not run, or the Kth of N shares of its classes
 #   ./test.sh debian13             CI's tests of the package, on hosts with Debian 13

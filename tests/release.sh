@@ -2,6 +2,8 @@
 # shellcheck shell=bash disable=SC2154
 
 part_limit=60m
+# Carries a run to another machine. Each line has a file of the run, a colon, and a line of that file.
+saved_run=.ci/release-run
 
 # plan_release : prints a line for each part: its name, and its arguments for test.sh. The seeds are new each time.
 plan_release() {
@@ -33,16 +35,21 @@ short_hash() {
     git hash-object --stdin | cut -c1-12
 }
 
+# tested_files [FOLDER...] : the committed files, with their hashes.
+tested_files() {
+    git ls-tree -r HEAD "$@" | grep -vF "$saved_run"
+}
+
 # release_directory : prints where the results are kept. It depends on all files except the test projects, and the
 # documents that only CI checks.
 release_directory() {
-    if [ -n "$(git status --porcelain)" ]; then
+    if [ -n "$(git status --porcelain -- ":!$saved_run")" ]; then
         echo "$0: the results would belong to no commit, because files have changed; commit or stash them" >&2
         return 1
     fi
     # Outside the clone, so that another clone of the same files continues the run.
     printf '%s/ha-appliance/release-runs/' "${XDG_CACHE_HOME:-$HOME/.cache}"
-    git ls-tree -r HEAD | grep -vP '\t(tests/Ha\.|docs/internals/|[A-Z]+\.md$)' | short_hash
+    tested_files | grep -vP '\t(tests/Ha\.|docs/internals/|[A-Z]+\.md$)' | short_hash
 }
 
 # test_folders PART : the test project that it runs, and those from which that takes files.
@@ -65,7 +72,9 @@ test_folders() {
 # attempts_of PART : prints the file whose lines have the seconds, passed and failed tests of each attempt.
 # A corrected test thus repeats only the parts that it can affect.
 attempts_of() {
-    echo "$kept/$1-$(test_folders "$1" | xargs git ls-tree HEAD | short_hash).attempts"
+    local folders
+    mapfile -t folders < <(test_folders "$1")
+    echo "$kept/$1-$(tested_files "${folders[@]}" | short_hash).attempts"
 }
 
 # has_passed PART : whether its last attempt has.
@@ -115,16 +124,42 @@ summarize_release() {
     ((failed == 0))
 }
 
-# run_release [--summary | --next | PART...]
+save_run() {
+    (shopt -s nullglob && cd "$kept/.." && grep -H '' "${kept##*/}"/{plan,*.attempts}) >"$saved_run"
+    echo "The run is saved in $saved_run. Commit that file to continue on another machine."
+}
+
+# restore_run : takes the files of which the saved run has more lines, unless it has other code or other seeds.
+restore_run() {
+    local file
+    [ -f "$saved_run" ] || return 0
+    if [ -s "$kept/plan" ] && [ "$(saved_lines plan)" != "$(<"$kept/plan")" ]; then return; fi
+    for file in $(sed -n "s,^${kept##*/}/\([a-z0-9.-]*\):.*,\1,p" "$saved_run" | uniq); do
+        if [ ! -f "$kept/$file" ] || (($(saved_lines "$file" | wc -l) > $(wc -l <"$kept/$file"))); then
+            saved_lines "$file" >"$kept/$file"
+        fi
+    done
+}
+
+saved_lines() {
+    sed -n "s,^${kept##*/}/$1:,,p" "$saved_run"
+}
+
+# run_release [--summary | --save | --next | PART...]
 run_release() {
     local kept part parts due=()
     kept=$(release_directory)
     mkdir -p "$kept"
+    restore_run
     # A repeated part keeps its seeds, so that a failure cannot vanish by chance.
     [ -s "$kept/plan" ] || plan_release >"$kept/plan"
     mapfile -t parts < <(cut -d' ' -f1 "$kept/plan")
     case "$*" in
     --summary) ;;
+    --save)
+        save_run
+        return
+        ;;
     --next) for part in "${parts[@]}"; do [ -f "$(attempts_of "$part")" ] || { due=("$part") && break; }; done ;;
     "") for part in "${parts[@]}"; do has_passed "$part" || due+=("$part"); done ;;
     *) due=("$@") ;;
