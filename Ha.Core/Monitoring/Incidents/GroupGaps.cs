@@ -112,7 +112,13 @@ internal sealed class GroupGaps(OutageCauses causes)
     /// <summary>A node has stalled or was isolated. If it held the group, clients were not served.</summary>
     public void Stall(GroupSnapshot group, string node, Period stall, bool isPlanned)
     {
-        if (holder != node) return;
+        if (holder != node)
+        {
+            // The holder may have served for any part of that time.
+            if (Current is { IsPlanned: false } open) gaps[^1] = open with { IsUpperBound = true };
+            return;
+        }
+
         var text = IncidentMessages.OutageNodeStalled(node).Text;
         Open(group, new(text, stall.From, OutageEvidence.Absence) { IsPlanned = isPlanned }, stall.To);
     }

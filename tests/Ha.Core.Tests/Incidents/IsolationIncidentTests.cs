@@ -179,6 +179,34 @@ public sealed class IsolationIncidentTests
         Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, tracked.ToString());
     }
 
+    [Theory]
+    [InlineData("pair", "s1", "s2")]
+    [InlineData("pair", "s2", "s1")]
+    [InlineData("witness", "s1", "s2")]
+    [InlineData("witness", "s2", "s1")]
+    public void OwnerFailsWhileTheStandbyIsIsolated_TheOutageIsAnUpperBound_UntilTheOwnerReturns(
+        string shape, string owner, string standby)
+    {
+        var tracked = Serving(shape, owner);
+        tracked.Isolate(standby);
+        tracked.Cluster[owner].AnswersProbes = false;
+        tracked.Run(10);
+        tracked.PowerOff(owner);
+        tracked.Run(5);
+        tracked.Reconnect();
+        tracked.Run(12);
+        Assert.True(Failures() is [{ IsUpperBound: true }], tracked.ToString());
+
+        tracked.Start(owner);
+        tracked.Run(20);
+
+        Assert.True(Failures() is [{ IsUpperBound: false }], tracked.ToString());
+        Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 1, tracked.ToString());
+
+        List<ServiceOutage> Failures() => [.. tracked.IncidentsOf(standby)
+            .SelectMany(static incident => incident.Outages).Where(static outage => !outage.IsPlanned)];
+    }
+
     private static TrackedCluster Serving(string shape, string owner)
     {
         var document = EarlyPair.Document with

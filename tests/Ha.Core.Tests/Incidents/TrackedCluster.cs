@@ -126,12 +126,17 @@ internal sealed class TrackedCluster
         Cluster[name].Pause();
     }
 
-    /// <summary>Ends all cuts and freezes, and starts the nodes that are off.</summary>
-    public void Heal()
+    public void Reconnect()
     {
         foreach (var name in unplugged) Cluster[name].HasNeighbour = Cluster[name].AnswersProbes = true;
         unplugged.Clear();
         Cluster.HealAll();
+    }
+
+    /// <summary>Ends all cuts and freezes, and starts the nodes that are off.</summary>
+    public void Heal()
+    {
+        Reconnect();
         foreach (var name in frozen.ToList().Where(frozen.Remove)) Cluster[name].Resume();
         foreach (var name in Cluster.Names.Where(name => !agents.ContainsKey(name))) Start(name);
     }
