@@ -54,6 +54,9 @@ public sealed record CommandSnapshot
 
     /// <summary>The rollout that has tried the services of a configuration; null if there is none.</summary>
     public string? RolloutId { get; init; }
+
+    /// <summary>The TCP ports of services that a pending change closes; null if there are none.</summary>
+    public ImmutableArray<ServiceEndpoint>? ClosingPorts { get; init; }
 }
 
 /// <summary>One step of an operation.</summary>

@@ -22,9 +22,11 @@ public sealed record ServiceSnapshot(string Id, string Resource, ImmutableArray<
     /// <summary>The virtual IPs of <see cref="Listen"/>.</summary>
     public IEnumerable<string> Addresses() => Listen.Select(static port => port.Address).Distinct();
 
+    /// <summary>The ports of <see cref="Listen"/> that accept TCP connections.</summary>
+    public ImmutableArray<ServiceEndpoint> TcpPorts() => Protocol == ForwardedProtocol.Udp ? [] : Listen;
+
     /// <summary>Whether a probe has tested one of its ports.</summary>
-    public bool IsTargetOf(ServiceProbe probe) => Protocol != ForwardedProtocol.Udp
-        && Listen.Any(port => port.Port == probe.Port && port.Address == probe.Address);
+    public bool IsTargetOf(ServiceProbe probe) => TcpPorts().Any(probe.HasTested);
 }
 
 /// <summary>A TCP port of a virtual IP.</summary>

@@ -48,6 +48,8 @@ public sealed record ServiceProbe(string From, string Group, string? On, string 
 
     /// <summary>When the last attempt began. It is updated only while the group is not active.</summary>
     public DateTimeOffset ProbedAt { get; init; }
+
+    internal bool HasTested(ServiceEndpoint port) => port.Port == Port && port.Address == Address;
 }
 
 /// <summary>A backend server that fails HAProxy's health check. Servers in maintenance or drain do not count.</summary>

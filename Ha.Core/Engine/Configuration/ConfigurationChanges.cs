@@ -14,6 +14,9 @@ internal sealed class ConfigurationChanges(EngineOptions options, EngineStep ste
     RunningConfiguration running, CommandTracker commands, ConfigurationReplication replication,
     ConfigurationConflicts conflicts, ContentChoice choice)
 {
+    /// <summary>A node probes no more ports than this.</summary>
+    private const int MaxClosingPorts = 512;
+
     private static readonly TimeSpan TrialLimit = TimeSpan.FromMinutes(9);
 
     private Trial? trial;
@@ -36,7 +39,8 @@ internal sealed class ConfigurationChanges(EngineOptions options, EngineStep ste
 
         trial = new(id, command, proposed, running.Active, step.At + TrialLimit);
         // As a queued command, it fails if another node becomes the coordinator.
-        commands.Update(commands.Tried = id, static operation => operation with { State = CommandState.Queued });
+        commands.Update(commands.Tried = id,
+            operation => operation with { State = CommandState.Queued, ClosingPorts = PortsClosedBy(proposed) });
         step.Effects.Add(new TryConfiguration
         {
             Number = ++lastTrial, Command = command, Active = active, Proposed = WithNextVersion(proposed),
@@ -109,6 +113,17 @@ internal sealed class ConfigurationChanges(EngineOptions options, EngineStep ste
         return hashes is [var only] && only == own.Hash
             && !offers.Exists(offer => offer.Version > own.Version && !IsRefused(offer)) ? null
             : new(RejectionCode.VersionConflict, MergeMessages.MergeChangedMeanwhile().Text);
+    }
+
+    private ImmutableArray<ServiceEndpoint>? PortsClosedBy(ProposedConfiguration proposed)
+    {
+        ImmutableArray<ServiceEndpoint> closed = [.. PortsOf(running.Active)
+            .ExceptBy(PortsOf(proposed.Reading.Active!).Select(KeyOf), KeyOf).Take(MaxClosingPorts)];
+        return closed.IsEmpty ? null : closed;
+
+        static IEnumerable<ServiceEndpoint> PortsOf(ActiveConfiguration configuration) =>
+            configuration.Services.SelectMany(static service => service.TcpPorts());
+        static (string, int) KeyOf(ServiceEndpoint port) => (port.Address, port.Port);
     }
 
     private bool IsRefused(ConfigurationOffer offer) => offer.Hash == replication.Refusal?.Hash;

@@ -154,7 +154,10 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     {
         var index = All.FindIndex(operation => operation.Id == id);
         if (index < 0) return;
-        var ended = All[index] with { State = state, Detail = result.Text, FinishedAt = step.Now.Wall };
+        var ended = All[index] with
+        {
+            State = state, Detail = result.Text, FinishedAt = step.Now.Wall, ClosingPorts = null,
+        };
         All[index] = ended;
         step.RequestReport();
         step.RequestSnapshot();

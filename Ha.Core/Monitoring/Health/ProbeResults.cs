@@ -40,8 +40,9 @@ public static class ProbeResults
                     IsNeverReached = look.IsCutOff,
                 }));
 
-    // The configuration changes before HAProxy closes a port, but its probes end seconds later.
+    // HAProxy closes a port before the configuration loses it, and its probes can outlast both.
     private static bool IsRemoved(ClusterSnapshot cluster, ServiceProbe probe) =>
         probe is { IsGenerated: true, Problem: not null }
-            && !cluster.Services.Any(service => service.IsTargetOf(probe));
+            && (!cluster.Services.Any(service => service.IsTargetOf(probe))
+                || cluster.Operations.Any(change => change.ClosingPorts?.Any(probe.HasTested) == true));
 }

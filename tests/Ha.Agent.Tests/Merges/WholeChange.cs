@@ -3,6 +3,7 @@ using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Tests.Merges;
 
@@ -44,6 +45,7 @@ internal sealed class WholeChange(MergeCluster cluster, WholeChange.Flaw flaw)
         Assert.Null(answer.Rejection);
         cluster.Note($"submitted {answer.OperationId} with the flaw {flaw}");
         Follow(agent, answer.OperationId!, old.Version);
+        if (disturb is null && flaw == Flaw.None) WatchClosingPort(old.Resources[1].Parameters["address"]);
         cluster.Run(cluster.Random.Next(0, 400));
         disturb?.Invoke(AnyHost());
         cluster.Run(disturb is null ? 0 : cluster.Random.Next(0, 6000));
@@ -91,17 +93,39 @@ internal sealed class WholeChange(MergeCluster cluster, WholeChange.Flaw flaw)
         else agent.Later(TimeSpan.FromMilliseconds(50), () => Follow(agent, id, before));
     }
 
+    private void WatchClosingPort(string address)
+    {
+        Assert.True(cluster.Hosts.TrueForAll(host => Listens(host, address))
+            || !cluster.Hosts.Exists(host => ReportsFailedProbe(host, address)), "the closed port counts as a failure");
+        if (outcome is null)
+            cluster.Time.At(cluster.Time.Now + TimeSpan.FromMilliseconds(10), () => WatchClosingPort(address));
+    }
+
+    private static bool Listens(MergeHost host, string address) => host.Machine.Service.Files
+        .GetValueOrDefault(MergeAgent.Layout.ServicesFile, "").Contains($"bind {address}:8000 ");
+
+    private static bool ReportsFailedProbe(MergeHost host, string address)
+    {
+        var snapshot = host.Agent!.Engine.Snapshot!;
+        var group = snapshot.Groups[0];
+        ServiceProbe failed = new(host.Name, group.Id, group.ActiveOn.FirstOrDefault(), address, 8000, "refused")
+        {
+            IsGenerated = true,
+        };
+        return ProbeResults.OfService(snapshot with { ServiceProbes = [failed] }, group).Count > 0;
+    }
+
     private bool Verify(ConfigurationDocument old, ConfigurationDocument next)
     {
         var isNew = ConfigurationDiff.Between(Active, next).IsEmpty;
         Assert.True(isNew || ConfigurationDiff.Between(Active, old).IsEmpty, "neither the old nor the new definition");
         var address = Active.Resources[1].Parameters["address"];
-        Assert.All(cluster.Hosts, host => Assert.Contains(
-            $"bind {address}:8000 ", host.Machine.Service.Files[MergeAgent.Layout.ServicesFile]));
+        Assert.All(cluster.Hosts, host => Assert.True(Listens(host, address), $"no listener on {address}"));
         for (var second = 0; second < 5 && !Held().SequenceEqual([address]); second++) cluster.Run(1000);
         Assert.True(Held().SequenceEqual(address == SimulatedEngine.UnusableAddress ? [] : [address]),
             $"{address} is not held once: {string.Join("; ", cluster.Hosts[0].Agent!.Engine.Snapshot!.Groups
                 .Select(static group => $"{group.Id} {group.State} {group.Reason}"))}");
+        Assert.All(cluster.Hosts, host => Assert.True(ReportsFailedProbe(host, address), "a failure would be hidden"));
         return isNew;
 
         List<string> Held() => [.. cluster.Hosts.SelectMany(static host => host.Agent!.Engine.Addresses)];

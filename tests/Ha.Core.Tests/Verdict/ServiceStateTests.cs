@@ -129,6 +129,23 @@ public sealed class ServiceStateTests
             EmptyBackends = [EmptyShop with { Backend = "ha.db" }],
         }).Problems);
 
+    [Theory]
+    [InlineData(5432, Online)]
+    [InlineData(80, Down)]
+    public void ChangeClosesAPort_OnlyThatPortMayFail(int closing, ServiceState database) =>
+        AssertStates([Online, Online, database], Healthy with
+        {
+            ServiceProbes = [Http, Database with { Problem = "refused" }],
+            Operations =
+            [
+                new()
+                {
+                    Id = "1", Kind = CommandKind.Configure, State = CommandState.Queued, RequestedAt = Now, Title = "",
+                    Actor = "", Reason = "", Detail = "", Steps = [], ClosingPorts = Service("old", closing).Listen,
+                },
+            ],
+        });
+
     [Fact]
     public void NodeCannotReportAllFailures_TheOtherServicesAreUnknown() => AssertStates([Down, Unknown, Unknown],
         Healthy with { EmptyBackends = [EmptyShop], IncompleteReports = [EmptyShop.Node] });
