@@ -41,12 +41,15 @@ internal sealed class FileValues
         Revision winner, FileSetContent winnerContent, Revision loser, FileSetContent loserContent)
     {
         var (won, lost) = (Of(winner, winnerContent), Of(loser, loserContent));
-        return new(won.All.Where(value => lost[value.Path].Contains(value) || !HasSeen(loser, value, winner))
-            .Union(lost.All.Where(value => !HasSeen(winner, value, loser) && !IsRepeated(value))));
+        var added = new FileValues(lost.All.Where(value => !HasSeen(winner, value, loser) && !IsRepeated(value)));
+        return new(won.All
+            .Where(value => lost[value.Path].Contains(value) || !(HasSeen(loser, value, winner) || IsReplaced(value)))
+            .Union(added.All));
 
-        // After a change of the coordinator, both sides may have committed the same rollout.
-        bool IsRepeated(FileValue value) => loser.Find(value.Version) is { } entry && entry.Writer == value.Writer
-            && winner.Committed(entry.RolloutId) is not null && won[value.Path].Any();
+        bool IsRepeated(FileValue value) => RepetitionOn(winner, value, loser) is not null && won[value.Path].Any();
+
+        bool IsReplaced(FileValue value) => added[value.Path].Any() && RepetitionOn(loser, value, winner) is { } same
+            && lost[value.Path].All(later => later.Version > same.Summary.Version);
     }
 
     /// <summary>The paths that have a value which is not in use, with the newest such value.</summary>
@@ -95,6 +98,11 @@ internal sealed class FileValues
     }
 
     private static bool IsRemoval(FileValue value) => value.File is null;
+
+    // After a change of the coordinator, both sides may have committed the same rollout.
+    private static HistoryEntry? RepetitionOn(Revision side, FileValue value, Revision origin) =>
+        origin.Find(value.Version) is { } entry && entry.Writer == value.Writer
+            ? side.Committed(entry.RolloutId) : null;
 
     // A writer that even the value's own revision has forgotten is older than any divergence.
     private static bool HasSeen(Revision side, FileValue value, Revision origin) =>
