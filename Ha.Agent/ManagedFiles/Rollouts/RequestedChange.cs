@@ -78,7 +78,10 @@ internal sealed class RequestedChange(
         if (written.Find(file => !sets.Blobs.Contains(file.Hash)) is { } missing)
             throw RequestedSet.NotFound($"version {version} of {missing.Path} is not stored on this node");
         var removed = UserFiles.ExceptBy(target.Files.Select(static file => file.Path), static file => file.Path);
-        return Change([.. written.Select(Write), .. removed.Select(Delete)], $"rollback to version {version}") with
+        var disputed = Set.IsOpenConflict(version) ? Set.Overview.Conflicts : [];
+        var edits = written.Select(Write).Concat(removed.Select(Delete))
+            .Select(edit => edit with { ExpectedHash = disputed.Find(one => one.Path == edit.Path)?.ExpectedHash });
+        return Change(edits, $"rollback to version {version}") with
         {
             EndsConflict = Set.Overview.Conflicts.Count == 0 || Set.IsOpenConflict(version),
             Overwrite = !Set.IsOpenConflict(version) ? []

@@ -16,9 +16,11 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
     public static SetOverview Unused { get; } = new(null, null, ImmutableDictionary<string, SetStatus>.Empty, false);
 
     /// <summary>What the other side of an open conflict has in the files of users.</summary>
+    /// <remarks>Each edit expects the file in use, so that a choice that waits in a queue undoes no change.</remarks>
     public List<FileEdit> Conflicts => field ??= Head?.Conflict is null ? []
         : [.. FileValues.Of(Head, Content).Unused(Content).Where(value => FileEdits.IsOfUser(Content!, value))
-            .Select(static value => new FileEdit(value.Path, value.File))];
+            .Select(value => new FileEdit(value.Path, value.File,
+                Content!.Files.FirstOrDefault(file => file.Path == value.Path)?.Hash ?? FileEdit.Absent))];
 
     /// <summary>The certificates of the other side that wait for a rollout of the merge.</summary>
     public List<string> PendingCertificates => field ??= Head?.IsMerging != true ? []

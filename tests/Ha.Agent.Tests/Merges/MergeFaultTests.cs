@@ -15,10 +15,13 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
     private const int MaxResolutions = 8;
 
     // A rollback that follows a merge, a merged service without its certificate, a change lost with the coordinator,
-    // a rollback that follows a successful retry, five merges and a configuration that a full disk interrupts, and
-    // certificates that one side replaces after the other has restored them, or after both have committed them.
+    // a rollback that follows a successful retry, five merges and a configuration that a full disk interrupts,
+    // certificates that one side replaces after the other has restored them, or after both have committed them, and
+    // a choice that is queued behind a change of its file.
     private static readonly int[] Regressions =
-        [2597, 3090, 3584, 7323, 9858, 15536, 19619, 200_952, 202_377, 94_149_257, 94_148_464, 587_019_712];
+    [
+        2597, 3090, 3584, 7323, 9858, 15536, 19619, 200_952, 202_377, 94_149_257, 94_148_464, 587_019_712, 157_621_312,
+    ];
 
     [Fact]
     public void EveryAcknowledgedChange_IsLive_Replaced_OrInAnOpenConflict()

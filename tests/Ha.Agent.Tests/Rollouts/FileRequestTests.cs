@@ -183,19 +183,21 @@ public sealed class FileRequestTests : IDisposable
     [Fact]
     public void ConflictingFile_IsRecoveredByThePrintedRollback_WhichKeepsTheMergedFiles()
     {
-        Join("s1");
-        Join("s2");
-        Change("s1", Put("right"));
-        Change("s1", Put("right", Other));
-        Change("s2", Put("left"));
-
-        Join("s1", "s2");
-        Wait.Until(() => Disk("s2")[Main] == "right"
-            && _nodes["s1"].Findings.Any(static one => one.Kind == ServiceFinding.FileConflict), "the conflict", 30);
-        Change("s1", new() { Action = FileAction.Rollback, Version = Read(FileAction.List).Sets[0].Conflict!.Version });
+        Change("s1", new() { Action = FileAction.Rollback, Version = CauseConflict() });
 
         Assert.Equal(("left", "right"), (Disk("s1")[Main], Disk("s2")[Other]));
         Assert.Null(Read(FileAction.List).Sets[0].Conflict);
+    }
+
+    [Fact]
+    public void ChoiceOfAConflict_IsRejectedIfItsFileHasChangedMeanwhile()
+    {
+        var choice = new FileRequest { Action = FileAction.Rollback, Version = CauseConflict() };
+        var late = new RequestedChange(_nodes["s1"], choice, "bob").Rollback();
+        Change("s1", choice);
+        Change("s1", Put("newer"));
+
+        Assert.Equal(ChangeRejectionKind.Outdated, _nodes["s1"].Submit(late).Rejection?.Kind);
     }
 
     [Fact]
@@ -264,6 +266,20 @@ public sealed class FileRequestTests : IDisposable
         foreach (var node in members) _nodes[node].Observe(Snapshot(node, members));
         Wait.Until(() => members.All(node => _nodes[node].Overview.Cluster.View == $"{_epoch}.0")
             && _nodes[members[0]].IsLeader, "the nodes have joined", 30);
+    }
+
+    private long CauseConflict()
+    {
+        Join("s1");
+        Join("s2");
+        Change("s1", Put("right"));
+        Change("s1", Put("right", Other));
+        Change("s2", Put("left"));
+
+        Join("s1", "s2");
+        Wait.Until(() => Disk("s2")[Main] == "right"
+            && _nodes["s1"].Findings.Any(static one => one.Kind == ServiceFinding.FileConflict), "the conflict", 30);
+        return Read(FileAction.List).Sets[0].Conflict!.Version;
     }
 
     private ConcurrentDictionary<string, string> Disk(string node) => ((FakeService)_nodes[node].Local).Files;
