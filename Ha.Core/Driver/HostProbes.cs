@@ -26,3 +26,6 @@ public sealed class ProbeAnswered(ProbeAim by) : ClusterInput
 {
     public ProbeAim By { get; } = by;
 }
+
+/// <summary>The ARP rate limit has dropped a probe of the peer's host, and no earlier probe is unanswered.</summary>
+public sealed class ProbeWithheld : ClusterInput;

@@ -192,6 +192,9 @@ public sealed class ClusterEngine
             case ProbeAnswered response:
                 membership.Note(response);
                 break;
+            case ProbeWithheld:
+                membership.NoteWithheldProbe();
+                break;
             case StallExpected pause:
                 membership.Stalls.Expect(pause);
                 break;

@@ -100,6 +100,38 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenar
         Assert.False(S2.Saw(EventKind.NodeDead));
     }
 
+    // In both cases the standby knows no port, and its ARP requests exceed the limit: 9 for each virtual IP.
+    [Theory]
+    [InlineData(false, 18)]
+    [InlineData(true, 9)]
+    public void AgentStallsAfterTheStandbysRestart_NothingMoves_UntilItsHostFails(bool isFirewalled, int arpRate)
+    {
+        Serve(Lenient, delayMs: 300);
+        if (isFirewalled)
+        {
+            S1.Node.Run("nft", "add table ip peer; add chain ip peer input { type filter hook input priority 0; }; "
+                + $"add rule ip peer input ip saddr {S2.Node.Address} tcp dport 80 drop");
+        }
+
+        S2.Node.Write("/etc/ha.d/ha.cf", $"{S2.Node.Read("/etc/ha.d/ha.cf")}\narp_rate {arpRate}\n");
+        foreach (var age in (double[])[0, 0.1, 0.2, 0.5, 1, 3])
+        {
+            S2.Node.Kill(HaNode.AgentProcess);
+            WaitUntil(() => S2.Node.Processes(HaNode.AgentProcess).Count == 0, "the agent does not end");
+            S2.StartAgent();
+            WaitUntil(() => S2.Snapshot is { View.Members.Length: 2, Transition: null }, "s2 does not join");
+            Last(age);
+            S1.Node.Freeze(HaNode.AgentProcess);
+            Last(2);
+            S1.Node.Thaw(HaNode.AgentProcess);
+            Assert.False(S2.Saw(EventKind.EarlyTakeover), $"s2 took over {age} s after its restart");
+        }
+
+        WaitUntilReady(S2);
+        S1.Node.Die();
+        Probe.WaitUntilServedBy(S2.Node, Soon);
+    }
+
     // OVN binds a virtual port to the node that solicits its address.
     [Fact]
     public void Ipv6_TheStandbyNeverSolicitsTheVirtualIp_AndStillTakesOverEarly()

@@ -23,6 +23,7 @@ internal sealed class PeerProbes : IDisposable
     private (ManagedAddress Vip, IPAddress Target, int Link)? awaited;
     private IPEndPoint? reached;
     private bool isAgentSilent;
+    private bool hasUnansweredRequest;
 
     public PeerProbes(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes, FrameSocket frames,
         VirtualIpResource resource)
@@ -116,7 +117,8 @@ internal sealed class PeerProbes : IDisposable
         if (callbacks.Peers.NodeOf(hardware) is not null)
             Convert.FromHexString(hardware.Replace(":", "", StringComparison.Ordinal)).CopyTo(frame, 0);
         awaited = (vip, target, link.Index);
-        _ = frames.Send(link.Index, frame, ArpPriority.Repeat);
+        if (frames.Send(link.Index, frame, ArpPriority.Repeat) != FrameSocket.OverBudget) hasUnansweredRequest = true;
+        else if (!hasUnansweredRequest) callbacks.Post(new ProbeWithheld());
     }
 
     private void NoteAnswer(IPEndPoint port, ProbeAim by)
@@ -128,6 +130,7 @@ internal sealed class PeerProbes : IDisposable
 
     private void Report(ProbeAim by)
     {
+        hasUnansweredRequest = false;
         callbacks.Post(new ProbeAnswered(by));
         if (!isAgentSilent) return;
         var until = LoopClocks.Monotonic + callbacks.Configuration().StallTolerance.Configured;

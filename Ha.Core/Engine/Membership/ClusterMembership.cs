@@ -99,6 +99,11 @@ internal sealed class ClusterMembership
         if (!stalled.IsServiceSilent) SilentOwner.NoteHost(isServing: response.By == ProbeAim.Service);
     }
 
+    public void NoteWithheldProbe()
+    {
+        if (!stalled.IsServiceSilent) SilentOwner.NoteWithheldProbe();
+    }
+
     public void Note(LoopStalled stall)
     {
         stalled.DiscountStall(stall.Gap);

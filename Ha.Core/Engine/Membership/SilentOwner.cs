@@ -102,6 +102,9 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
         if (IsRecent(hostAt)) Report(EarlyObstacle.None);
     }
 
+    /// <summary>A probe that was not sent proves no silence.</summary>
+    public void NoteWithheldProbe() => (burst, unanswered) = (0, 0);
+
     /// <summary>Forgets the unanswered probes.</summary>
     public void Restart() => (nextProbeAt, burst, unanswered) = (MonotonicTime.LongAgo, 0, 0);
 

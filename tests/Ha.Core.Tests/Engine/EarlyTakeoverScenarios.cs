@@ -56,6 +56,23 @@ public sealed class EarlyTakeoverScenarios
         Assert.DoesNotContain(Events(cluster), static one => one.Kind is EventKind.NodeDead or EventKind.ViewInstalled);
     }
 
+    [Theory]
+    [InlineData("s1", "s2")]
+    [InlineData("s2", "s1")]
+    public void ProbesAreNotSent_TheTakeoverWaitsUntilTheyAre(string owner, string standby)
+    {
+        var cluster = Serving(owner);
+        cluster[standby].WithholdsProbes = true;
+        cluster[owner].PowerOff();
+        cluster.Run(3 * Delay);
+        Assert.False(cluster[standby].Runs(Group));
+
+        cluster[standby].WithholdsProbes = false;
+        cluster.Run(Delay);
+
+        Assert.True(cluster[standby].Runs(Group));
+    }
+
     [Fact]
     public void FailbackIsConfigured_TheAddressReturnsWithASecondDrain()
     {

@@ -26,6 +26,9 @@ internal sealed partial class ScenarioNode
                 cluster.At(cluster.Now + TimeSpan.FromMicroseconds(300),
                     () => Step(new ProbeAnswered(ProbeAim.Neighbour)));
                 break;
+            case ProbeHost when WithholdsProbes:
+                cluster.At(cluster.Now + TimeSpan.FromMicroseconds(100), () => Step(new ProbeWithheld()));
+                break;
             case ProbeHost probe:
                 HostProbes++;
                 if (Runs(probe.Resource)) break;

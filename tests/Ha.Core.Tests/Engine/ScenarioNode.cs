@@ -205,6 +205,9 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void See(string resource, string hash, string problem = "") =>
         Step(new ServiceConfigurationSeen(resource, hash, problem));
 
+    /// <summary>Whether the ARP rate limit drops the probes of the peer.</summary>
+    public bool WithholdsProbes { get; set; }
+
     public void SeesTakeover(string resource, string peer) => Step(new AddressTakenOver(resource, peer));
 
     /// <summary>The agent sees which precondition a start would lack.</summary>
