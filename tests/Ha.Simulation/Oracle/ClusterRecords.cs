@@ -89,6 +89,9 @@ public sealed class ClusterRecords
     /// <summary>How long nobody may run a group without a reason.</summary>
     public long OutageLimit => (4 * Micros.From(Profile.Keepalive)) + (2 * Micros.Second);
 
+    /// <summary>When a running node last reached no neighbour; null if none has lost them.</summary>
+    public long? LastIsolation { get; set; }
+
     /// <summary>Finds a resource in the flat order of all groups.</summary>
     public bool TryFind(string resource, out int index) => indexById.TryGetValue(resource, out index);
 

@@ -23,7 +23,7 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
         // Where a lost node must be fenced, or must have fenced itself, its group may run nowhere until it is back.
         var waits = Profile.Mode != SafetyMode.Classic && (Nodes.Any(node => !node.Alive)
             || fencing.IsAnyUnderWay);
-        var excused = !nobody || waits || IsExcused(now, group)
+        var excused = !nobody || waits || AwaitsPeerAfterIsolation(now) || IsExcused(now, group)
             || Nodes.All(node => !node.Alive || node.ShutdownAsked);
         outages[group] = excused ? 0 : outages[group] + tick;
         Coverage.WasOut(outages[group], now);
@@ -65,6 +65,10 @@ public sealed class OutageRule(ClusterRecords cluster, HandsOffRule handsOff, Ti
                 + $"{neglected[group] / (double)Micros.Second:0.0} s although its check fails there and not elsewhere");
         }
     }
+
+    // The peer's switch port may return later than this node's own.
+    private bool AwaitsPeerAfterIsolation(long now) => Nodes.Length == 2
+        && now - Cluster.LastIsolation < Micros.From(Profile.Deadtime) && Nodes.Any(static node => !node.Alive);
 
     // All of them must be there: whoever is missing may be the one that nobody may act without.
     private bool IsAnotherHealthy(long now, GroupCheck check, int owner)

@@ -208,6 +208,8 @@ public sealed partial class SimulatedWorld
         // With different keys packets go through, and nobody understands them.
         var mute = now - clogReleasedAt < 2 * Micros.From(Profile.Deadtime) || Network.LosesLarge
             || nodes.Any(node => node.HasOtherKey);
+        if (nodes.Any(node => node.State == AgentState.Running && !(Receives(now, node) && Transmits(now, node))))
+            Checker.Cluster.LastIsolation = now;
         Checker.Inspect(now, InspectEvery, Network.IsQuiet, mute);
         InspectHealth();
         MarkSilences();
