@@ -40,7 +40,7 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
         {
             if (action is { Kind: OperationKind.Stop, UnderWay: false } && !needed.Contains(action.Number)
                 && !IsAddress(action.Resource) && !cluster.MayRunOn(options.Nodes.IndexOf(action.Node))
-                && (isMoving || cluster.HasClientsLeft(action.Node) || trials.MayReturnTo(action.Node))
+                && (isMoving || trials.IsStillNeeded(action.Node))
                 && !IsSecondCopy(action))
                 later.Add(action.Number);
             else

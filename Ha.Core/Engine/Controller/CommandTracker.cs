@@ -41,6 +41,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public void NoteStart(string id, Command command)
     {
         if (command is Command.Online online) CancelStandby(online.Node);
+        if (command is Command.Standby { Force: false } standby) Trials.NoteStandby(id, standby.Node);
         ForgetEnded();
         wantedBefore[id] = intents.Current;
         switchovers.Begin(id, command);
@@ -207,7 +208,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     private List<CommandSnapshot> Running() => [.. All.Where(command =>
         command.State == CommandState.Running && !manual.IsInProgress(command.Id) && !Trials.IsPending(command.Id)
         && sharing.Agreement?.IsInProgress(command.Id) != true
-        && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && cluster.HasClientsLeft(node)
+        && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && Trials.IsStillNeeded(node)
             && !switchovers.IsRolledBack(command.Id)))];
 
     private void CancelStandby(string node)

@@ -21,8 +21,15 @@ internal sealed class MoveTrials(EngineStep step, NodeTable nodes, EventLog even
 
     public bool IsPending(string command) => trials.Exists(trial => trial.Command == command);
 
-    /// <summary>Whether a group may still return to a node.</summary>
-    public bool MayReturnTo(string node) => trials.Exists(trial => trial.From == node);
+    /// <summary>Whether a node's services must keep running: it has clients, or a group may return to it.</summary>
+    public bool IsStillNeeded(string node) =>
+        cluster.HasClientsLeft(node) || trials.Exists(trial => trial.From == node);
+
+    /// <summary>A standby would block the return of a group, so it fails if an open move from its node does.</summary>
+    public void NoteStandby(string command, string node)
+    {
+        foreach (var trial in trials.Where(trial => trial.From == node)) trial.LaterStandby ??= command;
+    }
 
     public void Clear()
     {
@@ -96,8 +103,9 @@ internal sealed class MoveTrials(EngineStep step, NodeTable nodes, EventLog even
             AddressKind.Cloud => MoveMessages.MoveSuspectsProvider(trial.To),
             AddressKind.External => MoveMessages.MoveSuspectsBalancer(trial.To),
         });
-        var wanted = trial.Command is { } id
-            ? switchovers.Fail(id, running.Active.GroupOf(vip.Id)!.Id, failure) : intents.Current;
+        var unreachable = running.Active.GroupOf(vip.Id)!.Id;
+        if (trial.LaterStandby is { } standby) intents.Change(switchovers.Fail(standby, unreachable, failure));
+        var wanted = trial.Command is { } id ? switchovers.Fail(id, unreachable, failure) : intents.Current;
         // Without a pin, stickiness would keep the groups where they are, and a failback would repeat.
         intents.Change(wanted with
         {
@@ -127,5 +135,7 @@ internal sealed class MoveTrials(EngineStep step, NodeTable nodes, EventLog even
     {
         /// <summary>Never until the test has begun.</summary>
         public MonotonicTime Until { get; set; } = MonotonicTime.Never;
+
+        public string? LaterStandby { get; set; }
     }
 }

@@ -46,6 +46,34 @@ public sealed class UnreachableOwnerScenarios
         Assert.False(cluster["s1"].Runs(Haproxy));
     }
 
+    [Theory]
+    [InlineData("s1", "s2", true)]
+    [InlineData("s1", "s2", false)]
+    [InlineData("s2", "s1", true)]
+    [InlineData("s2", "s1", false)]
+    public void StandbyDuringTheTestOfAnotherMove_SharesItsOutcome(string from, string to, bool isReachable)
+    {
+        var cluster = Warm();
+        if (from == "s2")
+        {
+            cluster[to].PowerOff();
+            cluster.RunUntil(() => cluster[from].Runs(Address), Long);
+        }
+
+        (cluster[to].Blocked, cluster[to].VerificationTime) = (isReachable ? null : new(Address, 80), 3 * Second);
+        if (from == "s2") cluster[to].Start();
+        else cluster[from].Ask(ToS2(CommandKind.Move));
+        cluster.RunUntil(() => cluster[to].Runs(Address), Long);
+        cluster.Run(Second);
+
+        cluster[from].Ask(Ask(CommandKind.Standby) with { Node = from });
+
+        AssertStays(cluster, isReachable ? to : from, undone: isReachable ? 0 : 1);
+        Assert.All(cluster[from].Snapshot.Operations,
+            command => Assert.Equal(isReachable ? CommandState.Succeeded : CommandState.Failed, command.State));
+        Assert.Equal(!isReachable, cluster[from].Runs(Haproxy));
+    }
+
     [Fact]
     public void FailbackAfterAReboot_IsUndone_AndNotRepeated()
     {
