@@ -7,13 +7,16 @@ namespace Ha.Lab.Routed;
 /// <summary>The lab's gateway as a cloud provider: it serves the API, and routes the address to its holder.</summary>
 internal static class CloudNetwork
 {
+    // HttpListener shares the socket of an address and a port within a process, across network namespaces.
+    private static int lastPort = 18080;
+
     public static string Manual => RoutedPair.Page("cloud-addresses.md");
 
     /// <summary>Starts the fake, and writes the manual's settings for it to s1.</summary>
     public static FakeHetzner StartHetzner(RoutedPair pair)
     {
-        var gateway = pair.Lab.Gateway;
-        var api = NetworkNamespace.Run(gateway.Namespace, () => new FakeHetzner(gateway.Address, 8081));
+        var (gateway, port) = (pair.Lab.Gateway, Interlocked.Increment(ref lastPort));
+        var api = NetworkNamespace.Run(gateway.Namespace, () => new FakeHetzner(gateway.Address, port));
         api.Routed = holder => Route(gateway, holder switch { FakeHetzner.S1 => 1, FakeHetzner.S2 => 2, _ => null });
         WriteSettings(pair, "Hetzner Cloud", $"token={FakeHetzner.Token}\nendpoint={api.Url}\n");
         return api;
