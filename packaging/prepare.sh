@@ -110,10 +110,13 @@ compile() {
 }
 
 # run_tests LIMIT PROJECT FILTER [OPTION...] : tests of the release build. It fails if the filter matches none.
-run_tests() {
+run_tests() (
     timeout --kill-after=30s "$1" dotnet test "$root/artifacts/bin/$2/release/$2.dll" --nologo \
-        --settings "$root/tests/all.runsettings" --filter "${@:3}"
-}
+        --settings "$root/tests/all.runsettings" --filter "${@:3}" &
+    # timeout has its own process group, which a signal to the caller's does not reach.
+    trap 'kill $!; wait' INT TERM
+    wait $!
+)
 
 # unless_current STAMP SOURCES LABEL COMMAND... : runs a step, unless none of the directories in SOURCES (separated by
 # spaces, relative to $root) has changed after its last success.
