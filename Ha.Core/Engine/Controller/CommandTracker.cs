@@ -41,7 +41,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     public void NoteStart(string id, Command command)
     {
         if (command is Command.Online online) CancelStandby(online.Node);
-        if (command is Command.Standby { Force: false } standby) Trials.NoteStandby(id, standby.Node);
+        Trials.NoteCommand(id, command);
         ForgetEnded();
         wantedBefore[id] = intents.Current;
         switchovers.Begin(id, command);

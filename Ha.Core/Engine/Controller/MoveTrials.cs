@@ -25,10 +25,18 @@ internal sealed class MoveTrials(EngineStep step, NodeTable nodes, EventLog even
     public bool IsStillNeeded(string node) =>
         cluster.HasClientsLeft(node) || trials.Exists(trial => trial.From == node);
 
-    /// <summary>A standby would block the return of a group, so it fails if an open move from its node does.</summary>
-    public void NoteStandby(string command, string node)
+    /// <summary>
+    /// A standby would block the return of a group, so it fails if an open move from its node does. A forced one makes
+    /// that move final.
+    /// </summary>
+    public void NoteCommand(string id, Command command)
     {
-        foreach (var trial in trials.Where(trial => trial.From == node)) trial.LaterStandby ??= command;
+        if (command is Command.Standby { Force: true } forced) trials.RemoveAll(trial => trial.From == forced.Node);
+        foreach (var trial in trials)
+        {
+            if (command is Command.Standby standby && standby.Node == trial.From) trial.LaterStandby ??= id;
+            if (command is Command.Online online && online.Node == trial.From) trial.LaterStandby = null;
+        }
     }
 
     public void Clear()

@@ -74,6 +74,26 @@ public sealed class UnreachableOwnerScenarios
         Assert.Equal(!isReachable, cluster[from].Runs(Haproxy));
     }
 
+    [Theory]
+    [InlineData(false, "s1", 1)]
+    [InlineData(true, "s2", 0)]
+    public void RepeatedStandbyDuringAFailingTest_IsUndoneUnlessItIsForced(bool force, string owner, int undone)
+    {
+        var cluster = Warm();
+        (cluster["s2"].Blocked, cluster["s2"].VerificationTime) = (new(Address, 80), 6 * Second);
+        cluster["s1"].Ask(ToS2(CommandKind.Move));
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Long);
+        foreach (var kind in (CommandKind[])[CommandKind.Standby, CommandKind.Online])
+        {
+            cluster["s1"].Ask(Ask(kind) with { Node = "s1" });
+            cluster.Run(Second);
+        }
+
+        cluster["s1"].Ask(Ask(CommandKind.Standby) with { Node = "s1", Force = force });
+
+        AssertStays(cluster, owner, undone);
+    }
+
     [Fact]
     public void FailbackAfterAReboot_IsUndone_AndNotRepeated()
     {
