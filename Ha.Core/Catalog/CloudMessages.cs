@@ -13,6 +13,9 @@ public static class CloudMessages
     public static Message CloudAddressMisdirected(string node, string address, Message holder) =>
         Message.Of($"{address} should be on {node}, but the provider has assigned it to {holder}");
 
+    public static Message CloudAddressUnconfirmed(string node, string address) =>
+        Message.Of($"{address} should be on {node}, but the provider has not confirmed that it sends clients there");
+
     public static Message CloudAddressContested(string node, string address, string peer) =>
         Message.Of($"the provider has assigned {address} to {peer}. {node} leaves it there, because {peer} is "
             + $"unreachable and may be serving");

@@ -41,6 +41,7 @@ public sealed class CloudAssignment(string own, TimeSpan interval, CloudRole rol
     private MonotonicTime verifyAt = MonotonicTime.LongAgo;
     private MonotonicTime misdirectedSince = MonotonicTime.Never;
     private bool mustAssign;
+    private bool isInDoubt = role != CloudRole.Owner;
     private int failures;
     private int failuresSinceStart;
 
@@ -62,8 +63,11 @@ public sealed class CloudAssignment(string own, TimeSpan interval, CloudRole rol
     /// <summary>Whether a start has nothing more to wait for.</summary>
     public bool IsSettled => (Role == CloudRole.Owner && IsHeldHere) || failuresSinceStart > ToleratedFailures;
 
-    /// <summary>Whether clients go elsewhere although the resource runs here, and a move is not in progress.</summary>
-    public bool IsMisdirected(MonotonicTime now) => Holder is not null && Holder != own && Role switch
+    /// <summary>
+    /// Whether clients go elsewhere although the resource runs here, and a move is not in progress. That is assumed
+    /// if the provider has not responded to a takeover.
+    /// </summary>
+    public bool IsMisdirected(MonotonicTime now) => (Holder is null ? isInDoubt : Holder != own) && Role switch
     {
         CloudRole.Standby => false,
         CloudRole.Claiming => IsSettled,
@@ -75,6 +79,9 @@ public sealed class CloudAssignment(string own, TimeSpan interval, CloudRole rol
         (Role, failuresSinceStart, mustAssign, assignPause) = (CloudRole.Claiming, 0, false, FirstPause);
         (Due, pause) = (now, FirstPause);
     }
+
+    /// <summary>Another node may have taken the address after the last call.</summary>
+    public void DoubtHolder() => (isInDoubt, Holder) = (true, IsHeldHere ? null : Holder);
 
     public void Stop(MonotonicTime now)
     {
@@ -89,7 +96,7 @@ public sealed class CloudAssignment(string own, TimeSpan interval, CloudRole rol
     public void NoteHolder(string holder, bool mayAssign, MonotonicTime now)
     {
         if (Next == CloudCall.Verify) verifyAt = now + (interval * StandbyIntervals);
-        Holder = holder;
+        (Holder, isInDoubt) = (holder, false);
         var isWanted = Role != CloudRole.Standby && holder != own;
         misdirectedSince = isWanted ? MonotonicTime.Min(misdirectedSince, now) : MonotonicTime.Never;
         if (isWanted && mayAssign)

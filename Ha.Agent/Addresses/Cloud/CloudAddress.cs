@@ -95,6 +95,7 @@ internal sealed class CloudAddress : IDisposable
     {
         lock (gate)
         {
+            if (view.Cluster() is not { } before || CloudOwnership.MayHaveMoved(before, lastOwner)) state.DoubtHolder();
             Change(() => state.Start(LoopClocks.Monotonic));
             while (!isClosed && !state.IsSettled && call.Left - Reserve is { Ticks: > 0 } left)
                 Monitor.Wait(gate, left);
@@ -131,8 +132,9 @@ internal sealed class CloudAddress : IDisposable
             }
             else
             {
-                Add(ServiceFinding.CloudAddressMisdirected,
-                    CloudMessages.CloudAddressMisdirected(node, Address, Holder), remedy);
+                Add(ServiceFinding.CloudAddressMisdirected, state.Holder is null
+                    ? CloudMessages.CloudAddressUnconfirmed(node, Address)
+                    : CloudMessages.CloudAddressMisdirected(node, Address, Holder), remedy);
             }
 
             return findings;

@@ -46,6 +46,10 @@ public static class CloudOwnership
                 && standby.Node == holder.Name)) ? holder.Name : null;
     }
 
+    /// <summary>Whether a peer ran the resource after this node, or may have done so out of its reach.</summary>
+    public static bool MayHaveMoved(ClusterSnapshot cluster, string? former) =>
+        former != cluster.Node || cluster.Nodes.Any(static node => MayServe(node) || NodeStates.IsFenced(node));
+
     /// <summary>Whether a node is out of reach, and may run the resource too.</summary>
     public static bool MayServe(NodeSnapshot? node) =>
         node is { State: NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown or NodeState.Joining }
