@@ -41,9 +41,15 @@ internal sealed class NeighbourProbes(
             : unanswered % 2 == 0 ? [responder] : FindOthers(on).DefaultIfEmpty(responder).Take(MaxAsked - 1);
         foreach (var host in hosts)
         {
+            if (frames.Send(on.Index, routes.BuildNeighbourRequest(host, on)) == FrameSocket.OverBudget)
+            {
+                // A request that was not sent begins no silence of the known host.
+                if (responder is not null && unanswered == 0) return;
+                break;
+            }
+
             if (asked.Count == MaxAsked) asked.Dequeue();
             asked.Enqueue(host);
-            _ = frames.Send(on.Index, routes.BuildNeighbourRequest(host, on));
         }
 
         if (overheard is not null && asked.Contains(overheard)) overheard = null;

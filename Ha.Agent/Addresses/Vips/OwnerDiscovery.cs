@@ -113,8 +113,7 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
         if (vip is { Settings.Address.AddressFamily: AddressFamily.InterNetworkV6, Foreign: null }
             && callbacks.Peers.OwnerOf(vip.Resource) is { } owner
             && callbacks.Peers.NodeOf(vip.Reported?.Hardware ?? "") == owner) return;
-        if (vip.Foreign is not null && vip.ForeignSilence++ >= MaxRequests)
-            (vip.Foreign, vip.CheckAt) = (null, default);
+        if (vip is { Foreign: not null, ForeignSilence: >= MaxRequests }) (vip.Foreign, vip.CheckAt) = (null, default);
 
         if (vip.Requests >= MaxRequests)
         {
@@ -123,9 +122,13 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
             return;
         }
 
-        var request = routes.BuildNeighbourRequest(vip.Settings.Address, link);
-        if (frames.Send(link.Index, request, ArpPriority.Repeat) != FrameSocket.OverBudget) vip.Requests++;
         vip.NextRequestAt = now + ResponseTimeout;
+        var request = routes.BuildNeighbourRequest(vip.Settings.Address, link);
+        // A start waits for another holder's silence, so the probes of neighbours must not displace these requests.
+        var priority = vip.Foreign is null ? ArpPriority.Repeat : ArpPriority.Probe;
+        if (frames.Send(link.Index, request, priority) == FrameSocket.OverBudget) return;
+        vip.Requests++;
+        if (vip.Foreign is not null) vip.ForeignSilence++;
     }
 
     private void Record(ManagedAddress vip, string? hardware, bool isOwn)
