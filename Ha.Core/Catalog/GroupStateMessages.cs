@@ -16,8 +16,11 @@ public static class GroupStateMessages
         Message.Of($"Group {group} is only partly active on {node}: {resources:and} "
             + $"{(resources.Count == 1 ? "is" : "are")} not running.");
 
-    public static Message GroupUnplaced(string group, Message reason) =>
-        Message.Of($"Group {group} cannot run. Cause: {reason}{PeriodAfter(reason)}");
+    public static Message GroupUnplaced(string group, Message reason, IReadOnlyList<string>? unreachable) =>
+        unreachable is null or []
+            ? Message.Of($"Group {group} cannot run. Cause: {reason}{PeriodAfter(reason)}")
+            : Message.Of($"Group {group} cannot run on the reachable nodes, but may be running on {unreachable:and}. "
+                + $"Cause: {reason}{PeriodAfter(reason)}");
 
     public static Message GroupBlockedByFailure(string group, Message reason) =>
         Message.Of($"Group {group} is blocked: {reason}{PeriodAfter(reason)}");

@@ -68,7 +68,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
     }
 
     /// <summary>Emits an event if the placement of a group has a new problem, or a retry has succeeded.</summary>
-    public void Report(GroupPlacement placement, Message reason)
+    public void Report(GroupPlacement placement, Message reason, ClusterState state)
     {
         var group = placement.Group;
         if (placement.NextTryOn is { } node)
@@ -94,7 +94,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
         }
 
         Retries.Forget(group);
-        ReportProblem(placement, reason);
+        ReportProblem(placement, reason, state);
     }
 
     public void ReportGroups(TransitionEngine ended, ImmutableArray<GroupPlacement> placements)
@@ -130,7 +130,7 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
             .All(resource => placement.Nodes.All(node =>
                 cluster.ReportOf(options.Nodes.IndexOf(node), resource.Id) is { State: ResourceState.Started }));
 
-    private void ReportProblem(GroupPlacement placement, Message reason)
+    private void ReportProblem(GroupPlacement placement, Message reason, ClusterState state)
     {
         var group = placement.Group;
         if (placement is { Blocked: false, Node: not null })
@@ -146,8 +146,12 @@ internal sealed class GroupStateReporter(EngineOptions options, EngineStep step,
                 GroupStateMessages.GroupBlockedByFailure(group, reason));
         else
             events.Emit(EventKind.GroupFailed, EventSeverity.Critical, group,
-                GroupStateMessages.GroupUnplaced(group, reason));
+                GroupStateMessages.GroupUnplaced(group, reason, Unreachable(state)));
     }
+
+    private static string[] Unreachable(ClusterState state) => [.. state.Nodes
+        .Where(static node => node.Presence is NodePresence.Lost or NodePresence.NeverSeen)
+        .Select(static node => node.Name)];
 
     // The resources that should run on the group's node and do not. Clones are not checked.
     private string[] Missing(ResourceGroup group, GroupPlacement placement)

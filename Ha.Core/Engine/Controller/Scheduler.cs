@@ -35,7 +35,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
         foreach (var (placement, decision) in planned.Zip(decisions))
         {
             if (!state.HeldByHeartbeat.Contains(placement.Group) && !IsUndecided(placement, state))
-                reporter.Report(placement, decision.Reason);
+                reporter.Report(placement, decision.Reason, state);
         }
 
         cluster.Heartbeat.GiveWhatCannotRun(Placements);

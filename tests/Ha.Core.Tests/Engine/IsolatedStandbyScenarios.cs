@@ -105,6 +105,26 @@ public sealed class IsolatedStandbyScenarios
         Assert.Contains($"Stop {Group}", cluster[owner].Carried);
     }
 
+    [Theory]
+    [InlineData("s1", "s2", true)]
+    [InlineData("s2", "s1", true)]
+    [InlineData("s1", "s2", false)]
+    public void GroupThatCannotRun_NamesThePeerThatMayRunIt(string owner, string standby, bool isPartitioned)
+    {
+        var cluster = Serving(owner);
+        if (isPartitioned) cluster.CutBoth(owner, standby);
+        else cluster[standby].Misses(Group, WaitMessages.WaitForHostAddress("eth0"));
+        cluster.Run(2 * Deadtime);
+
+        cluster[owner].Misses(Group, WaitMessages.WaitForHostAddress("eth0"));
+        if (isPartitioned) cluster[owner].SeesTakeover(Group, standby);
+        else cluster[owner].Ask(ConfiguredCluster.Ask(CommandKind.Standby) with { Node = owner, Force = true });
+        cluster.Run(Deadtime);
+
+        var failed = cluster[owner].Events.Last(static one => one is { Kind: EventKind.GroupFailed, Subject: Group });
+        Assert.Equal(isPartitioned ? standby : null, failed.Data.GetValueOrDefault("unreachable"));
+    }
+
     private static ScenarioCluster OwnerFailsDuringIsolation()
     {
         var cluster = Serving();
