@@ -123,7 +123,7 @@ public enum EventKind
     /// <summary>A group was stopped.</summary>
     GroupStopped = 111,
 
-    /// <summary>A group cannot run on any node.</summary>
+    /// <summary>A group cannot run on any reachable node.</summary>
     GroupFailed = 112,
 
     /// <summary>A group is running on several nodes at once.</summary>
