@@ -46,6 +46,7 @@ public sealed class MemoryCeilingTests : IDisposable
 
     [Theory]
     [InlineData("doubling")]
+    [InlineData("doubling, no room for imports")]
     [InlineData("small objects")]
     public void RunawayThatCatchesItsErrors_EndsTheAgentWithARestartableStatus(string kind)
     {

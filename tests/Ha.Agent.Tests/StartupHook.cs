@@ -1,3 +1,6 @@
+using System.Reflection;
+using System.Runtime.InteropServices;
+
 /// <summary>
 /// Plants a runaway in the JIT build of ha-agent for <c>MemoryCeilingTests</c>. The runtime calls this before Main, by
 /// DOTNET_STARTUP_HOOKS. The runaway begins when the test writes its kind to standard input, and swallows every error.
@@ -15,9 +18,12 @@ internal static class StartupHook
     private static void RunAway()
     {
         var kind = Console.In.ReadLine();
+        // The first call of an imported function allocates, so it may never return on a full heap.
+        if (kind == "doubling, no room for imports")
+            NativeLibrary.SetDllImportResolver(Assembly.GetEntryAssembly()!, NeverResolve);
         try
         {
-            if (kind == "doubling")
+            if (kind is "doubling" or "doubling, no room for imports")
             {
                 var list = new List<long>();
                 while (list.Count < MaxBytes / 8) list.Add(0);
@@ -36,5 +42,11 @@ internal static class StartupHook
         {
             Console.Out.WriteLine("caught");
         }
+    }
+
+    private static nint NeverResolve(string library, Assembly assembly, DllImportSearchPath? path)
+    {
+        Thread.Sleep(Timeout.Infinite);
+        return 0;
     }
 }

@@ -39,9 +39,9 @@ internal static unsafe partial class Libc
     [LibraryImport(Library, EntryPoint = "kill", SetLastError = true)]
     public static partial int Kill(int process, int signal);
 
-    /// <summary>Ends this process at once, without running any handler.</summary>
-    [LibraryImport(Library, EntryPoint = "_exit")]
-    public static partial void Exit(int status);
+    /// <summary>Finds the function that ends this process at once, without running any handler.</summary>
+    public static delegate* unmanaged<int, void> FindExit() =>
+        (delegate* unmanaged<int, void>)NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "_exit");
 
     /// <summary>Sets a resource limit of a process; a limit is two numbers, the soft one first.</summary>
     [LibraryImport(Library, EntryPoint = "prlimit64", SetLastError = true)]

@@ -17,6 +17,8 @@ internal static unsafe class MemoryCeiling
     private const int WriteTimeoutMs = 100;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
+    private static delegate* unmanaged<int, void> endProcess;
+
     /// <summary>The heap limit of this process.</summary>
     public static long Mebibytes => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 20;
 
@@ -26,6 +28,10 @@ internal static unsafe class MemoryCeiling
         var limit = Mebibytes << 20;
         var message = Encoding.UTF8.GetBytes($"EMERG: ha-agent has exhausted its heap limit of {Mebibytes} MiB and "
             + "is exiting for a restart. Resources keep running. Set DOTNET_GCHeapHardLimit to change the limit.\n");
+
+        // The runtime allocates to bind an imported function at its first call, which a full heap would prevent.
+        endProcess = Libc.FindExit();
+        Report([]);
 
         // A collection that doubles fails with a third of the limit in use. With far less, a thread was refused.
         AppDomain.CurrentDomain.FirstChanceException += (_, thrown) =>
@@ -50,15 +56,17 @@ internal static unsafe class MemoryCeiling
         }
     }
 
-    // Allocates nothing, and does not wait for a log that is not read.
     private static void Exit(byte[] message)
     {
-        var output = new PollEntry { Descriptor = StandardError, Events = Libc.PollOut };
-        if (Libc.Poll(&output, 1, WriteTimeoutMs) > 0)
-        {
-            fixed (byte* text = message) _ = Libc.Write(StandardError, text, (nuint)message.Length);
-        }
+        Report(message);
+        endProcess(ExitCode.Failed);
+    }
 
-        Libc.Exit(ExitCode.Failed);
+    // Allocates nothing, and does not wait for a log that is not read.
+    private static void Report(ReadOnlySpan<byte> message)
+    {
+        var output = new PollEntry { Descriptor = StandardError, Events = Libc.PollOut };
+        if (Libc.Poll(&output, 1, WriteTimeoutMs) <= 0) return;
+        fixed (byte* text = message) _ = Libc.Write(StandardError, text, (nuint)message.Length);
     }
 }
