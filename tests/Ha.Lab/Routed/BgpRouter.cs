@@ -19,9 +19,11 @@ internal static class BgpRouter
     {
         var file = Path.Combine(lab.Folder, $"{host.Name}.conf");
         File.WriteAllText(file, configuration);
+        // By default, zebra 8.4 deletes an IPv6 route before it adds the new one, and loses the packets in between.
         var start = daemon == "bird" ? $"exec bird -f -c {file} -s {SocketOf(lab, host)}" : $"""
             mkdir -m 777 /run/frr
-            for name in zebra bfdd bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null; done
+            /usr/lib/frr/zebra -d -P 0 -f /dev/null --v6-rr-semantics
+            for name in bfdd bgpd; do /usr/lib/frr/$name -d -P 0 -f /dev/null; done
             vtysh -f {file}
             """;
         // The daemons keep their sockets and state in fixed directories.
