@@ -33,10 +33,10 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
         else if (signal == PosixSignal.SIGTERM && SystemdNotice.IsSupervised)
             _ = TerminateAsync();
         else
-            Leave(signal);
+            Leave(signal, ShutdownRequested.Instance);
     }
 
-    private void Leave(PosixSignal signal)
+    private void Leave(PosixSignal signal, ShutdownRequested request)
     {
         if (Interlocked.Exchange(ref stopping, true))
         {
@@ -47,13 +47,16 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
 
         agent.Reports.Log(
             LogLevel.Info, $"{signal}: node {agent.Node} is releasing its resources and leaving the cluster");
-        agent.Inputs.TryPost(ShutdownRequested.Instance);
+        agent.Inputs.TryPost(request);
     }
 
     private async Task TerminateAsync()
     {
         if (IsDraining) await Task.Run(SpareDrain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        Leave(PosixSignal.SIGTERM);
+        // Only a node in maintenance needs the answer: its peers must take over if its host shuts down.
+        var hostStaysUp = agent.Configuration.NodesInMaintenance.Contains(agent.Node)
+            && await Task.Run(HostServices.StaysUp);
+        Leave(PosixSignal.SIGTERM, hostStaysUp ? ShutdownRequested.OfAgentOnly : ShutdownRequested.Instance);
         await Task.Delay(RestartDrain);
         SpareDrain();
     }
@@ -81,7 +84,7 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
         returns = true;
         agent.Reports.Log(LogLevel.Info, $"SIGHUP: node {agent.Node} is switching over before it restarts, "
             + "because deadtime is too short to keep groups");
-        agent.Inputs.TryPost(ShutdownRequested.Instance);
+        agent.Inputs.TryPost(ShutdownRequested.OfAgentOnly);
     }
 
     private void ExitWithoutHandover()

@@ -70,6 +70,9 @@ public static class PlacementMessages
     public static Message PlacementAwaitsFencing(IReadOnlyList<string> nodes) =>
         Message.Of($"waiting for {nodes:and} to be fenced or confirmed off");
 
+    public static Message PlacementLeftInMaintenance(string node) =>
+        Message.Of($"node {node} is in maintenance mode, and its agent has stopped without releasing the group");
+
     public static Message PlacementAwaitsDependency() =>
         Message.Of($"a resource that must start before it is not running");
 

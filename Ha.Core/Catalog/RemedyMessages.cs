@@ -97,6 +97,9 @@ public static class RemedyMessages
     public static Message RemedyStartAgents() =>
         Message.Of($"run 'systemctl start ha-agent' on the stopped nodes before maintenance mode ends");
 
+    public static Message RemedyEndNodeMaintenance(string node) => Message.Of(
+        $"start ha-agent on {node}; if that host is down, remove its 'maintenance' from the cluster configuration");
+
     public static Message RemedyEnableServer(string backend, string server, string actor, string reason) =>
         Message.Of($"run 'ha-agent haproxy ready {backend}/{server}'; {actor} took this server out of service"
             + $"{(reason.Length > 0 ? $" ({reason})" : "")}");

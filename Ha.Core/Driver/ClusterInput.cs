@@ -164,9 +164,14 @@ public sealed class ShutdownRequested : ClusterInput
 {
     public static readonly ShutdownRequested Instance = new();
 
+    public static readonly ShutdownRequested OfAgentOnly = new() { HostStaysUp = true };
+
     private ShutdownRequested()
     {
     }
+
+    /// <summary>Whether the host is known to keep running, and with it the resources that are not stopped.</summary>
+    public bool HostStaysUp { get; private init; }
 }
 
 /// <summary>The load average was read (Heartbeat's informational <c>ld</c> field).</summary>

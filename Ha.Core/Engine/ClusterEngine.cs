@@ -228,8 +228,8 @@ public sealed class ClusterEngine
             case MoveVerified verified:
                 controller.Commands.Note(verified);
                 break;
-            case ShutdownRequested:
-                lifecycle.Stop();
+            case ShutdownRequested shutdown:
+                lifecycle.Stop(shutdown.HostStaysUp);
                 break;
             case ShellReported report:
                 stepDown.NoteConflict(report);

@@ -27,6 +27,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     private readonly HeartbeatSharing sharing = controller.Sharing;
     private readonly Departure departure = new(step);
     private ulong leaveSequence;
+    private bool stopsAgentOnly;
 
     public MonotonicTime NextDeadline => departure.NextDeadline;
 
@@ -50,11 +51,12 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         executor.Start();
     }
 
-    public void Stop()
+    public void Stop(bool hostStaysUp)
     {
         if (nodes.IsLeaving) return;
         departure.Begin();
         membership.BeginLeaving();
+        stopsAgentOnly = hostStaysUp;
         sharing.Agreement?.Leave();
         step.NoteCause(LifecycleMessages.AgentStoppingCause(nodes.LocalName));
         step.RequestReport();
@@ -130,6 +132,14 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     {
         departure.Leave(options.Keepalive < MaxLinger ? options.Keepalive : MaxLinger);
         fencing.NoteDeparture();
+        if (local.AnyActive && stopsAgentOnly && sharing.Peer is null
+            && configuration.Active.NodesInMaintenance.Contains(nodes.LocalName))
+        {
+            membership.KeepResources();
+            step.RequestReport();
+            return;
+        }
+
         if (local.AnyActive || !nodes.Peers.Any(peer => peer.IsAlive))
         {
             // With something still running here, the peers must not believe that all is free: they wait

@@ -99,6 +99,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
             Version = membership.NextReportVersion(),
             View = nodes.ViewId.ToString(),
             Leaving = nodes.IsLeaving,
+            KeepsResources = nodes.KeepsResources,
             Resources = [.. local.All.Select(resource => resource.Report(step.At))],
             Intents = executor.Intents,
         };

@@ -19,6 +19,10 @@ internal sealed record NodeReport
     /// <summary>True when it wants to leave: resources must be moved away.</summary>
     public required bool Leaving { get; init; }
 
+    /// <summary>Whether only the agent of this node in maintenance stops, so that its resources keep running.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool KeepsResources { get; init; }
+
     /// <summary>
     /// The newest transition of this view that sent the node actions; it starts none of an older one.
     /// </summary>

@@ -38,9 +38,14 @@ public static class GroupPlacements
         var ends = endState[leading].FirstOrDefault()?.Nodes ?? [];
         if (ends.IsEmpty && blocked is null && decisive?.Node is not null)
             return Decision([], WhyNotNow(configuration, state));
+        // What a stopped agent has left running is not moving there, and no node monitors it.
+        var departed = state.Nodes.Where(static node => node is { Presence: NodePresence.Lost, Leaving: true })
+            .Select(static node => node.Name).ToList();
+        if (!group.IsClone && decisive?.Node is { } keeper && departed.Contains(keeper))
+            return Decision([], PlacementMessages.PlacementLeftInMaintenance(keeper));
         return Decision(
             [.. members.Where(placement => placement.Node is not null && (group.IsClone || IsNamed(placement, leading)))
-                .Select(placement => placement.Node!).Distinct()],
+                .Select(placement => placement.Node!).Except(departed)],
             decisive?.Describe() ?? PlacementMessages.PlacementNoResources());
 
         GroupDecision Decision(ImmutableArray<string> nodes, Message reason) =>

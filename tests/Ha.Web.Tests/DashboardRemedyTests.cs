@@ -10,7 +10,7 @@ public sealed class DashboardRemedyTests
     private static readonly string[] NeedAShell =
     [
         "remedyCheckAgent", "remedyCheckNode", "remedyRestoreHeartbeats", "remedyStartAgent",
-        "remedyAlignClusterFiles", "remedyInspectSilentAgent", "remedyStartAgents",
+        "remedyAlignClusterFiles", "remedyInspectSilentAgent", "remedyStartAgents", "remedyEndNodeMaintenance",
     ];
 
     [Fact]

@@ -33,6 +33,20 @@ internal static class HostServices
         }
     }
 
+    /// <summary>Whether the host is not shutting down. False if systemd does not respond.</summary>
+    public static bool StaysUp()
+    {
+        try
+        {
+            return Run("/usr/bin/systemctl", ["is-system-running"]).Output.Trim()
+                is "running" or "degraded" or "starting";
+        }
+        catch (SetupException)
+        {
+            return false;
+        }
+    }
+
     public static int? MainProcess(string unit) =>
         int.TryParse(Show(unit, "MainPID"), CultureInfo.InvariantCulture, out var id) && id > 0 ? id : null;
 

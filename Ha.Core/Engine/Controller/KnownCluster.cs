@@ -186,6 +186,9 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         node == nodes.LocalIndex ? nodes.IsLeaving
             : nodes.Find(node) is { State: NodeState.Leaving } or { Report.Leaving: true };
 
+    private bool HasKeptResources(Peer peer) => (peer.Report ?? peer.Past.Report) is { KeepsResources: true }
+        && running.Active.NodesInMaintenance.Contains(peer.Name);
+
     private NodeSituation DescribeNode(string name, int index, MonotonicTime at)
     {
         var member = nodes.View?.Contains(index) == true;
@@ -214,7 +217,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
                     or NodeState.HalfConnected => peer.Generation == 0 ? NodePresence.NeverSeen : NodePresence.Lost,
             },
             WhyAbsent = WhyNot(index),
-            Leaving = IsLeaving(index),
+            Leaving = IsLeaving(index) || (!member && HasKeptResources(peer)),
             IsSilent = membership.SilentOwner.Since is not null,
             IsCoordinator = nodes.View?.Coordinator == index,
             Resources = ResourcesOf(peer),

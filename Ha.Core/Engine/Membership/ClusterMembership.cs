@@ -113,6 +113,8 @@ internal sealed class ClusterMembership
 
     public void BeginLeaving() => Nodes.IsLeaving = true;
 
+    public void KeepResources() => Nodes.KeepsResources = true;
+
     /// <summary>Sends a heartbeat if one is due, and declares silent peers unreachable.</summary>
     /// <returns>A peer whose virtual IPs may be taken over early.</returns>
     public Peer? AdvanceTime()

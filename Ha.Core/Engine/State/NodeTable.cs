@@ -67,6 +67,9 @@ internal sealed class NodeTable
 
     public bool IsLeaving { get; set; }
 
+    /// <summary>As <see cref="NodeReport.KeepsResources"/>.</summary>
+    public bool KeepsResources { get; set; }
+
     public MonotonicTime WaitingSince { get; set; }
 
     /// <summary>The end of initdead. Until then, a peer that has sent nothing does not count as unreachable.</summary>

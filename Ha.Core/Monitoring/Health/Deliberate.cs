@@ -7,4 +7,11 @@ internal static class Deliberate
         || Redundancy.WithClones(cluster, group).Any(static part => part.IsDisabled)
         || cluster.Nodes.All(static node =>
             node is { Mode: NodeMode.Standby } or { State: NodeState.Leaving or NodeState.Left });
+
+    /// <summary>Whether a stopped agent may have left the group running, so that only probes show its state.</summary>
+    public static bool MayRunUnmanaged(ClusterSnapshot cluster, GroupSnapshot group) =>
+        cluster.Maintenance || (group.State == GroupState.Stopped && LostInMaintenance(cluster) is not null);
+
+    public static string? LostInMaintenance(ClusterSnapshot cluster) => cluster.Nodes.FirstOrDefault(static node =>
+        node is { State: NodeState.Dead, DisabledBy: "maintenance" } && !NodeStates.IsFenced(node))?.Name;
 }

@@ -90,7 +90,8 @@ public sealed class ServiceStates
     {
         var address = port.Address;
         if (!groups.TryGetValue(port.Resource, out var known) || (known.Condition.Value.Fault is null
-            && (cluster.Maintenance || known.Group.State is GroupState.Unknown or GroupState.Moving)))
+            && (known.Group.State is GroupState.Unknown or GroupState.Moving
+                || Deliberate.MayRunUnmanaged(cluster, known.Group))))
             return new(service.Id, ServiceState.Unknown) { Cause = HealthGroupUnknown(address).Text };
         return new(service.Id, ServiceState.Down)
         {

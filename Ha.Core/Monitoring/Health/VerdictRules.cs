@@ -141,7 +141,7 @@ public static class VerdictRules
             && Redundancy.ServesFollowers(cluster, group)) return null;
         var name = ServiceName.Of(group);
         // In maintenance mode, an agent that stops leaves its resources running.
-        if (cluster.Maintenance && group.State is GroupState.Stopped or GroupState.Partial
+        if (Deliberate.MayRunUnmanaged(cluster, group) && group.State is GroupState.Stopped or GroupState.Partial
             && ServiceCondition.Of(cluster, group) is { Fault: null } condition
             && condition.Probes.Exists(static probe => probe.Problem is null))
         {
@@ -267,7 +267,8 @@ public static class VerdictRules
         // In maintenance mode nothing is monitored, so the summary does not claim that a service is active.
         var moving = cluster.Groups.Any(static group => group.State == GroupState.Moving);
         if (!problems.IsEmpty && (moving || cluster.Maintenance || cluster.Groups.IsEmpty
-            || Standstill.IsMinority(cluster)))
+            || Standstill.IsMinority(cluster)
+            || cluster.Groups.Any(group => Deliberate.MayRunUnmanaged(cluster, group))))
             return Headline(problems[0]);
         var placement = Placement(cluster);
         return problems.IsEmpty
@@ -305,6 +306,7 @@ public static class VerdictRules
         : cluster.Maintenance
             ? problem.WithRemedy(RemedyEndMaintenance()) with { Action = VerdictAction.EndMaintenance }
         : group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())
+        : Deliberate.LostInMaintenance(cluster) is { } lost ? problem.WithRemedy(RemedyEndNodeMaintenance(lost))
         : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
             is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby
             ? problem.WithRemedy(remedy) with

@@ -64,7 +64,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         var isConfirmed = !runs && condition.IsConfirmedAfter(switchedAt ?? runningChangedAt);
         if (!runs && !isConfirmed && condition.Fault is null && IsUnknown(cluster, group))
         {
-            if (cluster.Maintenance) unmanagedFrom ??= now;
+            if (Deliberate.MayRunUnmanaged(cluster, group)) unmanagedFrom ??= now;
             return;
         }
 
@@ -191,7 +191,7 @@ internal sealed class GroupGaps(OutageCauses causes)
                 .SelectMany(static resource => resource.Nodes).Where(there => there.Node == node.Name))
             .Select(static there => there.State).ToHashSet();
         return states.Contains(ResourceState.Unknown)
-            || (cluster.Maintenance && !states.SetEquals([ResourceState.Stopped]));
+            || (Deliberate.MayRunUnmanaged(cluster, group) && !states.SetEquals([ResourceState.Stopped]));
     }
 
     private void FollowResources(ClusterSnapshot cluster, GroupSnapshot group, bool runs, DateTimeOffset now)

@@ -15,8 +15,9 @@ internal sealed class HistoryReader(WorkingCluster cluster)
         foreach (var history in cluster.Model.History)
         {
             if (cluster.NodeById(history.NodeId) is not { } node) continue;
-            // Without fencing, nothing can be done about resources on an offline node.
-            if (!node.Online && !cluster.Options.FencingEnabled) continue;
+            // Without fencing, the resources of an offline node count as stopped, unless it has left them running.
+            if (!node.Online && !cluster.Options.FencingEnabled
+                && node is not { Maintenance: true, Model.ShuttingDown: true }) continue;
             if (history.Operations.Length > 0) reader.Read(history, node);
         }
     }

@@ -47,6 +47,55 @@ public sealed class MaintenanceScenarios
         Assert.DoesNotContain(cluster["s2"].Operations, one => one.Text.StartsWith("Start", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("s1")]
+    [InlineData("s2")]
+    public void AgentOfANodeInMaintenanceStops_ItsGroupStaysThere_AlsoWhenTheAgentReturns(string owner)
+    {
+        var cluster = WithOwnerInMaintenance(owner, out var peer);
+
+        StopAgentOnly(cluster, owner);
+        Assert.NotEqual(GroupState.Moving, cluster[peer].Snapshot.Groups[0].State);
+        Assert.Equal([owner], cluster.HoldersOf(ScenarioCluster.Proxy));
+        cluster[owner].Start();
+        cluster.Run(Long);
+
+        Assert.Equal([owner], cluster.HoldersOf(ScenarioCluster.Proxy));
+        Assert.DoesNotContain(cluster[peer].Operations, one => one.Text.StartsWith("Start", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void NodeInMaintenanceFailsAfterItsAgentStopped_TheEndOfItsMaintenanceFailsOver()
+    {
+        var cluster = WithOwnerInMaintenance("s1", out var peer);
+        StopAgentOnly(cluster, "s1");
+        cluster["s1"].PowerOff();
+
+        MaintainNode(cluster, peer, "s1", on: false);
+        cluster.Run(Long);
+
+        Assert.Equal([peer], cluster.HoldersOf(ScenarioCluster.Proxy));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void HostOfANodeInMaintenanceShutsDownOrFails_ItsGroupFailsOver(bool isGraceful)
+    {
+        var cluster = WithOwnerInMaintenance("s1", out var peer);
+        // The announcement of an earlier generation does not count.
+        StopAgentOnly(cluster, "s1");
+        cluster["s1"].Start();
+        cluster.Run(Long);
+
+        if (isGraceful) cluster["s1"].Stop();
+        cluster.Run(TimeSpan.FromSeconds(0.1));
+        cluster["s1"].PowerOff();
+        cluster.Run(Long);
+
+        Assert.Equal([peer], cluster.HoldersOf(ScenarioCluster.Proxy));
+    }
+
     [Fact]
     public void StopCouldNotBegin_MaintenanceComes_ItIsTriedNoMore_AndWhatRunsIsKnownAfterwards()
     {
@@ -264,6 +313,33 @@ public sealed class MaintenanceScenarios
     {
         cluster[node].Ask(Ask(CommandKind.Maintenance) with { Enabled = on });
         cluster.RunUntil(() => cluster.Names.All(name => cluster[name].Snapshot.Maintenance == on), Long);
+    }
+
+    private static ScenarioCluster WithOwnerInMaintenance(string owner, out string peer)
+    {
+        var cluster = Started();
+        peer = cluster.Names.Single(name => name != owner);
+        cluster[owner].Ask(Ask(CommandKind.Takeover) with { Node = owner });
+        cluster.Run(Long);
+        MaintainNode(cluster, owner, owner, on: true);
+        cluster[peer].Operations.Clear();
+        return cluster;
+    }
+
+    private static void MaintainNode(ScenarioCluster cluster, string asked, string node, bool on)
+    {
+        Configure(cluster, asked, document => document with
+        {
+            Nodes = [.. document.Nodes.Select(one => one.Name == node ? one with { Maintenance = on } : one)],
+        });
+        cluster.Run(TimeSpan.FromSeconds(5));
+    }
+
+    private static void StopAgentOnly(ScenarioCluster cluster, string node)
+    {
+        cluster[node].StopAgentOnly();
+        cluster.Run(Long);
+        Assert.True(cluster[node].Halted!.Clean);
     }
 
     private static void Configure(

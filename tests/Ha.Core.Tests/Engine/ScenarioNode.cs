@@ -188,6 +188,9 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
 
     public void Stop() => Step(ShutdownRequested.Instance);
 
+    /// <summary>Stops the agent on a host that is known to keep running.</summary>
+    public void StopAgentOnly() => Step(ShutdownRequested.OfAgentOnly);
+
     /// <summary>Somebody takes a resource away, and the agent notices.</summary>
     public void TakeAway(string resource)
     {

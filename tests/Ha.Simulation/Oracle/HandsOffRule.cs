@@ -13,6 +13,9 @@ public sealed class HandsOffRule(ClusterRecords cluster) : SafetyRule(cluster)
     private readonly HandsOffRecords[] handsOff =
         [.. Enumerable.Range(0, SimulatedWorld.MaxNodes).Select(_ => new HandsOffRecords())];
 
+    // For each stopped agent: when it was last seen running, if its peers must have received its last report.
+    private readonly long?[] stoppedAudiblyAfter = new long?[SimulatedWorld.MaxNodes];
+
     /// <summary>Whether a group, or one that is tied to it, is left alone by some node, or not even configured there:
     /// then nobody can say where it must run.</summary>
     public bool IsLeftAlone(int group)
@@ -82,14 +85,26 @@ public sealed class HandsOffRule(ClusterRecords cluster) : SafetyRule(cluster)
             + " by the word of all nodes that it hears");
     }
 
-    // What runs on without its agent, or cut off, in a maintenance that the other has never heard of, is what the
-    // operator was told: nothing gives it up (docs/concepts/split-brain-protection.md).
+    /// <param name="isQuiet">Whether every message arrives.</param>
+    public void NoteStops(long now, bool isQuiet)
+    {
+        for (var node = 0; node < Nodes.Length; node++)
+        {
+            if (!isQuiet || (!Nodes[node].Alive && !Nodes[node].HaltSeen)) stoppedAudiblyAfter[node] = null;
+            else if (Cluster.IsThere(node)) stoppedAudiblyAfter[node] = now;
+        }
+    }
+
+    // What runs on without its agent, or cut off, is what the operator was told: nothing gives it up. The other must
+    // have heard of the maintenance, and of the agent's stop (docs/concepts/split-brain-protection.md).
     public bool IsKeptUnknownTo(long now, int node, int keeper, int resource)
     {
         var silent = !Nodes[keeper].Alive || !Hearing.SeenInThisGeneration(node, keeper)
             || Hearing.SilentNow(now, node, keeper);
+        var knowsOfStop = stoppedAudiblyAfter[keeper] > Nodes[node].LifeSince
+            && Hearing.SeenCurrentGeneration(node, keeper);
         return silent && handsOff[keeper].Since(resource, keeper, watched: false) >= 0
-            && handsOff[node].Since(resource, keeper, watched: false) < 0;
+            && (handsOff[node].Since(resource, keeper, watched: false) < 0 || (Nodes[keeper].HaltSeen && !knowsOfStop));
     }
 
     public void MarkHandsOff(int node)

@@ -189,6 +189,7 @@ public sealed class SafetyChecker
         // As long as a node that is gone is not judged dead, the others may wait for it before they agree on anything.
         var settled = hearing.IsSettled(now) && !mute && AllAbsentAreMissed(now);
         Cluster.ForgetTroubles(now);
+        HandsOff.NoteStops(now, quiet && !mute);
         Fencing.NoteMeetings(now);
         quorum.InspectMinorities(now);
         Configuration.InspectConfigurations(now, tick, settled);

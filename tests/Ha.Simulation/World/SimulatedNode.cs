@@ -143,7 +143,7 @@ public sealed partial class SimulatedNode
         if (State == AgentState.Down || ShutdownAskedAt >= 0) return;
         ShutdownAskedAt = now;
         world.Checker.ShutdownAsked(Index);
-        Input(now, ShutdownRequested.Instance);
+        Input(now, ShutdownRequested.OfAgentOnly);
     }
 
     /// <summary>The agent is killed; the resources go on.</summary>
