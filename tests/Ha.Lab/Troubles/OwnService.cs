@@ -6,6 +6,8 @@ namespace Ha.Lab.Troubles;
 /// <summary>The service as an operator brings it: a program of his own, and a document that names it.</summary>
 internal static class OwnService
 {
+    private const string HaproxyFile = "/etc/haproxy/haproxy.cfg";
+
     private const string Script = """
         #!/bin/sh
         # /run/mood-VERB says how it behaves: busy takes its time, hangs does not end, fails fails.
@@ -54,5 +56,8 @@ internal static class OwnService
         node.Node.Write("/etc/own.sh", Script, (UnixFileMode)0b111_101_101);
         node.Node.Write("/var/lib/ha-appliance/cluster.json", Document, ClusterFiles.SecretMode);
         TopologyFiles.AdaptClusterConfiguration(node.Node);
+        // As docker-proxy does. Without a listener on the host, the agent knows no port of this service to probe.
+        if (node.Node.Lab.Topology.HasContainer)
+            node.Node.Write(HaproxyFile, node.Node.Read(HaproxyFile) + "\nfrontend published\n    bind *:80\n");
     }
 }

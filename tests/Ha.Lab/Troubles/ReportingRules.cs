@@ -20,6 +20,9 @@ internal sealed class ReportingRules(
     /// </summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(35);
 
+    /// <summary>A fault within this time could continue the last outage of a service.</summary>
+    private static readonly TimeSpan RelapseTime = TimeSpan.FromSeconds(10);
+
     private readonly List<Period> disturbances = [];
 
     // These are checked again after each later fault, which must not cause their alerts to be repeated.
@@ -95,11 +98,13 @@ internal sealed class ReportingRules(
             yield return $"health is not OK on every node: {string.Join("; ", reports.Health.Current)}";
         foreach (var (node, list) in incidents)
         {
-            foreach (var open in list.Where(incident => !AlertRule.AwaitsRelapse(incident)
-                && (mustBeClosed ? !incident.IsClosed : incident.EndedAt is null)))
+            foreach (var open in list.Where(incident => mustBeClosed ? !IsOver(incident) : incident.EndedAt is null))
                 yield return $"{node}: incident {open.Id} is still open: {open.Title}";
         }
     }
+
+    private static bool IsOver(Incident incident) => incident.IsClosed
+        || (AlertRule.AwaitsRelapse(incident) && DateTimeOffset.UtcNow - incident.EndedAt > RelapseTime);
 
     private bool WasDisturbed(DateTimeOffset at) => disturbances.Exists(period => period.Contains(at))
         || pauses.Seconds(new Period(at.AddSeconds(-LeadSeconds), at.AddSeconds(LeadSeconds))) > HarmfulStallSeconds;

@@ -41,6 +41,7 @@ internal sealed class RingCluster : IDisposable
             IReadOnlyList<string> wrong = [];
             LabClock.WaitUntil(() => (wrong = Quickly(firstProbe: true)).Count == 0, WaitTimeout,
                 () => "the new cluster did not stabilize: " + string.Join("; ", wrong));
+            AwaitProbeResponse();
             knownWarnings = [.. Cluster.Nodes.SelectMany(node => node.Snapshot?.Warnings ?? [])];
         }
         catch
@@ -132,6 +133,14 @@ internal sealed class RingCluster : IDisposable
             (document["options"]!["earlyTakeover"], document["options"]!["stallTolerance"]) = ("300ms", "10s");
         machine.Write(Document, document.ToJsonString(), ClusterFiles.SecretMode);
     }
+
+    /// <summary>Silence fails only a port that has responded to the same node, and a peer takes over the probes.
+    /// </summary>
+    private void AwaitProbeResponse() => LabClock.WaitUntil(
+        () => Cluster.Nodes.SelectMany(static node => node.Snapshot?.ServiceProbes ?? [])
+            .Any(static probe => probe is { IsStandby: false, Protocol: "http", Problem: null }
+                && probe.From != probe.On),
+        WaitTimeout, static () => "the virtual IP has not responded to a peer's HTTP probe");
 
     private List<string> Quickly(bool firstProbe)
     {
