@@ -258,6 +258,9 @@ public sealed record GroupSnapshot
     /// <summary>The node that the policy engine selected; null if no node is eligible.</summary>
     public string? PlacedOn { get; init; }
 
+    /// <summary>The node in maintenance mode whose stopped agent has left the group running; otherwise null.</summary>
+    public string? LeftOn { get; init; }
+
     /// <summary>
     /// When <see cref="State"/> or <see cref="ActiveOn"/> last changed, UTC. For an active clone, when its newest
     /// instance started.

@@ -18,7 +18,7 @@ internal static class MaskedFields
         + "preferredNode by from to on servedBy requester before after comparedWith backend server attribute address "
         + "interface label medium hardware version configurationVersion expectedVersion toVersion transitionId hash "
         + "path pointer actor for code status heartbeatStatus mode algorithm result traceId nextLink token session "
-        + "kind needs uid incident mergedIds otherNode set author drifted service services remedyCode")
+        + "kind needs uid incident mergedIds otherNode set author drifted service services remedyCode leftOn")
         .Split(' ').ToFrozenSet(StringComparer.Ordinal);
 
     // Facts that name a part of the cluster, which any token can read elsewhere, or that introduce their own quotation.

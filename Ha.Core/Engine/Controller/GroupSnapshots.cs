@@ -30,6 +30,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
             State = state,
             ActiveOn = active,
             PlacedOn = placement.Node,
+            LeftOn = cluster.KeeperOf(group),
             IsDisabled = group.IsDisabled,
             Since = state == GroupState.Active ? instanceStart ?? since : since,
             Reason = placement.NextTryAt is { } at

@@ -140,6 +140,11 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
 
     public ResourceReport? ReportOf(string node, string resource) => ReportOf(nodes.IndexOf(node), resource);
 
+    /// <summary>The node whose stopped agent has left a group running; null if there is none.</summary>
+    public string? KeeperOf(ResourceGroup group) => nodes.Peers.FirstOrDefault(peer =>
+        peer.State == NodeState.Dead && HasKeptResources(peer) && !fencing.IsFenced(peer)
+        && (peer.Report ?? peer.Past.Report)!.MayServe(group.Resources[0].Id))?.Name;
+
     private ImmutableArray<string> OnlyOn(Peer peer) =>
     [
         .. running.Active.Groups.Where(group => !group.IsClone

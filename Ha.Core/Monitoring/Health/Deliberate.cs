@@ -10,8 +10,5 @@ internal static class Deliberate
 
     /// <summary>Whether a stopped agent may have left the group running, so that only probes show its state.</summary>
     public static bool MayRunUnmanaged(ClusterSnapshot cluster, GroupSnapshot group) =>
-        cluster.Maintenance || (group.State == GroupState.Stopped && LostInMaintenance(cluster) is not null);
-
-    public static string? LostInMaintenance(ClusterSnapshot cluster) => cluster.Nodes.FirstOrDefault(static node =>
-        node is { State: NodeState.Dead, DisabledBy: "maintenance" } && !NodeStates.IsFenced(node))?.Name;
+        cluster.Maintenance || group is { State: GroupState.Stopped, LeftOn: not null };
 }

@@ -306,7 +306,7 @@ public static class VerdictRules
         : cluster.Maintenance
             ? problem.WithRemedy(RemedyEndMaintenance()) with { Action = VerdictAction.EndMaintenance }
         : group.NextTry is not null ? problem.WithRemedy(RemedyFixBeforeRetry())
-        : Deliberate.LostInMaintenance(cluster) is { } lost ? problem.WithRemedy(RemedyEndNodeMaintenance(lost))
+        : group.LeftOn is { } keeper ? problem.WithRemedy(RemedyEndNodeMaintenance(keeper))
         : cluster.Nodes.FirstOrDefault(static node => node is { State: NodeState.Online, Mode: NodeMode.Standby })
             is { } idle && FailoverCandidates.Membership(idle) is { Remedy: { } remedy } standby
             ? problem.WithRemedy(remedy) with

@@ -2,6 +2,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -62,6 +63,31 @@ public sealed class MaintenanceScenarios
 
         Assert.Equal([owner], cluster.HoldersOf(ScenarioCluster.Proxy));
         Assert.DoesNotContain(cluster[peer].Operations, one => one.Text.StartsWith("Start", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void NodeInMaintenanceIsUnreachable_OnlyAGroupThatRanThereCountsAsLeftRunning(bool isOwner)
+    {
+        var cluster = Started();
+        var (stopped, peer) = isOwner ? ("s1", "s2") : ("s2", "s1");
+        MaintainNode(cluster, stopped, stopped, on: true);
+        if (isOwner) StopAgentOnly(cluster, stopped);
+        else cluster[stopped].PowerOff();
+        cluster.Run(Long);
+
+        var disabled = new ResourceMeta { TargetRole = ResourceTarget.Stopped };
+        Configure(cluster, peer, document => document with
+        {
+            Resources = [.. document.Resources.Select(one => one with { Meta = disabled })],
+        });
+        cluster.Run(Long);
+
+        var snapshot = cluster[peer].Snapshot;
+        var group = snapshot.Groups[0];
+        Assert.Equal((GroupState.Stopped, isOwner ? stopped : null), (group.State, group.LeftOn));
+        Assert.Equal(isOwner, Deliberate.MayRunUnmanaged(snapshot, group));
     }
 
     [Fact]
