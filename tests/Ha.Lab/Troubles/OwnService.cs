@@ -1,12 +1,12 @@
 using Ha.Lab.Clusters;
 using Ha.Lab.Topologies;
+using static Ha.Lab.LoadBalancing.LoadBalancerClient;
 
 namespace Ha.Lab.Troubles;
 
 /// <summary>The service as an operator brings it: a program of his own, and a document that names it.</summary>
 internal static class OwnService
 {
-    private const string HaproxyFile = "/etc/haproxy/haproxy.cfg";
 
     private const string Script = """
         #!/bin/sh
