@@ -20,6 +20,12 @@ internal sealed class GroupGaps(OutageCauses causes)
     /// <summary>The silence after which a peer no longer counts as responding for an address.</summary>
     private static readonly TimeSpan LinkSilence = TimeSpan.FromSeconds(1.2);
 
+    /// <summary>A probe that has failed is repeated within this time.</summary>
+    private static readonly TimeSpan ProbeRetry = TimeSpan.FromMilliseconds(300);
+
+    /// <summary>A node sees its peers again within this time after its own absence.</summary>
+    private static readonly TimeSpan Reunion = TimeSpan.FromSeconds(1);
+
     private readonly List<ServiceOutage> gaps = [];
     private ImmutableArray<string> besideOneWayHolder = [];
     private bool didPeerRespond;
@@ -32,7 +38,8 @@ internal sealed class GroupGaps(OutageCauses causes)
     private DateTimeOffset? switchedAt;
     private DateTimeOffset? abandonedAt;
     private DateTimeOffset? unmanagedFrom;
-    private DateTimeOffset? resumedFrom;
+    private DateTimeOffset openedAt;
+    private Period? ownAbsence;
     private FailingCheck? failingCheck;
     private Lapse? lapse;
     private bool isRunning;
@@ -101,14 +108,6 @@ internal sealed class GroupGaps(OutageCauses causes)
         (gaps[^1], Interruption) = (open with { To = Period.Later(open.From, away.From) }, away);
     }
 
-    /// <summary>A peer has received a heartbeat of the previous run, which may be later than its last write.</summary>
-    public void ShortenInterruption(DateTimeOffset heardAt)
-    {
-        if (Interruption?.From < heardAt) Interruption = Interruption with { From = heardAt };
-        if (gaps is [.., var last] && last.From == resumedFrom && Period.Of(last.From, last.To).Contains(heardAt))
-            gaps[^1] = last with { From = heardAt };
-    }
-
     /// <summary>A node has stalled or was isolated. If it held the group, clients were not served.</summary>
     public void Stall(GroupSnapshot group, string node, Period stall, bool isPlanned)
     {
@@ -116,6 +115,8 @@ internal sealed class GroupGaps(OutageCauses causes)
         {
             // The holder may have served for any part of that time.
             if (Current is { IsPlanned: false } open) gaps[^1] = open with { IsUpperBound = true };
+            ownAbsence = stall;
+            DropGapOfOwnAbsence();
             return;
         }
 
@@ -232,14 +233,19 @@ internal sealed class GroupGaps(OutageCauses causes)
         gaps[^1] = last with { From = Period.Later(PreviousEnd, by.Period.From) };
     }
 
-    private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now)
+    // A holder that has not missed this node never leads, and so cannot refute the gap. It records its own outages.
+    private void DropGapOfOwnAbsence()
     {
-        resumedFrom = away.From;
+        if (ownAbsence is { } away && gaps is [.., { IsPlanned: false, Before: { } before } last]
+            && last.After == before && openedAt >= away.From && last.To <= away.To + Reunion)
+            RemoveLastGap();
+    }
+
+    private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>
         Open(group, new(IncidentMessages.OutageClusterDown().Text, away.From, OutageEvidence.Absence)
         {
             IsPlanned = Deliberate.IsStopped(cluster, group), IsUpperBound = true,
         }, now);
-    }
 
     private void Extend(ClusterSnapshot cluster, GroupSnapshot group, OutageCause cause, DateTimeOffset now)
     {
@@ -267,7 +273,7 @@ internal sealed class GroupGaps(OutageCauses causes)
             cause = cause with { From = cause.Evidence == OutageEvidence.Absence ? end : now };
         }
 
-        evidence = cause.Evidence;
+        (evidence, openedAt) = (cause.Evidence, now);
         gaps.Add(new ServiceOutage(group.Id, cause.From, null)
         {
             Addresses = [.. cause.Addresses ?? ServiceName.AddressesOf(group)], IsPlanned = cause.IsPlanned,
@@ -295,9 +301,10 @@ internal sealed class GroupGaps(OutageCauses causes)
             var isExplained = evidence < OutageEvidence.Failure ? cause.Evidence >= OutageEvidence.Failure
                 : (evidence, cause.Evidence) == (OutageEvidence.Failure, OutageEvidence.Host);
             if (isExplained) evidence = cause.Evidence;
+            var isDated = open.From == lapse?.Period.From && cause.From > open.From - OutageCauses.Precision;
             gaps[^1] = open with
             {
-                From = Period.Earlier(open.From, Period.Later(PreviousEnd, cause.From)),
+                From = isDated ? open.From : Period.Earlier(open.From, Period.Later(PreviousEnd, cause.From)),
                 Cause = isExplained ? cause.Text : open.Cause,
                 Detail = isExplained ? cause.Detail : open.Detail,
             };
@@ -310,11 +317,26 @@ internal sealed class GroupGaps(OutageCauses causes)
         var first = condition.FirstSuccess < switchedAt ? now : condition.FirstSuccess;
         var end = isConfirmed ? first!.Value : first > open.From && first > now - ProbeDelay ? first.Value : now;
         end = Period.Earlier(end, now);
+        // The first retry after a start has succeeded, so the service has probably responded at once.
+        if (isRunning && runningChangedAt > open.From && new Period(runningChangedAt, runningChangedAt + ProbeRetry)
+            .Contains(end)) end = runningChangedAt;
         // A node that has served in this one's absence would refute the gap if it had a timeline.
         var isRefuted = evidence == OutageEvidence.Absence && condition.Node is { } server && !hasTimeline(server);
         // If the probes never failed while the resources seemed to be stopped, there was no outage either.
-        if (isRefuted || end <= open.From) gaps.RemoveAt(gaps.Count - 1);
-        else gaps[^1] = open with { To = end, After = condition.Node ?? holder };
+        if (isRefuted || end <= open.From)
+        {
+            RemoveLastGap();
+            return;
+        }
+
+        gaps[^1] = open with { To = end, After = condition.Node ?? holder };
+        DropGapOfOwnAbsence();
+    }
+
+    private void RemoveLastGap()
+    {
+        gaps.RemoveAt(gaps.Count - 1);
+        openedAt = default;
     }
 }
 

@@ -144,11 +144,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
             leadership.Stall();
         }
 
-        if (Lapse.Of(happened, latest, now) is not { } lapse) return;
-        // A peer's report of this node's restart can precede the first snapshot.
-        if (happened.Kind == EventKind.NodeRestarted && lapse.Node == localNode)
-            recorder.ShortenInterruption(lapse.Period.From);
-        if (latest is null) return;
+        if (latest is null || Lapse.Of(happened, latest, now) is not { } lapse) return;
         recorder.Note(latest, lapse);
         // No snapshot need follow the end of an isolation.
         if (lapse.IsIsolation) Observe(latest, now);

@@ -49,8 +49,8 @@ internal sealed class OutageCauses(TimeSpan deadping)
     /// <summary>A follower learns of a transition at most this long before or after its first effect.</summary>
     public static readonly TimeSpan TransitionDelay = TimeSpan.FromSeconds(1);
 
-    // Probes and pings are intermittent, so other evidence within this time is more precise.
-    private static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(1500);
+    /// <summary>Probes and pings are intermittent, so other evidence within this time is more precise.</summary>
+    public static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(1500);
 
     private DateTimeOffset transitionAt;
     private string transitionText = "";

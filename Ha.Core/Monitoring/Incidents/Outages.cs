@@ -45,10 +45,11 @@ internal static class Outages
             timeline.Gaps.Where(gap => IncidentGrouping.SubjectOf(gap) == subject);
         List<Period> covered = [.. timelines.SelectMany(timeline => timeline.Led.SelectMany(period =>
             period.Without(GapsOf(timeline).Select(PeriodOf))))];
+        List<ServiceOutage> all = [.. timelines.SelectMany(GapsOf)];
         var pieces = new List<ServiceOutage>();
         // A leader knows the cause best, because it has issued the transition.
         foreach (var (gap, _) in timelines
-            .SelectMany(timeline => GapsOf(timeline).Select(gap =>
+            .SelectMany(timeline => GapsOf(timeline).Select(gap => Dated(gap, timeline.Node, all)).Select(gap =>
                 (Gap: gap, IsLed: timeline.Led.Any(period => period.From <= gap.From && gap.From < period.To))))
             .OrderBy(static seen => (!seen.IsLed, !seen.Gap.IsPlanned, seen.Gap.From)))
         {
@@ -59,6 +60,12 @@ internal static class Outages
 
         return Joined(pieces);
     }
+
+    // A node that has restarted counts from its last write to disk. A peer has seen it serve for longer.
+    private static ServiceOutage Dated(ServiceOutage gap, string node, List<ServiceOutage> all) =>
+        gap is { IsUpperBound: true, Before: null } && all
+            .Where(other => other.Before == node && !other.IsUpperBound && PeriodOf(gap).Contains(other.From))
+            .MinBy(static other => other.From) is { } witnessed ? gap with { From = witnessed.From } : gap;
 
     private static List<ServiceOutage> Joined(List<ServiceOutage> pieces)
     {

@@ -113,11 +113,6 @@ internal sealed class TimelineRecorder(string localNode, OutageCauses causes)
         foreach (var group in Tracked(cluster)) Of(group.Id).Stall(group, localNode, stall, cluster.Maintenance);
     }
 
-    public void ShortenInterruption(DateTimeOffset heardAt)
-    {
-        foreach (var group in groups.Values) group.ShortenInterruption(heardAt);
-    }
-
     public void Note(ClusterSnapshot cluster, Lapse lapse)
     {
         foreach (var group in Tracked(cluster).Where(group => group.Id == (lapse.Group ?? group.Id)))

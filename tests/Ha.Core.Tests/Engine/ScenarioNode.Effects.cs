@@ -31,7 +31,7 @@ internal sealed partial class ScenarioNode
                 break;
             case ProbeHost probe:
                 HostProbes++;
-                if (Runs(probe.Resource)) break;
+                if (Runs(probe.Resource) || !AnswersProbes) break;
                 if (cluster.Names.Select(other => cluster[other]).FirstOrDefault(
                     other => other != this && other.AnswersProbes && other.Runs(probe.Resource)) is { } owner)
                 {

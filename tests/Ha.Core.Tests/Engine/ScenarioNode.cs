@@ -72,7 +72,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Addresses that must not be here unless they were started.</summary>
     public ImmutableArray<string> Guarded { get; private set; } = [];
 
-    /// <summary>Whether its kernel answers requests for its virtual IPs.</summary>
+    /// <summary>Whether requests for a virtual IP reach its kernel, and its own ones reach the owner.</summary>
     public bool AnswersProbes { get; set; } = true;
 
     /// <summary>Whether a third host responds to it.</summary>

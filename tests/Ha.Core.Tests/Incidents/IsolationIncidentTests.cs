@@ -3,13 +3,16 @@ using Ha.Core.Contracts;
 using Ha.Core.Policy.Model;
 using Ha.Core.Tests.Engine;
 using Ha.Core.Tests.Fencing;
+using Ha.Tests;
 
 namespace Ha.Core.Tests.Incidents;
 
-/// <summary>A switch drops the frames of one node or of all, in each cluster that setup builds.</summary>
+/// <summary>Nodes are cut off or reboot quickly, in each cluster that setup builds.</summary>
 [Trait(Category.Name, Category.Ci)]
 public sealed class IsolationIncidentTests
 {
+    private static readonly TimeSpan OneSecond = TimeSpan.FromSeconds(1);
+
     public static TheoryData<string, string, double> Interruptions
     {
         get
@@ -34,6 +37,27 @@ public sealed class IsolationIncidentTests
         Assert.Empty(tracked.ClientOutages);
         Assert.True(ReportedSeconds(tracked) == 0, tracked.ToString());
         Assert.DoesNotContain(tracked.Events, static raised => raised.Severity == EventSeverity.Critical);
+    }
+
+    [Theory]
+    [InlineData("s1", "s2")]
+    [InlineData("s2", "s1")]
+    public void StandbyIsIsolatedSoBrieflyThatOnlyItsOwnDeadtimeExpires_NoOutageIsReported(string owner, string standby)
+    {
+        foreach (var phase in (double[])[0, 0.1, 0.2, 0.3, 0.4])
+        foreach (var seconds in (double[])[1.2, 1.4, 1.6])
+        {
+            var tracked = Serving("pair", owner, takesOverEarly: false);
+            tracked.Run(10 + phase);
+            // These nodes send their heartbeats at the same instant. On real ones, either deadtime can expire first.
+            tracked.Cluster.Cut(owner, standby);
+            tracked.Run(0.5);
+
+            Isolate(tracked, seconds, standby);
+
+            Assert.Empty(tracked.ClientOutages);
+            Assert.True(ReportedSeconds(tracked) == 0, $"{phase} s, {seconds} s: {tracked}");
+        }
     }
 
     [Theory]
@@ -207,13 +231,77 @@ public sealed class IsolationIncidentTests
             .SelectMany(static incident => incident.Outages).Where(static outage => !outage.IsPlanned)];
     }
 
-    private static TrackedCluster Serving(string shape, string owner)
+    [Theory]
+    [InlineData("s1", false)]
+    [InlineData("s1", true)]
+    [InlineData("s2", false)]
+    [InlineData("s2", true)]
+    public void OwnerRebootsWithinDeadtime_TheOutageIsAsLongAsClientsSawIt(string owner, bool probeFails)
+    {
+        foreach (var phase in (double[])[0, 0.1, 0.2, 0.3, 0.4])
+        {
+            var tracked = Serving("pair", owner, takesOverEarly: false);
+            tracked.Run(10);
+            (tracked.DelaysWrites, tracked.LosesRestartEvents) = (true, true);
+            tracked.Run(0.6 + phase);
+            var probe = new ServiceProbe(tracked.Cluster.Names.Single(name => name != owner), ScenarioCluster.Group,
+                owner, TrackedCluster.Vip, 80, "timeout") { Since = tracked.Now.AddSeconds(-0.95) };
+
+            tracked.PowerOff(owner);
+            tracked.Run(1);
+            foreach (var name in tracked.Cluster.Names)
+                tracked.Cluster[name].Takes = static run => run.Kind == OperationKind.Start ? OneSecond : null;
+            tracked.Start(owner);
+            tracked.Run(0.8);
+            if (probeFails) tracked.Observations = cluster => cluster with { ServiceProbes = [probe] };
+            for (var step = 0; step < 500 && tracked.ClientOutages[^1].To == tracked.Now; step++) tracked.Run(0.01);
+            tracked.Run(0.24);
+            var success = probe with { Problem = null, Since = tracked.Now, ProbedAt = tracked.Now };
+            if (probeFails) tracked.Observations = cluster => cluster with { ServiceProbes = [success] };
+            tracked.Run(12);
+
+            Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 0.5, $"{phase} s: {tracked}");
+        }
+    }
+
+    [Fact]
+    [Trait(Category.Name, Rounds.Category)]
+    public void RandomFaultNearTheDeadtime_TheOutageIsAsLongAsClientsSawIt()
+    {
+        for (var seed = 0; seed < Rounds.Of(20); seed++)
+        {
+            var random = new Random(seed);
+            var shape = random.GetItems(["pair", "pair", "witness", "three"], 1)[0];
+            var owner = $"s{random.Next(1, 3)}";
+            var tracked = Serving(shape, owner, shape == "pair" && random.Next(2) == 0);
+            var (victim, seconds) = ($"s{random.Next(1, 3)}", 0.8 + (random.Next(250) / 100.0));
+            tracked.Run(5);
+            tracked.DelaysWrites = true;
+            tracked.Run(0.5 + (random.Next(50) / 100.0));
+
+            if (random.Next(2) == 0) tracked.PowerOff(victim);
+            else tracked.Isolate(victim);
+            tracked.Run(seconds);
+            tracked.Heal();
+            tracked.Run(15);
+
+            var (reported, seen) = (ReportedSeconds(tracked), SeenSeconds(tracked));
+            var mayGoUnrecorded = seen < EarlyPair.Deadtime.TotalSeconds
+                && tracked.Cluster[owner].Runs(ScenarioCluster.Group);
+            // The client measures in steps of 10 ms.
+            Assert.True(reported <= (seen == 0 ? 0 : seen + 0.52) && (mayGoUnrecorded || reported >= seen - 0.52),
+                $"seed {seed}: {tracked}");
+        }
+    }
+
+    private static TrackedCluster Serving(string shape, string owner, bool takesOverEarly = true)
     {
         var document = EarlyPair.Document with
         {
             Options = EarlyPair.Document.Options! with
             {
                 NoQuorumPolicy = shape == "three" ? NoQuorumPolicy.Stop : NoQuorumPolicy.Ignore,
+                EarlyTakeover = takesOverEarly ? EarlyPair.Delay : null,
             },
             Fencing = shape != "witness" ? null
                 : new() { Witness = new() { Address = "w1", SharedKey = new('a', 64) } },

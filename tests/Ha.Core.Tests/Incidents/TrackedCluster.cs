@@ -57,6 +57,9 @@ internal sealed class TrackedCluster
     /// <summary>Whether the trackers' messages are lost for good.</summary>
     public bool LosesMessages { get; set; }
 
+    /// <summary>Whether a node misses the events about its restart, which can precede its first heartbeat.</summary>
+    public bool LosesRestartEvents { get; set; }
+
     /// <summary>Whether the trackers' writes stay in the page cache, which a power loss discards.</summary>
     public bool DelaysWrites { get; set; }
 
@@ -87,6 +90,7 @@ internal sealed class TrackedCluster
         };
         node.Appended = happened =>
         {
+            if (LosesRestartEvents && happened.Kind == EventKind.NodeRestarted && happened.Subject == name) return;
             if (IncidentTracker.Uses(happened.Kind)) tracker.Observe(happened, node.Clock.Wall);
         };
         node.Start();
