@@ -76,6 +76,9 @@ internal sealed partial class HaproxyControl
             if (probe.IsHealthy) return probe;
             if (stopped is { IsStopped: true, Id: var id })
                 return Bad(HaproxyMessages.HaproxyProcessStopped(id).Text, master.Id) with { Stopped = id };
+            // One timeout proves nothing: the agent itself may have stalled, or the master may have lost the response.
+            if (probe.IsLate && CheckHealthOnce(master.Id, limit / 4, through: false) is { IsHealthy: true } retry)
+                return retry;
             // During a manual reload, no process responds for a moment.
             reloads |= master.IsReloading;
             if (Stopwatch.GetElapsedTime(begin) >= limit || master.EndsWithin(pause))

@@ -20,21 +20,33 @@ internal static class RuntimeSocket
 
     private const int Buffer = 64 * 1024;
 
-    public static SocketResponse QueryMaster(string path, TimeSpan limit, string line) =>
-        Query(path, limit, line, static socket => socket.Dispose());
+    public static SocketResponse QueryMaster(string path, TimeSpan limit, string line)
+    {
+        using var socket = new ProbeSocket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified, limit);
+        return Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
+            static _ => false, MaxResponseLength);
+    }
 
     public static SocketResponse Late(string name, TimeSpan limit) =>
         new("", $"{name} did not respond within {limit.TotalSeconds:0.###} s", IsLate: true);
 
-    /// <param name="late">Gets the connection when no answer came in time; else it is closed.</param>
-    public static SocketResponse Query(string path, TimeSpan limit, string line, Action<Socket> late)
+    /// <summary>Sends a short line without waiting, and without a timeout that a stall could use up.</summary>
+    /// <returns>The connection on which the response arrives; null if the master takes none.</returns>
+    public static Socket? TrySend(string path, string line)
     {
-        var socket = new ProbeSocket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified, limit);
-        var response = Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
-            static _ => false, MaxResponseLength);
-        if (response.IsLate) late(socket.Socket);
-        else socket.Dispose();
-        return response;
+        var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified) { Blocking = false };
+        try
+        {
+            socket.Connect(new UnixDomainSocketEndPoint(path));
+            socket.Send(Encoding.UTF8.GetBytes(line + "\n"));
+            socket.Shutdown(SocketShutdown.Send);
+            return socket;
+        }
+        catch (SocketException)
+        {
+            socket.Dispose();
+            return null;
+        }
     }
 
     /// <summary>One exchange: connects, sends, reads until the other side closes or enough was read.</summary>

@@ -2,53 +2,54 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 
 /// <summary>
 /// Thread-safe queries to the workers, through the master. The master accepts ten connections, and one whose worker
-/// does not respond stays in use even after it is closed. So no new query is sent while one is unanswered, which keeps
-/// the socket usable for operators.
+/// does not respond stays in use even after it is closed. So after a timeout, no query is sent until that worker has
+/// responded to a ping, which keeps the socket usable for operators.
 /// </summary>
 internal sealed class WorkerLine : IDisposable
 {
     private readonly Lock gate = new();
 
-    // One for each thread that had asked before the first of them was late.
-    private readonly List<Socket> unanswered = [];
+    // Not the late query itself: that may never have been sent, and the master can lose a response.
+    private Socket? ping;
 
     /// <summary>Sends commands to the current worker.</summary>
     public SocketResponse Query(string path, TimeSpan limit, params IEnumerable<string> commands) =>
-        Send(path, limit, commands.Select(static command => $"@1 {command}"));
+        Send(path, limit, "@1", commands);
 
     /// <summary>Sends commands to the worker with a process id.</summary>
     public SocketResponse Query(string path, TimeSpan limit, int worker, params IEnumerable<string> commands) =>
-        Send(path, limit, commands.Select(command => $"@!{worker} {command}"));
+        Send(path, limit, $"@!{worker}", commands);
 
-    public void Dispose() => Release();
+    public void Dispose() => Release(Volatile.Read(ref ping));
 
-    private SocketResponse Send(string path, TimeSpan limit, IEnumerable<string> commands)
+    private SocketResponse Send(string path, TimeSpan limit, string worker, IEnumerable<string> commands)
     {
         var begin = Stopwatch.GetTimestamp();
-        Socket? earlier;
-        lock (gate) earlier = unanswered.FirstOrDefault();
-        if (earlier is not null)
+        if (Volatile.Read(ref ping) is { } earlier)
         {
             if (!IsOver(earlier, limit)) return RuntimeSocket.Late(path, limit);
-            Release();
+            Release(earlier);
         }
 
         var left = limit - Stopwatch.GetElapsedTime(begin);
-        return RuntimeSocket.Query(path, left > TimeSpan.Zero ? left : TimeSpan.Zero, string.Join(';', commands), Keep);
+        var response = RuntimeSocket.QueryMaster(path, left > TimeSpan.Zero ? left : TimeSpan.Zero,
+            string.Join(';', commands.Select(command => $"{worker} {command}")));
+        if (response.IsLate)
+        {
+            lock (gate) ping ??= RuntimeSocket.TrySend(path, $"{worker} show info");
+        }
+
+        return response;
     }
 
-    private void Keep(Socket late)
-    {
-        lock (gate) unanswered.Add(late);
-    }
-
-    private void Release()
+    private void Release(Socket? over)
     {
         lock (gate)
         {
-            foreach (var one in unanswered) one.Dispose();
-            unanswered.Clear();
+            if (ping == over) ping = null;
         }
+
+        over?.Dispose();
     }
 
     // Answered at last, or closed by a master that has ended or has another worker.

@@ -7,7 +7,6 @@ namespace Ha.Lab.Troubles;
 /// <summary>The service as an operator brings it: a program of his own, and a document that names it.</summary>
 internal static class OwnService
 {
-
     private const string Script = """
         #!/bin/sh
         # /run/mood-VERB says how it behaves: busy takes its time, hangs does not end, fails fails.
