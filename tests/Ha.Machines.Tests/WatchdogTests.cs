@@ -35,6 +35,9 @@ public sealed class WatchdogTests(ITestOutputHelper output) : MachineScenario(ou
         Assert.True(reset < takeover, $"{fault}: s2 took over before s1 was reset");
         WaitUntilOwnedBy(S1);
         Print($"s1 is back and serves after {Seconds(from)}");
+        // In a failback, s2 responds until it has seen the announcement. That must not count as the next takeover.
+        WaitUntil(() => Claims.LastOf(S1) - Claims.LastOf(S2) > (Deadtime / 4).TotalNanoseconds,
+            "s2 keeps responding after the failback");
     }
 
     private List<long> Resets() =>
