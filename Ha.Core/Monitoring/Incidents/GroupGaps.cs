@@ -39,6 +39,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private DateTimeOffset? abandonedAt;
     private DateTimeOffset? unmanagedFrom;
     private DateTimeOffset openedAt;
+    private DateTimeOffset reportedDownAt;
     private Period? ownAbsence;
     private FailingCheck? failingCheck;
     private Lapse? lapse;
@@ -76,6 +77,7 @@ internal sealed class GroupGaps(OutageCauses causes)
         }
 
         var isServed = isConfirmed || (runs && condition.Fault is null);
+        if (!runs && IsHolderOnline(cluster) && !IsUnknown(cluster, group)) reportedDownAt = now;
         // A service that another node runs, or that has outlived the agent, has probably been running all the time.
         if (Interruption is { } away && (!isServed || (away.HasStoppedServices && condition.Node == cluster.Node)))
             Resume(cluster, group, away, now);
@@ -171,6 +173,9 @@ internal sealed class GroupGaps(OutageCauses causes)
     private long? GenerationOfHolder(ClusterSnapshot cluster) =>
         cluster.Nodes.FirstOrDefault(node => node.Name == holder)?.Generation;
 
+    private bool IsHolderOnline(ClusterSnapshot cluster) =>
+        cluster.Nodes.Any(node => node.Name == holder && node.State == NodeState.Online);
+
     // A holder that reboots within deadtime is never unreachable, and its recovery looks like a planned failback.
     private OutageCause FindCause(
         ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition, DateTimeOffset now)
@@ -234,11 +239,12 @@ internal sealed class GroupGaps(OutageCauses causes)
     }
 
     // A holder that has not missed this node never leads, and so cannot refute the gap. It records its own outages.
+    // A gap that the holder has reported stays, because this node would otherwise vouch for the rest of that outage.
     private void DropGapOfOwnAbsence()
     {
         if (ownAbsence is { } away && gaps is [.., { IsPlanned: false, Before: { } before } last]
-            && last.After == before && openedAt >= away.From && last.To <= away.To + Reunion)
-            RemoveLastGap();
+            && last.After == before && openedAt >= away.From && last.To <= away.To + Reunion
+            && reportedDownAt < openedAt) RemoveLastGap();
     }
 
     private void Resume(ClusterSnapshot cluster, GroupSnapshot group, Interruption away, DateTimeOffset now) =>

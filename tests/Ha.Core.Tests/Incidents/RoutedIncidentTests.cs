@@ -5,14 +5,14 @@ namespace Ha.Core.Tests.Incidents;
 
 public sealed class RoutedIncidentTests
 {
-    private const string Six = "2001:db8::10";
+    private const string Six = "2001:db8::10", Session = "a BGP session";
 
     [Fact]
     public void OneFamilyLosesItsSessions_OnlyItsAddressHasAnOutage()
     {
         var tracked = new TrackedCluster(EarlyPair.New());
 
-        tracked.Observations = static cluster => WithSix(cluster, waitsFor: "a BGP session");
+        tracked.Observations = static cluster => WithSix(cluster, Session);
         tracked.Run(3);
         tracked.Observations = static cluster => WithSix(cluster, waitsFor: null);
         tracked.Run(3);
@@ -20,6 +20,36 @@ public sealed class RoutedIncidentTests
         var outage = Assert.Single(tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages));
         Assert.Equal(Six, Assert.Single(outage.Addresses));
         Assert.Equal(3, (outage.To!.Value - outage.From).TotalSeconds, tolerance: 0.5);
+    }
+
+    [Theory]
+    [InlineData("s1")]
+    [InlineData("s2")]
+    public void SessionsReturnAfterTheNetwork_TheOutageEndsWithTheSessions(string owner)
+    {
+        foreach (var seconds in (double[])[1.2, 1.7, 2.3, 4.1])
+        foreach (var reconnect in (double[])[0.3, 0.7, 0.95, 1.5, 4])
+        {
+            var options = EarlyPair.Document.Options! with { EarlyTakeover = null };
+            var tracked = new TrackedCluster(
+                EarlyPair.New(EarlyPair.Document with { Options = options }), hasPingNode: false);
+            tracked.Cluster[owner].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = owner });
+            tracked.Run(10);
+
+            foreach (var node in tracked.Cluster.Names) tracked.Isolate(node);
+            tracked.Run(0.3);
+            tracked.Observations = cluster => WithSix(cluster, cluster.Node == owner ? Session : null);
+            tracked.Run(seconds - 0.3);
+            tracked.Reconnect();
+            tracked.Observations = static cluster => WithSix(cluster, Session);
+            tracked.Run(reconnect);
+            tracked.Observations = static cluster => WithSix(cluster, waitsFor: null);
+            tracked.Run(12);
+
+            var reported = tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages)
+                .Sum(static outage => (outage.To!.Value - outage.From).TotalSeconds);
+            Assert.True(Math.Abs(reported - seconds - reconnect) <= 0.5, $"{seconds} s, {reconnect} s: {tracked}");
+        }
     }
 
     private static ClusterSnapshot WithSix(ClusterSnapshot cluster, string? waitsFor)
