@@ -85,7 +85,8 @@ internal sealed class AddressFeature : Feature
     public override void Observe(ClusterEvent happened)
     {
         if (happened.Kind == EventKind.PartitionHealed) Keeper.NoteHeal();
-        if (happened.Kind == EventKind.NodeRestarted) agent.Arp.NotePeerStart(Stopwatch.GetElapsedTime(0));
+        if (happened.Kind is EventKind.NodeRestarted or EventKind.PartitionHealed)
+            agent.Arp.NotePeerReturn(Stopwatch.GetElapsedTime(0));
     }
 
     public override IEnumerable<ServiceFinding> FindProblems() =>

@@ -37,8 +37,8 @@ internal sealed class ArpBudget
 
     public int Limit { get; set; } = PerAddress;
 
-    /// <summary>A peer that starts resolves all addresses of this node, and the kernel needs room to reply.</summary>
-    public void NotePeerStart(TimeSpan now)
+    /// <summary>A peer that returns resolves all addresses of this node, and the kernel needs room to reply.</summary>
+    public void NotePeerReturn(TimeSpan now)
     {
         lock (gate) startedAt = now;
     }

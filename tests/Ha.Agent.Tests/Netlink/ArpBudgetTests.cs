@@ -34,7 +34,7 @@ public sealed class ArpBudgetTests
     }
 
     [Fact]
-    public void AfterAStartOfAnyNode_TheKernelHasMoreRoom()
+    public void AfterAStartOrAPeersReturn_TheKernelHasMoreRoom()
     {
         var budget = new ArpBudget();
         int Taken(ArpPriority priority, int second) =>
@@ -42,7 +42,7 @@ public sealed class ArpBudgetTests
 
         Assert.Equal((0, 8), (Taken(ArpPriority.Background, 0), Taken(ArpPriority.Urgent, 0)));
         Assert.Equal((3, 6), (Taken(ArpPriority.Background, 3), Taken(ArpPriority.Urgent, 3)));
-        budget.NotePeerStart(TimeSpan.FromSeconds(60));
+        budget.NotePeerReturn(TimeSpan.FromSeconds(60));
         Assert.Equal((0, 8), (Taken(ArpPriority.Background, 60), Taken(ArpPriority.Urgent, 60)));
         Assert.Equal((3, 6), (Taken(ArpPriority.Background, 63), Taken(ArpPriority.Urgent, 63)));
     }
