@@ -138,16 +138,17 @@ public sealed class ConfigurationMergerTests : IDisposable
     [Fact]
     public async Task Change_IsConfirmedOnlyOnceItIsOnDisk()
     {
-        Directory.Move(cluster.StateDirectory, cluster.Folder.File("away"));
+        Wait.Until(() => cluster.IsStored == true, "the first version");
+        Directory.Delete(cluster.StateDirectory, recursive: true);
         await File.WriteAllTextAsync(cluster.StateDirectory, "");
         var change = Task.Run(() => cluster.TryPut(Site("x", 81)));
-        Wait.Until(() => cluster.Document.Services.Length == 2, "the change");
+        Wait.Until(() => cluster.IsStored == false, "the failed write");
         Assert.False(change.IsCompleted);
 
         File.Delete(cluster.StateDirectory);
-        Directory.Move(cluster.Folder.File("away"), cluster.StateDirectory);
 
         Assert.Null(await change);
+        Assert.Equal((true, 2), (cluster.IsStored, cluster.Document.Services.Length));
     }
 
     private static IEnumerable<string> Services(ConfigurationDocument document) =>

@@ -80,6 +80,8 @@ internal sealed class ServiceCluster : IDisposable
 
     public string StateDirectory => Folder.File("state");
 
+    public bool? IsStored => store.IsStored;
+
     public ClusterSnapshot? Snapshot { get; private set; }
 
     public GeneratedLayout Layout { get; }
