@@ -175,9 +175,11 @@ public sealed class ClientGuardTests(GuardedScene scene, ITestOutputHelper outpu
         // The dashboards follow too.
         using var following = new HttpMessageInvoker(scene.S1.Node.Handler());
         var streams = new List<ClientWebSocket>();
+        // Slower than the limit of 50 requests per second, which would refuse a stream too.
+        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
         try
         {
-            while (streams.Count <= 200) streams.Add(await FollowAsync(following));
+            while (streams.Count <= 200 && await pace.WaitForNextTickAsync()) streams.Add(await FollowAsync(following));
         }
         catch (WebSocketException)
         {
