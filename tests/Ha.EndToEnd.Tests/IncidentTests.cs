@@ -101,8 +101,11 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
         var incident = AwaitClosed(on, from);
         on.AwaitMessages(on.Errors, incident, 2);
         Assert.Equal((warning.Id, EventSeverity.Critical), (incident.Id, incident.Severity));
+        // The API may report the empty backend as a further fault just before the agent raises the severity.
+        var alerts = on.Reports.Alerts.Where(alert => alert.Incident.Id == incident.Id && alert is not
+            { Type: ReceivedAlert.Escalated, Incident.Severity: < EventSeverity.Critical });
         Assert.Equal([ReceivedAlert.Opened, ReceivedAlert.Escalated, ReceivedAlert.Resolved],
-            on.Reports.Alerts.Where(alert => alert.Incident.Id == incident.Id).Select(alert => alert.Type));
+            alerts.Select(alert => alert.Type));
         Assert.Equal(2, MessagesAbout(on.Errors, incident).Count);
     }
 
