@@ -12,11 +12,8 @@ using Xunit.Abstractions;
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>The pair that setup writes: the active node's kernel and agent are both silent.</summary>
-public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenario(output)
+public sealed class EarlyTakeoverTests(ITestOutputHelper output) : EarlyTakeoverScenario(output)
 {
-    // A busy machine must not turn a pause into a failover.
-    private static readonly TimerProfile Lenient = TimerProfile.Setup with { Deadtime = "60", Initdead = "120" };
-
     [Fact]
     [Trait(Category.Name, Category.Ci)]
     public void PowerLoss_AClientIsServedBeforeTheNodeIsDeclaredDead()
@@ -28,27 +25,6 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenar
 
         Assert.False(S2.Saw(EventKind.NodeDead), "the client had to wait for the deadtime");
         WaitUntil(() => S2.Saw(EventKind.EarlyTakeover), "s2 does not report the early takeover");
-    }
-
-    [Theory]
-    [InlineData(300)]
-    [InlineData(50)]
-    public void EachNodePausesInTurn_TheOtherServesNewClients_AndNoConnectionOfEitherIsCut(int delayMs)
-    {
-        Serve(Lenient, delayMs);
-        using var onS1 = new ConnectedClients(Cluster.Lab, 10);
-
-        using var onS2 = PauseUntilTheOtherServes(S1, S2);
-        using var again = PauseUntilTheOtherServes(S2, S1);
-
-        var over = LabClock.Now;
-        Assert.All([onS1, onS2, again], clients =>
-        {
-            WaitUntil(() => clients.HaveEndedWaiting(over), "a client still waits");
-            Assert.True(clients.Cut == 0, clients.Problem);
-        });
-        Assert.Equal(("s1", "s2"), (onS1.Nodes.Single(), onS2.Nodes.Single()));
-        Assert.DoesNotContain(S1.Events, static one => one.Kind is EventKind.NodeDead or EventKind.AddressConflict);
     }
 
     [Fact]
@@ -160,43 +136,5 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : ClusterScenar
         return frame.Bytes is { Length: > TargetAt } bytes && bytes.AsSpan(6).StartsWith(sourceAndType)
             && bytes[IcmpAt] == Solicitation && bytes.AsSpan(TargetAt)
                 .StartsWith(IPAddress.Parse(Cluster.Lab.Topology.VirtualAddress).GetAddressBytes());
-    }
-
-    private void Serve(TimerProfile timers, int delayMs)
-    {
-        BuildAndServe(timers, haproxy: ReferenceHaproxy.Setup);
-        S1.Node.Run("ha-agent", "early-takeover", "on", "--delay", $"{delayMs}", "--wait");
-        WaitUntilReady(S2);
-    }
-
-    private ConnectedClients PauseUntilTheOtherServes(HaNode active, HaNode standby)
-    {
-        var (from, resume) = (LabClock.Now, active.Node.Pause());
-        ConnectedClients clients;
-        try
-        {
-            Probe.WaitUntilServedBy(standby.Node, Soon);
-            Print($"outage: {OutageMs(from)} ms");
-            clients = new ConnectedClients(Cluster.Lab, 10);
-            WaitUntil(() => clients.Answers > 1, "the new owner does not serve");
-        }
-        finally
-        {
-            resume();
-        }
-
-        WaitUntil(() => active.Snapshot?.Groups.Single(static group => group.Id == "vip").Resources[0].Nodes
-            .Any(on => on.Node == active.Node.Name && on.Drain is not null) == true, "the former owner does not drain");
-        WaitUntilReady(active);
-        return clients;
-    }
-
-    private void WaitUntilReady(HaNode standby)
-    {
-        WaitUntil(() => standby.Snapshot is { Transition: null, EarlyTakeover.Groups: ["vip"] } cluster
-            && cluster.Checks.SelectMany(static check => check.Nodes).All(static on => on.State == CheckState.Healthy),
-            "the standby is not ready");
-        // The first test probe follows the owner's next heartbeat.
-        Last(0.5);
     }
 }
