@@ -99,7 +99,10 @@ public sealed class AtomicChangeTests : PackageScenario
             + "--server 192.168.1.77:80 --server 192.168.1.2:80 --wait");
         const string States = "/etc/haproxy/ha-appliance/server-state";
         Eventually(() => S1.Host.Read(States).Contains("192.168.1.77"), S1.StatusText);
+        var oldWorker = Worker(S1);
+        // The command only sends a signal, and HAProxy reports no servers while it reloads.
         S1.Run("systemctl", "reload", "haproxy");
+        Eventually(() => Worker(S1) is { } worker && worker != oldWorker, S1.StatusText);
         Assert.Equal("down", FirstServer(S1));
 
         AssertExit(0, S2, "standby s2 --wait");
@@ -114,9 +117,12 @@ public sealed class AtomicChangeTests : PackageScenario
         Eventually(() => Shop(82) == "hello", S2.StatusText);
         AssertExit(0, S2, "service add-server shop 192.168.1.2:81 --wait");
 
-        static string? FirstServer(Server server) =>
-            (string?)JsonNode.Parse(server.Run("ha-agent", "haproxy", "--json"))!["live"]![0]!["backends"]!.AsArray()
-                .Single(static backend => (string?)backend!["name"] == "ha.db")!["servers"]![0]!["state"];
+        static JsonNode Live(Server on) => JsonNode.Parse(on.Run("ha-agent", "haproxy", "--json"))!["live"]![0]!;
+
+        static int? Worker(Server server) => (int?)Live(server)["process"]?["pid"];
+
+        static string? FirstServer(Server server) => (string?)Live(server)["backends"]!.AsArray()
+            .Single(static backend => (string?)backend!["name"] == "ha.db")!["servers"]![0]!["state"];
     }
 
     [Fact]
