@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
@@ -55,6 +56,8 @@ public sealed class UnattendedTests() : PackageScenario(nodes: 3)
         var keys = S2.Host.Read("/etc/ha.d/authkeys");
 
         BootBlank(S1);
+        // Unlike a real installation, this one can take less than the deadtime.
+        Eventually(() => S2.Snapshot()?.Nodes[0].State == NodeState.Dead, S2.StatusText);
         Assert.Equal((true, false), SetUp(S1, timeout: 0));
 
         Assert.True(SetUp(S2, timeout: 120).Complete);
