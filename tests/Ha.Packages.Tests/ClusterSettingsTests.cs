@@ -101,6 +101,8 @@ public sealed class ClusterSettingsTests(ITestOutputHelper output) : PackageScen
             await AssertServedAsync(added, () => ChangeAddressAsync(closesOld: true));
         Assert.Equal(0, SiteResponse.Get(Lab, $"http://{Laboratory.VirtualAddress}:81/").Status);
 
+        // The incident of the cluster's boot would alert a new receiver while it is open.
+        Eventually(() => Incidents(S1) is [_, ..] all && all.TrueForAll(static one => one.IsClosed), S1.StatusText);
         using var receiver = AddReceiver();
         // This address loses its only port, which is no failure.
         S1.Run("ha-agent", "service", "change-address", NewAddress, Laboratory.VirtualAddress, "--close-old", "--wait");

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Reporting;
@@ -35,9 +34,6 @@ public sealed class IsolatedBootTests : PackageScenario
         Eventually(() => ReceivedAlert.Of(receiver).Exists(static alert => alert.Incident.IsClosed), S1.StatusText);
         Assert.All(ReceivedAlert.Of(receiver), static alert => Assert.Empty(alert.Incident.Outages));
     }
-
-    private static List<Incident> Incidents(Server on) =>
-        [.. ControlClient.Request(on.Host, new(ControlMethod.Incidents))?.Incidents?.Incidents ?? []];
 
     private string Webhooks(Server on, params string[] options) => Lab.Client.Run(["curl", "-ks", "--fail-with-body",
         "--oauth2-bearer", on.Run("cat", "/etc/ha-appliance/api-token").Trim(), .. options,

@@ -41,7 +41,7 @@ public sealed class NodeMaintenanceTests : PackageScenario
         BootCluster();
         WaitUntilReadyForFailover(S2);
         // The time in which the prepared disks were off is an outage.
-        Eventually(() => Incidents() is [_, ..] all && all.TrueForAll(static one => one.IsClosed), S2.StatusText);
+        Eventually(() => Incidents(S2) is [_, ..] all && all.TrueForAll(static one => one.IsClosed), S2.StatusText);
         SetMaintenanceOfS1(true);
         S1.Run("systemctl", "stop", "ha-agent");
         Eventually(() => StateOfS1() == NodeState.Dead, S2.Diagnostics);
@@ -57,10 +57,7 @@ public sealed class NodeMaintenanceTests : PackageScenario
         S2.Run("ha-agent", "config", "set", "/run/changed.json", "--wait");
     }
 
-    private bool ReportsOutage() => Incidents().Exists(static one => one is { IsClosed: false, Outages: [_, ..] });
-
-    private List<Incident> Incidents() =>
-        [.. ControlClient.Request(S2.Host, new(ControlMethod.Incidents))?.Incidents?.Incidents ?? []];
+    private bool ReportsOutage() => Incidents(S2).Exists(static one => one is { IsClosed: false, Outages: [_, ..] });
 
     private NodeState? StateOfS1() => ControlClient.Snapshot(S2.Host)?.Nodes[0].State;
 }

@@ -1,3 +1,4 @@
+using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
@@ -82,6 +83,9 @@ public abstract class PackageScenario : IDisposable
             Eventually(() => server.Placement() == "haproxy-clone: s1 s2 | vip: s1", server.StatusText);
         WaitUntilServedBy(S1);
     }
+
+    protected static List<Incident> Incidents(Server on) =>
+        [.. ControlClient.Request(on.Host, new(ControlMethod.Incidents))?.Incidents?.Incidents ?? []];
 
     /// <summary>Replaces s1 or s2 by a host that has Debian's HAProxy and the package, and nothing else.</summary>
     protected static void BootBlank(Server server)
