@@ -12,7 +12,7 @@ public sealed class AccessibilityTests(Browser browser, DashboardSite site) : Da
         await page.AssertAccessibleAsync("sign-in");
         await page.GetByLabel("API token").FillAsync("wrong");
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
-        await page.GetByRole(AriaRole.Alert).WaitForAsync();
+        await page.ErrorNotice().WaitForAsync();
         await page.AssertAccessibleAsync("sign-in refused");
 
         await Browser.SignInAsync(page, Token);

@@ -13,7 +13,7 @@ public sealed class BrowserTests(Browser browser, DashboardSite site) : Dashboar
         var page = await Browser.OpenAsync(Dashboard.Address);
         await page.GetByLabel("API token").FillAsync("wrong");
         await page.GetByRole(AriaRole.Button, new() { Name = "Sign in" }).ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Invalid token.");
+        await Assertions.Expect(page.ErrorNotice()).ToContainTextAsync("Invalid token.");
 
         await Browser.SignInAsync(page, Token);
 

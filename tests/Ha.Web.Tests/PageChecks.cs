@@ -69,4 +69,7 @@ internal static class PageChecks
               .map(b => b.textContent)
             """));
     }
+
+    // Blazor's error banner has the role of an alert too, until a new page's style sheets hide it.
+    public static ILocator ErrorNotice(this IPage page) => page.Locator(".notice[role=alert]");
 }

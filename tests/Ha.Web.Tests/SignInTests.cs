@@ -124,14 +124,14 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
         created.EnsureSuccessStatusCode();
         var page = await OpenWithAsync("User name");
         await SignInAsync(page, "not the password");
-        await Expect(page.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
+        await Expect(page.ErrorNotice()).ToBeVisibleAsync();
         await SignInAsync(page, Password);
         var key = (await page.InnerTextAsync(".totp-key")).Replace(" ", "");
         await page.AssertAccessibleAsync("account");
         await page.TakePicturesAsync("account");
         await page.AssertFitsPhoneAsync();
         await EnrollAsync(Totp.Code(key, 20));
-        await Expect(page.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
+        await Expect(page.ErrorNotice()).ToBeVisibleAsync();
         await EnrollAsync(Totp.Code(key));
         await Expect(page.Locator(".qr-code")).ToHaveCountAsync(0);
 
@@ -139,7 +139,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
         await SignInAsync(other, Password);
         await other.GetByLabel("Authenticator code").FillAsync(Totp.Code(key, 20));
         await PressAsync(other, "Verify");
-        await Expect(other.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
+        await Expect(other.ErrorNotice()).ToBeVisibleAsync();
         await other.AssertAccessibleAsync("wrong code");
         await other.TakePicturesAsync("sign-in code");
         await other.GetByLabel("Authenticator code").FillAsync(Totp.Code(key, 1));
