@@ -127,15 +127,27 @@ internal sealed class HaproxyBench : IDisposable
     public HaproxyStatus PeriodicStatus(TimeSpan time = default) =>
         Assert.Single(host.Run(() => instances.PeriodicStatus(default(MonotonicTime) + time)));
 
-    /// <summary>Its worker's process. On a busy machine it answers in time only when it is asked again.</summary>
-    public int FindWorker()
+    /// <summary>The first status with the worker's response. On a busy machine, a query can time out.</summary>
+    public HaproxyStatus AwaitStatus()
     {
         for (var tries = 0; tries < 100; tries++)
         {
-            if (Status().Process is { } process) return process.Pid;
+            if (Status() is { Process: not null } status) return status;
         }
 
         throw new TimeoutException("HAProxy does not say who its worker is");
+    }
+
+    public int FindWorker() => AwaitStatus().Process!.Pid;
+
+    /// <summary>The worker's response. The command is repeated after a timeout, whose text is empty.</summary>
+    public string Query(string command)
+    {
+        SocketResponse? response = null;
+        Wait.Until(() => (response = host.Run(() => instances.Query(Id, command))) is not { IsLate: true }, command);
+        Assert.NotNull(response);
+        Assert.Null(response.Value.Problem);
+        return response.Value.Text;
     }
 
     /// <summary>One request on a connection of its own; what went wrong, or the body.</summary>

@@ -130,8 +130,7 @@ public sealed class ServerConnectionTests : IDisposable
         Load(Database);
         var pooled = Connect("first");
 
-        bench.Host.Run(() => bench.Instances.Query(HaproxyBench.Id,
-            "clear table ha.database; @1 set table ha.database key :: data.server_id 2"));
+        bench.Query("clear table ha.database; @1 set table ha.database key :: data.server_id 2");
         Connect("second");
 
         WaitUntilClosed(pooled);

@@ -53,7 +53,7 @@ internal sealed class InstalledServices : IDisposable
     };
 
     public ImmutableArray<HaproxyServer> Servers =>
-        Bench.Status().Backends.FirstOrDefault(static backend => backend.Name == "ha.shop")?.Servers ?? [];
+        Bench.AwaitStatus().Backends.FirstOrDefault(static backend => backend.Name == "ha.shop")?.Servers ?? [];
 
     public static ServiceServer Server(int port) => new() { Address = $"127.0.0.1:{port}" };
 
@@ -109,7 +109,7 @@ internal sealed class InstalledServices : IDisposable
         store.Dispose();
     }
 
-    private IEnumerable<string[]> Rows(string command) => Bench.Instances.Query(HaproxyBench.Id, command)!.Value.Text
+    private IEnumerable<string[]> Rows(string command) => Bench.Query(command)
         .Split('\n').Where(static line => line is [not '#', ..]).Select(static line => line.Split(' '));
 
     private string Fingerprint(string host) => Bench.Host.Run(() =>

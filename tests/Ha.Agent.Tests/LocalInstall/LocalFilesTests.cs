@@ -188,7 +188,7 @@ public sealed class LocalFilesTests : IDisposable
             """ + "\n"));
         bool IsUp() => bench.Status().Backends.Single(static backend => backend.Name == "generated").IsUp;
         Assert.Empty(Apply(null, Services("first", 9001)));
-        bench.Instances.Query(HaproxyBench.Id, "set server generated/one health down");
+        bench.Query("set server generated/one health down");
 
         Assert.Empty(Apply(null, Services("second", 9001)));
         Assert.False(IsUp());

@@ -40,7 +40,7 @@ public sealed class RuntimeChangeTests : IDisposable
         }
 
         var changed = node.ReadState();
-        Assert.True(node.Bench.Status().Configuration.IsLoaded);
+        Assert.True(node.Bench.AwaitStatus().Configuration.IsLoaded);
         Assert.Null(node.Bench.Reload());
         Assert.Equal(node.ReadState(), changed);
     });
@@ -58,7 +58,7 @@ public sealed class RuntimeChangeTests : IDisposable
         Assert.Equal([9, 1], node.Servers.Select(static server => server.Weight));
         Assert.Empty(node.ReadState()[^3..].Intersect(before));
         node.Service = node.Service with { Servers = [Server(9101)] };
-        Assert.Equal(node.Bench.Status().Process!.Version[0] == '2', node.Install());
+        Assert.Equal(node.Bench.AwaitStatus().Process!.Version[0] == '2', node.Install());
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public sealed class RuntimeChangeTests : IDisposable
     [Fact]
     public void RejectedCommand_LeadsToAReload()
     {
-        node.Bench.Instances.Query(HaproxyBench.Id, "add server ha.shop/127.0.0.1:9101 127.0.0.1:1");
+        node.Bench.Query("add server ha.shop/127.0.0.1:9101 127.0.0.1:1");
         node.Service = node.Service with { Servers = [Server(9100), Server(9101)] };
 
         Assert.True(node.Install());
