@@ -5,7 +5,7 @@
 #                                  on every node. Three example services receive generated traffic
 #       --classic                  Heartbeat's files instead: HAProxy runs only on the active node
 #       --quick                    heartbeats every 100 ms and a deadtime of 400 ms; implies --classic unless --warm is
-#                                  given. --fast is a deprecated alias
+#                                  given
 #       --nodes 2|3|4              number of nodes (default 2)
 #       --native                   compile the programs ahead of time, as in the package; adds several minutes
 #   ./run.sh exec NODE COMMAND...  run a command on a node, for example: ./run.sh exec s1 ha-agent status
@@ -44,7 +44,7 @@ native=
 cluster=
 while [ $# -gt 0 ]; do
     case "$1 ${2:-}" in
-    "--quick "* | "--fast "*) options+=(--quick) cluster=${cluster:---classic} ;;
+    "--quick "*) options+=(--quick) cluster=${cluster:---classic} ;;
     "--warm "* | "--classic "*) cluster=$1 ;;
     "--native "*) native=1 ;;
     "--nodes "[234])

@@ -14,8 +14,7 @@
 #                                  together: all), packages (systemd hosts), machines (virtual machines)
 #   ./test.sh faults [--seed N] [--minutes 15] [--only KIND] [--topology NAME] [--labs N] [--list]
 #   ./test.sh faults --guarantees all [--seed N] [--minutes 15]
-#                                  random faults on a real cluster (docs/internals/fault-injection.md);
-#                                  'troubles' is a deprecated alias
+#                                  random faults on a real cluster (docs/internals/fault-injection.md)
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/internals/simulation-testing.md)
 #   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
@@ -167,7 +166,7 @@ golden)
     update_golden_files
     exit
     ;;
-faults | troubles) run_troubles "${@:2}" ;;
+faults) run_troubles "${@:2}" ;;
 keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
 leaks) run_model PathLeakTests 20 "${@:2}" ;;
