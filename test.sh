@@ -3,8 +3,8 @@
 #   ./test.sh                      the gate: the tests of 'dotnet test' and a real cluster, within 8 minutes
 #   ./test.sh unit                 the gate's tests of Ha.Core; needs no root
 #   ./test.sh ci                   what CI runs: also the agent, Chromium, more clusters and the installed package
-#   ./test.sh release [PART... | --next | --summary | --save]
-#                                  every check, in parts of at most an hour; it resumes with those that have not passed
+#   ./test.sh release [PART... | --next | --summary]
+#                                  every check that CI leaves out; it repeats only the parts whose code has changed
 #   ./test.sh extended SUITE [K/N] the tests of a suite that CI does not run, or the Kth of N shares of its classes
 #   ./test.sh debian13             CI's tests of the package, on hosts with Debian 13
 #   ./test.sh releases             builds the earlier releases, which the upgrade tests install
@@ -17,9 +17,12 @@
 #                                  random faults on a real cluster (docs/internals/fault-injection.md)
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/internals/simulation-testing.md)
-#   ./test.sh model [2000]         that many generated sets of services, on the installed HAProxy and on Debian 13's
-#   ./test.sh leaks [2000]         the same with protected paths, real servers, and many spellings of each request
-#   ./test.sh runtime [800]        that many series of changes without a reload, compared with a reload
+#   ./test.sh model [2000] [--from N]
+#                                  that many generated sets of services, on the installed HAProxy and on Debian 13's
+#   ./test.sh leaks [2000] [--from N]
+#                                  the same with protected paths, real servers, and many spellings of each request
+#   ./test.sh runtime [800] [--from N]
+#                                  that many series of changes without a reload, compared with a reload
 #   ./test.sh merges [20000] [--from N]
 #                                  that many seeds of changes during partitions, crashes and full disks
 #   ./test.sh keepalived [200] [--from N]
@@ -57,11 +60,11 @@ run_seeds() {
     exec dotnet artifacts/bin/Ha.Simulation/release/Ha.Simulation.dll --seeds "$count" --hours 0.1 --profile all "$@"
 }
 
-# run_model TEST SEEDS [COUNT] : a test of generated services, on two versions of HAProxy side by side. By default, it
-# runs 100 times its usual number of SEEDS.
+# run_model TEST SEEDS [COUNT] [--from SEED] : a test of generated services, on two versions of HAProxy side by side.
+# By default, it runs 100 times its usual number of SEEDS.
 run_model() {
-    local count=${3:-$((100 * $2))} times binary newer run runs=() bad=0
-    if [ $# -gt 3 ] || ! [[ "$count" =~ ^[1-9][0-9]*$ ]]; then usage >&2 && exit 2; fi
+    local count=$((100 * $2)) from=1 times binary newer run runs=() bad=0
+    read_seeds "${@:3}"
     times=$(((count + $2 - 1) / $2))
     need_dotnet
     need_root
@@ -71,7 +74,8 @@ run_model() {
     step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
     for binary in /usr/sbin/haproxy "$newer"; do
         "$binary" -v | sed -n 1p
-        HAPROXY=$binary HA_PROPERTY_TIMES=$times run_tests $((times * 60 + 300)) Ha.Agent.Tests "$1" &
+        HAPROXY=$binary HA_PROPERTY_FROM=$from HA_PROPERTY_TIMES=$times \
+            run_tests $((times * 60 + 300)) Ha.Agent.Tests "$1" &
         runs+=($!)
     done
     for run in "${runs[@]}"; do wait "$run" || bad=$((bad + 1)); done

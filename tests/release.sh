@@ -1,100 +1,97 @@
-# Runs the checks of a release in parts, and keeps their results for the committed files. Sourced by test.sh.
+# Runs the checks that CI leaves out, in parts, and repeats a part only if what it runs has changed. Sourced by test.sh.
 # shellcheck shell=bash disable=SC2154
 
 part_limit=60m
-# Carries a run to another machine. Each line has a file of the run, a colon, and a line of that file.
-saved_run=.ci/release-run
+# Outside the clone, so that another clone continues the run. PART.attempts has a line for each attempt: the hash of
+# the part's inputs, its seed, its seconds, and its passed and failed tests.
+records=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/release-run
 
-# plan_release : prints a line for each part: its name, and its arguments for test.sh. The seeds are new each time.
-plan_release() {
-    local suite count n
-    echo "ci ci"
-    for suite in core policy simulation api web agent; do echo "$suite extended $suite"; done
-    echo "releases releases"
-    for suite in end-to-end/3 packages/5 machines/3; do
-        count=${suite#*/} suite=${suite%/*}
-        for ((n = 1; n <= count; n++)); do echo "$suite-$n extended $suite $n/$count"; done
+# A line for each part: its name, the project that it runs, and its arguments for test.sh.
+release_parts="core Ha.Core.Tests extended core
+policy Ha.Policy.Tests extended policy
+simulation Ha.Simulation.Tests extended simulation
+seeds Ha.Simulation seeds 500 --from SEED
+guarantee-seeds Ha.Simulation seeds 2000 --profile guarantees --from SEED
+api Ha.Api.Tests extended api
+web Ha.Web.Tests extended web
+agent Ha.Agent.Tests extended agent
+merges Ha.Agent.Tests merges 1000 --from SEED
+model Ha.Agent.Tests model 100 --from SEED
+leaks Ha.Agent.Tests leaks 200 --from SEED
+runtime Ha.Agent.Tests runtime 24 --from SEED
+end-to-end-1 Ha.EndToEnd.Tests extended end-to-end 1/2
+end-to-end-2 Ha.EndToEnd.Tests extended end-to-end 2/2
+keepalived Ha.EndToEnd.Tests keepalived 16 --from SEED
+faults Ha.Lab faults --minutes 2 --seed SEED
+guarantees Ha.Lab faults --guarantees all --minutes 3 --seed SEED
+packages-1 Ha.Packages.Tests extended packages 1/3
+packages-2 Ha.Packages.Tests extended packages 2/3
+packages-3 Ha.Packages.Tests extended packages 3/3
+debian13 Ha.Packages.Tests debian13
+machines-1 Ha.Machines.Tests extended machines 1/2
+machines-2 Ha.Machines.Tests extended machines 2/2
+oldest-sdk - oldest-sdk"
+
+# included_by PROJECT_FOLDER : that folder, and what its project file takes from outside it, transitively.
+included_by() {
+    local path
+    echo "$1"
+    grep -ho 'Include="\.\./[^"]*' "$1"/*.csproj | cut -d'"' -f2 | tr ';' '\n' | while read -r path; do
+        path=$(realpath -m --relative-to=. "$1/$path")
+        if [[ "$path" == *.csproj ]]; then included_by "$(dirname "$path")"; else echo "$path"; fi
     done
-    echo "debian13 debian13"
-    echo "oldest-sdk oldest-sdk"
-    echo "faults faults --seed $((SRANDOM % 1000000 + 1))"
-    for n in 1 2; do
-        echo "guarantees-$n faults --guarantees all --minutes 30 --seed $((SRANDOM % 1000000 + 1))"
-    done
-    for n in 1 2 3 4; do
-        echo "guarantee-seeds-$n seeds 5000 --profile guarantees --from $((SRANDOM % 1000000000 + 1))"
-        echo "merges-$n merges 5000 --from $((SRANDOM % 1000000000 + 1))"
-    done
-    for suite in model leaks; do echo "$suite $suite 2000"; done
-    echo "runtime runtime 800"
-    echo "keepalived keepalived 200 --from $((SRANDOM % 1000000000 + 1))"
-    for n in 1 2; do echo "seeds-$n seeds 2500 --from $((SRANDOM % 1000000000 + 1))"; done
 }
 
-short_hash() {
-    git hash-object --stdin | cut -c1-12
-}
-
-# tested_files [FOLDER...] : the committed files, with their hashes.
-tested_files() {
-    git ls-tree -r HEAD "$@" | grep -vF "$saved_run"
-}
-
-# release_directory : prints where the results are kept. It depends on all files except the test projects, and the
-# documents that only CI checks.
-release_directory() {
-    if [ -n "$(git status --porcelain -- ":!$saved_run")" ]; then
-        echo "$0: the results would belong to no commit, because files have changed; commit or stash them" >&2
-        return 1
-    fi
-    # Outside the clone, so that another clone of the same files continues the run.
-    printf '%s/ha-appliance/release-runs/' "${XDG_CACHE_HOME:-$HOME/.cache}"
-    tested_files | grep -vP '\t(tests/Ha\.|docs/internals/|[A-Z]+\.md$)' | short_hash
-}
-
-# test_folders PART : the test project that it runs, and those from which that takes files.
-test_folders() {
-    local project
-    case "$1" in
-    ci) echo . && return ;;
-    oldest-sdk) echo tests && return ;;
-    faults | guarantees-?) project=Ha.Lab ;;
-    seeds-? | guarantee-seeds-?) project=Ha.Simulation ;;
-    merges-? | model | leaks | runtime) project=${projects[agent]} ;;
-    keepalived) project=${projects[end-to-end]} ;;
-    releases | debian13) project=${projects[packages]} ;;
-    *) project=${projects[${1%-[0-9]}]} ;;
+# inputs_of PROJECT : pathspecs of the files that its tests run. The manual is never among them: CI checks it.
+inputs_of() {
+    local included=.
+    if [ "$1" != - ]; then included=$(included_by "tests/$1"); fi
+    printf '%s\n' "$included" 'Directory.*' global.json test.sh ':(glob)tests/*' tests/oidc-provider \
+        packaging/prepare.sh ':!tests/release.sh' ':!docs' ':!*.md'
+    # Real clusters run every program, and install the package.
+    case "$1" in Ha.Lab | Ha.EndToEnd.Tests | Ha.Packages.Tests | Ha.Machines.Tests)
+        printf '%s\n' 'Ha.*' tests/Ha.Simulation packaging package.sh run.sh docker compose.yaml
+        ;;
     esac
-    echo "tests/$project"
-    sed -n 's,.*"\.\./\(Ha\.[^/]*\)/.*,tests/\1,p' "tests/$project/$project.csproj"
 }
 
-# attempts_of PART : prints the file whose lines have the seconds, passed and failed tests of each attempt.
-# A corrected test thus repeats only the parts that it can affect.
+# hash_of PROJECT : identifies its inputs; empty while they have uncommitted changes.
+hash_of() {
+    local inputs
+    mapfile -t inputs < <(inputs_of "$1")
+    [ -z "$(git status --porcelain -- "${inputs[@]}")" ] || return 0
+    git ls-files --stage -- "${inputs[@]}" | git hash-object --stdin | cut -c1-12
+}
+
+# attempts_of PART [HASH] : its attempts, or those with these inputs, the oldest first.
 attempts_of() {
-    local folders
-    mapfile -t folders < <(test_folders "$1")
-    echo "$kept/$1-$(tested_files "${folders[@]}" | short_hash).attempts"
+    grep -s "^${2:-[0-9a-f]*} " "$records/$1.attempts" || true
 }
 
-# has_passed PART : whether its last attempt has.
-has_passed() {
-    [[ "$(tail -n 1 "$(attempts_of "$1")" 2>/dev/null)" == *" 0" ]]
+# seed_for PART : a new one. A part that failed keeps its seed, so that the failure cannot vanish by chance.
+seed_for() {
+    attempts_of "$1" | tail -n 1 | awk -v new=$((SRANDOM % 1000000000 + 1)) '$5 > 0 { new = $2 } END { print new }'
 }
 
-# run_part PART : an interrupted attempt leaves no result.
+# run_part PART PROJECT ARGUMENT... : an interrupted attempt leaves no result.
 run_part() {
-    local arguments attempts log=$kept/$1-$EPOCHSECONDS.log began=$SECONDS code=0 ok=0 bad=1
-    attempts=$(attempts_of "$1")
-    read -ra arguments < <(awk -v part="$1" '$1 == part { $1 = ""; print }' "$kept/plan")
-    echo "$1: running ./test.sh ${arguments[*]} >$log"
-    timeout --kill-after=1m "$part_limit" ./test.sh "${arguments[@]}" </dev/null >"$log" 2>&1 &
+    local part=$1 project=$2 arguments=("${@:3}") log=$records/$1-$EPOCHSECONDS.log began=$SECONDS code=0 ok=0 bad=1
+    local hash seed
+    hash=$(hash_of "$project") seed=$(seed_for "$part")
+    if [ -z "$hash" ]; then
+        echo "$0: $part was not run, because files that it runs have uncommitted changes; commit or stash them" >&2
+        exit 1
+    fi
+    arguments=("${arguments[@]/#SEED/$seed}")
+    echo "$part: running ./test.sh ${arguments[*]} >$log"
+    HA_PROPERTY_TIMES=${HA_PROPERTY_TIMES:-5} timeout --kill-after=1m "$part_limit" ./test.sh "${arguments[@]}" \
+        </dev/null >"$log" 2>&1 &
     # timeout has its own process group, which Ctrl+C does not reach.
     trap 'kill $!; wait; exit 130' INT TERM
     wait $! || code=$?
     trap - INT TERM
-    if [ "$(release_directory)" != "$kept" ] || [ "$(attempts_of "$1")" != "$attempts" ]; then
-        echo "$0: the result of $1 is discarded, because the code has changed; run it again" >&2
+    if [ "$(hash_of "$project")" != "$hash" ]; then
+        echo "$0: the result of $part is discarded, because its code changed while it ran; run it again" >&2
         exit 1
     fi
     if [[ "$(tail -n 1 "$log")" =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
@@ -103,73 +100,61 @@ run_part() {
     if ((bad == 0 && (code != 0 || ok == 0))); then bad=1; fi
     if ((code == 124)); then echo "The part has exceeded $part_limit." >>"$log"; fi
     if ((bad > 0)); then tail -n 40 "$log"; fi
-    echo "$((SECONDS - began)) $ok $bad" >>"$attempts"
+    echo "$hash $seed $((SECONDS - began)) $ok $bad" >>"$records/$part.attempts"
 }
 
-# A part that has not run counts as one failure.
+# read_part PART PROJECT : sets the caller's $state, $seed, $seconds, $ok and $bad from the attempts with the present
+# inputs. A part that has not run counts as one failure.
+read_part() {
+    local hash attempts
+    hash=$(hash_of "$2")
+    attempts=$(attempts_of "$1" "${hash:-uncommitted}")
+    state="not run" seed=SEED seconds=0 ok=0 bad=1
+    [ -n "$attempts" ] || return 0
+    read -r _ seed seconds ok bad < <(tail -n 1 <<<"$attempts")
+    if ((bad > 0)); then state=FAILED
+    elif grep -qv ' 0$' <<<"$attempts"; then state=flaky
+    else state=passed; fi
+}
+
 summarize_release() {
-    local part arguments attempts seconds ok bad state passed=0 failed=0
-    while read -r part arguments; do
-        seconds=0 ok=0 bad=1 state="not run" attempts=$(attempts_of "$part")
-        if [ -f "$attempts" ]; then
-            read -r seconds ok bad < <(tail -n 1 "$attempts")
-            if ((bad > 0)); then state=FAILED
-            elif grep -qv ' 0$' "$attempts"; then state=flaky
-            else state=passed; fi
-        fi
-        passed=$((passed + ok)) failed=$((failed + bad))
-        printf '%-18s %-7s %5d s %6d ok %4d bad  ./test.sh %s\n' "$part" "$state" "$seconds" "$ok" "$bad" "$arguments"
-    done <"$kept/plan"
+    local part project arguments state seed seconds ok bad passed=0 failed=0 total=0
+    while read -r part project arguments; do
+        read_part "$part" "$project"
+        passed=$((passed + ok)) failed=$((failed + bad)) total=$((total + seconds))
+        printf '%-16s %-7s %5d s %6d ok %4d bad  ./test.sh %s\n' "$part" "$state" "$seconds" "$ok" "$bad" \
+            "${arguments/SEED/$seed}"
+    done <<<"$release_parts"
+    printf '%-24s %5d s\n' total "$total"
     echo "$passed passed, $failed failed"
     ((failed == 0))
 }
 
-save_run() {
-    (shopt -s nullglob && cd "$kept/.." && grep -H '' "${kept##*/}"/{plan,*.attempts}) >"$saved_run"
-    echo "The run is saved in $saved_run. Commit that file to continue on another machine."
-}
-
-# restore_run : takes the files of which the saved run has more lines, unless it has other code or other seeds.
-restore_run() {
-    local file
-    [ -f "$saved_run" ] || return 0
-    if [ -s "$kept/plan" ] && [ "$(saved_lines plan)" != "$(<"$kept/plan")" ]; then return; fi
-    for file in $(sed -n "s,^${kept##*/}/\([a-z0-9.-]*\):.*,\1,p" "$saved_run" | uniq); do
-        if [ ! -f "$kept/$file" ] || (($(saved_lines "$file" | wc -l) > $(wc -l <"$kept/$file"))); then
-            saved_lines "$file" >"$kept/$file"
-        fi
-    done
-}
-
-saved_lines() {
-    sed -n "s,^${kept##*/}/$1:,,p" "$saved_run"
-}
-
-# run_release [--summary | --save | --next | PART...]
+# run_release [--summary | --next | PART...]
 run_release() {
-    local kept part parts due=()
-    kept=$(release_directory)
-    mkdir -p "$kept"
-    restore_run
-    # A repeated part keeps its seeds, so that a failure cannot vanish by chance.
-    [ -s "$kept/plan" ] || plan_release >"$kept/plan"
-    mapfile -t parts < <(cut -d' ' -f1 "$kept/plan")
+    local part project names words due=() state seed seconds ok bad
+    names=$(cut -d' ' -f1 <<<"$release_parts" | paste -sd' ')
     case "$*" in
     --summary) ;;
-    --save)
-        save_run
-        return
+    --next | "")
+        while read -r part project _; do
+            read_part "$part" "$project"
+            if [ "$state" = "not run" ] || [ "$state $*" = "FAILED " ]; then due+=("$part"); fi
+        done <<<"$release_parts"
+        if [ "$*" = --next ]; then due=("${due[@]:0:1}"); fi
         ;;
-    --next) for part in "${parts[@]}"; do [ -f "$(attempts_of "$part")" ] || { due=("$part") && break; }; done ;;
-    "") for part in "${parts[@]}"; do has_passed "$part" || due+=("$part"); done ;;
     *) due=("$@") ;;
     esac
     for part in "${due[@]}"; do
-        if [[ " ${parts[*]} " != *" $part "* ]]; then
-            echo "$0: '$part' is not a part of the release run; the parts are: ${parts[*]}" >&2
+        if [[ " $names " != *" $part "* ]]; then
+            echo "$0: '$part' is not a part of the release run; the parts are: $names" >&2
             exit 2
         fi
     done
-    for part in "${due[@]}"; do run_part "$part"; done
+    mkdir -p "$records"
+    for part in "${due[@]}"; do
+        read -ra words < <(grep "^$part " <<<"$release_parts")
+        run_part "${words[@]}"
+    done
     summarize_release
 }

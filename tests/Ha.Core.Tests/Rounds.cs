@@ -11,10 +11,14 @@ internal static class Rounds
     /// <summary>The value of the trait Category of these tests.</summary>
     public const string Category = "Property";
 
-    private static readonly int Times = Math.Max(1, int.Parse(
-        Environment.GetEnvironmentVariable("HA_PROPERTY_TIMES") ?? "1",
-        NumberStyles.None, CultureInfo.InvariantCulture));
+    private static readonly int Times = Math.Max(1, Setting("HA_PROPERTY_TIMES"));
 
     /// <summary>So many times the usual number.</summary>
     public static int Of(int usual) => checked(usual * Times);
+
+    /// <summary>That many seeds. <c>HA_PROPERTY_FROM</c> names the first, so that each release tries others.</summary>
+    public static IEnumerable<int> Seeds(int usual) => Enumerable.Range(Setting("HA_PROPERTY_FROM"), Of(usual));
+
+    private static int Setting(string name) =>
+        int.Parse(Environment.GetEnvironmentVariable(name) ?? "1", NumberStyles.None, CultureInfo.InvariantCulture);
 }

@@ -52,7 +52,7 @@ public sealed class PathLeakTests : HaproxyScenario
         try
         {
             StartServers();
-            foreach (var seeds in Enumerable.Range(0, Rounds.Of(AtOnce)).Chunk(AtOnce))
+            foreach (var seeds in Rounds.Seeds(AtOnce).Chunk(AtOnce))
             {
                 Cluster.Adopt(Cluster.Document with { Services = [] });
                 var sets = Array.ConvertAll(seeds, Generate);

@@ -76,7 +76,7 @@ public sealed class ServiceOracleTests : IDisposable
     [Trait("Category", Rounds.Category)]
     public void GeneratedServices_GiveClientsWhatTheModelSays()
     {
-        for (var seed = 0; seed < Rounds.Of(20); seed++)
+        foreach (var seed in Rounds.Seeds(20))
         {
             var random = new Random(seed);
             var services = ApplyChanges(random);

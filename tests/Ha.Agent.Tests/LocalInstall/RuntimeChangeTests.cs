@@ -16,7 +16,7 @@ public sealed class RuntimeChangeTests : IDisposable
 
     [Fact]
     [Trait("Category", Rounds.Category)]
-    public void AnyChanges_EndInTheSameStateAsAReload() => Assert.All(Enumerable.Range(1, Rounds.Of(8)), seed =>
+    public void AnyChanges_EndInTheSameStateAsAReload() => Assert.All(Rounds.Seeds(8), seed =>
     {
         var random = new Random(seed);
         node.Service = node.Service with
