@@ -21,6 +21,8 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
             -X "$1" ${3:+--json "$3"} "https://127.0.0.1:8443/api/v1/$2"; echo; }
         """;
 
+    private const string Backups = "var/backups/ha-appliance";
+
     private Server Witness => field ??= new(Lab.Nodes[2]);
 
     [Fact]
@@ -34,11 +36,14 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
             AddServices();
             CauseIncidents();
             AddServicesWithEveryField();
+            CauseConflict();
             AddWitness();
             // An API without state makes its peer send every record.
             Run(S2, "systemctl stop ha-api; rm -r /var/lib/ha-api/api; systemctl start ha-api");
             Eventually(() => Lacking(capture).Count == 0, () => "no content: " + string.Join(", ", Lacking(capture)));
             DisableReceivers();
+            Run(S1, """api PUT services/shop/silence '{"until":"'$(date -Is -d +29days)'","reason":"new shop"}'""");
+            ScheduleBackup();
         }
         finally
         {
@@ -138,6 +143,30 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
                 .Append(($"{type.Name}.{property.Name}", values.Count > 0));
         });
 
+    private void CauseConflict()
+    {
+        Lab.Switch.Cut(S2.Host);
+        foreach (var (server, weight) in new[] { (S1, 3), (S2, 4) })
+        {
+            Eventually(() => server.Snapshot() is { View.Members.Length: 1, Transition: null }, server.StatusText);
+            Run(server, $"ha-agent service set closed --server 192.168.1.2:80,weight={weight} --wait");
+        }
+
+        Lab.Switch.Heal();
+        Assert.All(Both, static server => Eventually(() => server.Try("ha-agent", "config", "conflicts").Output
+            .Contains("services/closed", StringComparison.Ordinal), server.StatusText));
+        Eventually(() => S1.Snapshot() is { View.Members.Length: 2, Transition: null }, S1.StatusText);
+    }
+
+    private void ScheduleBackup()
+    {
+        var document = JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!;
+        (document["options"] ??= new JsonObject())["backupInterval"] = "24h";
+        S1.Host.Write("/run/cluster.json", document.ToJsonString());
+        Run(S1, "ha-agent config set /run/cluster.json --wait");
+        Eventually(() => S1.Try("bash", "-c", $"ls /{Backups}/backup-*Z.tar.gz").ExitCode == 0, S1.StatusText);
+    }
+
     private void AddWitness()
     {
         new RecipeRunner((node, line) => (node == "s1" ? S1 : Witness).Start("bash", "-c", line),
@@ -204,6 +233,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         foreach (var topic in texts) File.WriteAllLines($"{folder}/peer-topics/{topic.Key}.txt", Samples(topic));
         S1.Run("systemctl", "stop", "ha-api", "ha-web");
         Copy(S1, "etc/ha.d etc/ha-appliance etc/haproxy/ha-appliance etc/haproxy/haproxy.cfg var/lib/ha-*");
+        Copy(S1, Backups);
         Copy(Witness, "var/lib/ha-witness");
 
         void Copy(Server server, string paths)
