@@ -17,7 +17,7 @@ internal static class Startup
     private const string StateDirectoryKey = "Api:StateDirectory";
 
     public static async Task<int> RunAsync(
-        CommandLine line, TextWriter output, TextWriter errors, TextReader? input = null)
+        CommandLine line, TextWriter output, TextWriter errors, Stream? input = null)
     {
         switch (line.Verb)
         {
@@ -42,7 +42,7 @@ internal static class Startup
             if (line.Verb == Verb.Serve) return await ServeAsync(builder, options);
             if (line.User is { } user)
             {
-                input ??= Console.IsInputRedirected ? Console.In : null;
+                input ??= Console.IsInputRedirected ? Console.OpenStandardInput() : null;
                 return await user.RunAsync(options, input, output, errors);
             }
 

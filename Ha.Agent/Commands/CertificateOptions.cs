@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 
@@ -96,7 +97,14 @@ internal sealed class CertificateOptions
     }
 
     public static CertificateSettings Upload(params string[] paths) =>
-        CertificateSettings.OfFiles(paths.Select(CommandInput.Read));
+        CertificateSettings.OfFiles(paths.Select(ReadUpload));
+
+    private static byte[] ReadUpload(string path)
+    {
+        var file = CommandInput.Read(path);
+        return CertificateSettings.EncodingProblem(CommandInput.NameOf(path), file) is { } problem
+            ? throw new CommandException(problem, ExitCode.Configuration) : file;
+    }
 
     private static CertificateSettings WithPassword(CertificateSettings upload, string? file)
     {

@@ -12,11 +12,11 @@ internal static class CommandInput
     /// <summary>Reads a file, a pipe or standard input, up to the size limit of a managed file.</summary>
     public static byte[] Read(string file)
     {
-        var name = file == StandardInput ? "standard input" : $"'{file}'";
+        var name = NameOf(file);
         if (Directory.Exists(file)) throw new CommandException($"{name} is a directory; name a file", ExitCode.Failed);
         try
         {
-            using var stream = file == StandardInput ? Console.OpenStandardInput() : File.OpenRead(file);
+            using var stream = Open(file);
             var buffer = new byte[FileSet.MaxFileBytes + 1];
             var length = stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
             if (length == buffer.Length)
@@ -36,8 +36,20 @@ internal static class CommandInput
         && FileStatus.Of(file) is { IsFile: true } status
         && !((UnixFileMode)status.Mode).HasFlag(UnixFileMode.OtherRead);
 
-    /// <summary>Reads a file as UTF-8, without a byte order mark.</summary>
-    public static string ReadText(string file) => Encoding.UTF8.GetString(Read(file)).TrimStart('\uFEFF');
+    public static string ReadText(string file) => UserText.Decode(Read(file)) ?? throw NotText(file, ExitCode.Usage);
+
+    /// <summary>Reads the first line of a file or of standard input, without waiting for more.</summary>
+    public static string ReadLine(string file)
+    {
+        using var stream = Open(file);
+        return UserText.FirstLine(stream) ?? throw NotText(file, ExitCode.Usage);
+    }
+
+    public static CommandException NotText(string file, int code) => new(UserText.Rejection(NameOf(file)), code);
+
+    public static string NameOf(string file) => file == StandardInput ? "standard input" : $"'{file}'";
+
+    public static Stream Open(string file) => file == StandardInput ? Console.OpenStandardInput() : File.OpenRead(file);
 
     /// <summary>Reads a line from the terminal without showing it.</summary>
     public static string PromptSecret(string prompt)

@@ -240,6 +240,8 @@ internal static class ConfigurationCommands
     public static int Set(AgentPaths paths, string file, string? expected, string reason, bool force, TimeSpan? wait)
     {
         if (ReadFile(file, Console.Error) is not { } text) return ExitCode.Failed;
+        if (text.Length <= ConfigurationReader.MaxBytes && UserText.Decode(text) is null)
+            throw CommandInput.NotText(file, ExitCode.Configuration);
         if ((expected ?? VersionIn(text)) is { } version)
         {
             // When waiting, the nodes report these warnings themselves.
@@ -291,7 +293,8 @@ internal static class ConfigurationCommands
         try
         {
             // Reads one byte over the limit, so that the parser reports the size.
-            if (StateFile.Read(file, ConfigurationReader.MaxBytes) is { } text) return text;
+            if (StateFile.Read(file, ConfigurationReader.MaxBytes) is { } text)
+                return ConfigurationReader.ToUtf8(text);
             errors.WriteLine($"ha-agent: {file} does not exist");
         }
         catch (StateException e)

@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 
 namespace Ha.Agent.Commands;
@@ -20,15 +21,17 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
         return new EditorSession(responses, output, errors).Run(FileName, [.. before, (byte)'\n'],
             draft => Preview(paths, before, draft),
             draft => ConfigurationCommands.Submit(
-                paths, File.ReadAllBytes(draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));
+                paths, Read(draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));
     }
+
+    private static byte[] Read(string draft) => ConfigurationReader.ToUtf8(File.ReadAllBytes(draft));
 
     private int Preview(AgentPaths paths, byte[] before, string file)
     {
         var code = ConfigurationCommands.Check(paths, file, json: false, output, errors);
         if (code != ExitCode.Done) return code;
         foreach (var change in ConfigurationDiff.Between(
-            ConfigurationText.Read(before), ConfigurationText.Read(File.ReadAllBytes(file))))
+            ConfigurationText.Read(before), ConfigurationText.Read(Read(file))))
         {
             output.WriteLine($"{change.Pointer}: {change.Old ?? "nothing"} -> {change.New ?? "nothing"}");
         }

@@ -4,6 +4,7 @@ using Ha.Core.Compatibility.Pacemaker;
 using Ha.Core.Compatibility.Pacemaker.Import;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Commands;
@@ -63,8 +64,11 @@ internal static class ImportCib
     {
         try
         {
-            if (new FileInfo(file).Length <= CibReader.MaxCharacters) return File.ReadAllText(file);
-            errors.WriteLine($"ha-agent: {file} is larger than {CibReader.MaxCharacters >> 20} MiB; nothing was read");
+            var isTooLarge = new FileInfo(file).Length > CibReader.MaxCharacters;
+            if (!isTooLarge && UserText.Decode(File.ReadAllBytes(file)) is { } text) return text;
+            errors.WriteLine(isTooLarge
+                ? $"ha-agent: {file} is larger than {CibReader.MaxCharacters >> 20} MiB; nothing was read"
+                : $"ha-agent: {UserText.Rejection(file)}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

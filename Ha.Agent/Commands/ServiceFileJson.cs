@@ -56,7 +56,9 @@ internal sealed partial class ServiceFileJson : JsonSerializerContext
     {
         try
         {
-            return JsonNode.Parse(CommandInput.ReadText(file), null, new() { AllowDuplicateProperties = false })
+            var text = UserText.Decode(CommandInput.Read(file))
+                ?? throw CommandInput.NotText(file, ExitCode.Configuration);
+            return JsonNode.Parse(text, null, new() { AllowDuplicateProperties = false })
                 as JsonObject ?? throw Invalid($"{file} is not a JSON object; 'ha-agent service show' prints one");
         }
         catch (JsonException e)

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.Unicode;
 using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Appliance;
@@ -23,10 +22,17 @@ public sealed class ApplianceFile
     private readonly DocumentFindings findings = new();
     private int line = 1, counted;
 
-    /// <summary>Parses JSON in UTF-8 or UTF-16, with comments and trailing commas. Never throws.</summary>
+    /// <summary>Parses JSON with comments and trailing commas. Never throws.</summary>
     public ApplianceFile(ReadOnlySpan<byte> file)
     {
-        var text = ToUtf8(file);
+        if (UserText.Decode(file) is not { } decoded)
+        {
+            lines[""] = line;
+            findings.Error("", $"the file {UserText.Problem}", UserText.Advice);
+            return;
+        }
+
+        var text = Encoding.UTF8.GetBytes(decoded);
         var reader = new Utf8JsonReader(text, new JsonReaderOptions
         {
             CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true,
@@ -52,7 +58,7 @@ public sealed class ApplianceFile
         catch (InvalidOperationException)
         {
             lines[""] = line;
-            findings.Error("", "the text is not valid Unicode", "save the file as UTF-8");
+            findings.Error("", "a \\u escape is half of a surrogate pair", "write the character itself");
         }
     }
 
@@ -77,10 +83,12 @@ public sealed class ApplianceFile
                 findings.Error(pointer, $"the request has no value for {name}", "send a form field with that name");
             else if (IsFileContent(pointer))
                 SetContent(node.Parent!.AsObject(), value);
-            else if (AsText(value) is { Length: > 0 } text)
-                JsonNodes.Replace(node, text);
+            else if (AsText(value) is not { } text)
+                findings.Error(pointer, $"{name} {UserText.Problem}", UserText.Advice);
+            else if (text.Length == 0)
+                findings.Error(pointer, $"{name} is empty", "correct it");
             else
-                findings.Error(pointer, $"{name} is empty or not UTF-8 text", "correct it");
+                JsonNodes.Replace(node, text);
         }
     }
 
@@ -114,20 +122,11 @@ public sealed class ApplianceFile
     }
 
     // Editors and `echo` end a file with a line break, which is no part of a password.
-    private static string? AsText(byte[] value) => ToUtf8(value) is var bytes && !Utf8.IsValid(bytes) ? null
-        : Encoding.UTF8.GetString(bytes) switch
-        {
-            [.. var text, '\r', '\n'] => text,
-            [.. var text, '\n'] => text,
-            var text => text,
-        };
-
-    private static ReadOnlySpan<byte> ToUtf8(ReadOnlySpan<byte> file) => file switch
+    private static string? AsText(byte[] value) => UserText.Decode(value) switch
     {
-        [0xFF, 0xFE, .. var rest] => Encoding.UTF8.GetBytes(Encoding.Unicode.GetString(rest)),
-        [0xFE, 0xFF, .. var rest] => Encoding.UTF8.GetBytes(Encoding.BigEndianUnicode.GetString(rest)),
-        [0xEF, 0xBB, 0xBF, .. var rest] => rest,
-        _ => file,
+        [.. var text, '\r', '\n'] => text,
+        [.. var text, '\n'] => text,
+        var text => text,
     };
 
     private int? LineOf(string pointer) => lines.TryGetValue(pointer, out var found) ? found

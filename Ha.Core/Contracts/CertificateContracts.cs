@@ -113,15 +113,21 @@ public sealed record CertificateSettings
     /// <summary>An upload of files in any supported format. A binary file that comes alone is PKCS#12.</summary>
     public static CertificateSettings OfFiles(IEnumerable<byte[]> files)
     {
-        var byFormat = files.ToLookup(static file => file.AsSpan().IndexOf("-----BEGIN "u8) >= 0);
-        var texts = byFormat[true].Select(static file => Encoding.UTF8.GetString(file).TrimStart('\uFEFF')).ToList();
-        ImmutableArray<byte[]> binary = [.. byFormat[false]];
+        var byFormat = files.Select(static file => (Bytes: file, Text: UserText.Decode(file)))
+            .ToLookup(static file => file.Text?.Contains("-----BEGIN ", StringComparison.Ordinal) == true);
+        var texts = byFormat[true].Select(static file => file.Text).ToList();
+        ImmutableArray<byte[]> binary = [.. byFormat[false].Select(static file => file.Bytes)];
         var upload = new CertificateSettings { Source = CertificateSource.Upload };
         return texts.Count == 0 && binary is [var only] ? upload with { Pkcs12 = only } : upload with
         {
             Pem = texts.Count == 0 ? null : string.Join('\n', texts), Der = binary.IsEmpty ? null : binary,
         };
     }
+
+    /// <summary>Null if a file is text, or begins with an ASN.1 sequence as DER and PKCS#12 do.</summary>
+    public static string? EncodingProblem(string name, byte[] file) =>
+        file is [0x30, ..] || UserText.Decode(file) is not null ? null
+        : $"{name} is not DER or PKCS#12, and {UserText.Problem}; if it is PEM, {UserText.Advice}";
 }
 
 /// <summary>How a certificate is ordered from an ACME authority.</summary>

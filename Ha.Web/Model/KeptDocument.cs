@@ -57,8 +57,9 @@ public sealed class KeptDocument(JsonObject loaded, string loadedTag, Fingerprin
     {
         try
         {
+            var json = ConfigurationReader.ToUtf8(System.Text.Encoding.UTF8.GetBytes(text));
             // Writing reads every string, and so finds invalid escapes.
-            return JsonNode.Parse(text.TrimStart('\uFEFF'), null, Strict) is JsonObject document
+            return JsonNode.Parse(json, null, Strict) is JsonObject document
                 && document.ToJsonString() is not null ? document : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException)

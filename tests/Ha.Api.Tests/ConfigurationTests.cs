@@ -67,6 +67,28 @@ public sealed class ConfigurationTests : IAsyncLifetime
         Assert.Empty(api.Agent.Commands);
     }
 
+    [Theory]
+    [InlineData("utf-8", "\uFEFF")]
+    [InlineData("utf-8", "\uFEFF\uFEFF")]
+    [InlineData("utf-16", "\uFEFF")]
+    [InlineData("utf-16BE", "\uFEFF")]
+    public async Task DocumentWithAByteOrderMark_KeepsItsSecrets_AndReachesTheAgentAsUtf8(string encoding, string mark)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Put, Path)
+        {
+            Content = new ByteArrayContent(
+                Encoding.GetEncoding(encoding).GetBytes(mark + await api.Client.GetStringAsync(Path))),
+        };
+        request.Content.Headers.ContentType = new("application/json");
+        request.Headers.TryAddWithoutValidation("If-Match", "2.0");
+
+        using var response = await api.Client.SendAsync(request);
+
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        Assert.True(JsonNode.DeepEquals(
+            JsonNode.Parse(Document), JsonNode.Parse(api.Agent.Commands.Single().Document!.Value.Span)));
+    }
+
     [Fact]
     public async Task MemberThatStandsThereTwice_IsLeftToTheAgentToName()
     {

@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Core.Compatibility.Keepalived;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Administration.Provisioning;
 
@@ -17,8 +18,10 @@ internal static class KeepalivedFiles
         try
         {
             if (Directory.Exists(path)) throw new IOException("it is a directory; name the keepalived.conf in it");
-            return ReadText(path, KeepalivedFile.MaxLength + 1) is { Length: <= KeepalivedFile.MaxLength } text
-                ? new(path, text) : throw new IOException($"it is larger than {KeepalivedFile.MaxLength >> 20} MiB");
+            var content = ReadStart(path, KeepalivedFile.MaxLength + 1);
+            if (content.Length > KeepalivedFile.MaxLength)
+                throw new IOException($"it is larger than {KeepalivedFile.MaxLength >> 20} MiB");
+            return new(path, UserText.Decode(content) ?? throw new SetupException(UserText.Rejection(path)));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -35,8 +38,9 @@ internal static class KeepalivedFiles
         return new()
         {
             Find = pattern => Find(pattern).Select(Read),
+            // A script is only searched for commands, and may be a binary program.
             ReadScript = path => Find(path).Where(static file => Libc.Access(file, Libc.Readable) == 0)
-                .Select(static file => ReadText(file, MaxScriptBytes)).FirstOrDefault(),
+                .Select(static file => Encoding.UTF8.GetString(ReadStart(file, MaxScriptBytes))).FirstOrDefault(),
             HasScriptUser = Accounts.FindLogin("keepalived_script") is not null,
         };
     }
@@ -52,12 +56,11 @@ internal static class KeepalivedFiles
         $"{(warning.Kind == ImportWarningKind.Error ? "error" : "warning")}: {warning.File}"
         + $"{(warning.Line > 0 ? $":{warning.Line}" : "")}: {warning.Message}";
 
-    private static string ReadText(string path, int maxLength)
+    private static ReadOnlySpan<byte> ReadStart(string path, int maxBytes)
     {
-        using var reader = new StreamReader(path);
-        var (text, buffer) = (new StringBuilder(), new char[4096]);
-        while (text.Length < maxLength && reader.Read(buffer) is > 0 and var count) text.Append(buffer, 0, count);
-        return text.ToString();
+        using var file = File.OpenRead(path);
+        var buffer = GC.AllocateUninitializedArray<byte>(maxBytes);
+        return buffer.AsSpan(0, file.ReadAtLeast(buffer, maxBytes, throwOnEndOfStream: false));
     }
 
     // Only regular files: reading a pipe or a device might never end.

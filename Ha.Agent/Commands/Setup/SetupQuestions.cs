@@ -66,7 +66,7 @@ internal static class SetupQuestions
     }
 
     public static string Code() => Console.IsInputRedirected
-        ? Console.In.ReadLine() ?? ""
+        ? CommandInput.ReadLine(CommandInput.StandardInput)
         : Prompt("Join code printed by the first node");
 
     /// <summary>Without a terminal, the command line is the confirmation.</summary>

@@ -76,8 +76,8 @@ internal sealed class WitnessHost(string path)
         return [.. served.OrderBy(static cluster => cluster.AddedAt)];
     }
 
-    private static string PromptCode() =>
-        Console.IsInputRedirected ? Console.In.ReadLine() ?? "" : CommandInput.PromptSecret("Code: ");
+    private static string PromptCode() => Console.IsInputRedirected
+        ? CommandInput.ReadLine(CommandInput.StandardInput) : CommandInput.PromptSecret("Code: ");
 
     private static void Access(Action access)
     {

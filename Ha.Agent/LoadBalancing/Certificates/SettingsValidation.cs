@@ -114,10 +114,12 @@ internal static class SettingsValidation
         X509Certificate2Collection certificates = [];
         try
         {
-            if (text.Length <= MaxValueLength) certificates.ImportFromPem(text.TrimStart('\uFEFF'));
+            if (text.Length > MaxValueLength) throw invalid;
+            foreach (var block in PemBlock.Parse(text).Where(static block => block.Label == "CERTIFICATE"))
+                certificates.Add(X509CertificateLoader.LoadCertificate(block.Data));
             return certificates.Count > 0 ? certificates.ExportCertificatePems() + "\n" : throw invalid;
         }
-        catch (CryptographicException)
+        catch (Exception error) when (error is CryptographicException or CertificateException)
         {
             throw invalid;
         }

@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Security.Cryptography.X509Certificates;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Certificates;
 
@@ -12,13 +13,12 @@ internal static class UnsupportedFormats
     /// <summary>For a file that was sent as PKCS#12; null if it may be one.</summary>
     public static string? OfFile(byte[] file) => file switch
     {
-        [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] or [(byte)'-', 0, ..] => "the file is text in UTF-16; save it as UTF-8",
         [(byte)'M', (byte)'I', ..] when Base64.IsValid(file) =>
             "the file is Base64 without PEM's BEGIN and END lines; decode it with 'base64 -d'",
         _ when DerFiles.LabelOf(file) is { } label => label.EndsWith("KEY", StringComparison.Ordinal)
             ? "the file holds only a private key; upload it together with its certificate"
             : "the file holds only certificates; upload it together with the private key",
-        _ => null,
+        _ => CertificateSettings.EncodingProblem("the file", file),
     };
 
     /// <summary>For PEM blocks among which is no certificate; null if none of them contains one.</summary>

@@ -182,7 +182,7 @@ internal static class ConfigurationFiles
     {
         try
         {
-            JsonDocument.Parse(content.AsMemory(content.AsSpan().StartsWith("\uFEFF"u8) ? 3 : 0)).Dispose();
+            JsonDocument.Parse(ConfigurationReader.ToUtf8(content)).Dispose();
             return true;
         }
         catch (JsonException)

@@ -1,3 +1,5 @@
+using Ha.Core.Contracts;
+
 namespace Ha.Api.Access.SignIn;
 
 /// <summary>Reads a new password: twice and without echo from a terminal, otherwise as one line.</summary>
@@ -5,9 +7,10 @@ internal static class PasswordPrompt
 {
     /// <summary>The password; null if the two entries differ.</summary>
     /// <param name="input">Standard input; null if it is a terminal.</param>
-    public static string? Read(TextReader? input, TextWriter prompts)
+    public static string? Read(Stream? input, TextWriter prompts)
     {
-        if (input is not null) return input.ReadLine() ?? "";
+        if (input is not null)
+            return UserText.FirstLine(input) ?? throw new InvalidDataException($"{UserText.Rejection("The input")}.");
         var password = ReadHidden("New password: ", prompts);
         return ReadHidden("Repeat the password: ", prompts) == password ? password : null;
     }

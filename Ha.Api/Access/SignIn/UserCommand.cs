@@ -35,7 +35,7 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
     /// <param name="input">Standard input; null if it is a terminal.</param>
     /// <param name="output">Receives the list of users.</param>
     /// <param name="errors">Receives prompts and each node's result.</param>
-    public async Task<int> RunAsync(ApiOptions options, TextReader? input, TextWriter output, TextWriter errors)
+    public async Task<int> RunAsync(ApiOptions options, Stream? input, TextWriter output, TextWriter errors)
     {
         AccountChange change;
         try
@@ -123,7 +123,7 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
         static long Now() => DateTimeOffset.UtcNow.ToMicroseconds();
     }
 
-    private static string ReadPasswordHash(TextReader? input, TextWriter prompts) =>
+    private static string ReadPasswordHash(Stream? input, TextWriter prompts) =>
         PasswordPrompt.Read(input, prompts) switch
         {
             null => throw new InvalidDataException("The passwords do not match."),

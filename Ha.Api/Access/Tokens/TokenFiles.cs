@@ -1,5 +1,6 @@
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
+using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.Tokens;
 
@@ -108,7 +109,8 @@ internal sealed class TokenFiles(ApiOptions options)
     private static string ReadPrivate(string path)
     {
         RequirePrivate(path);
-        return File.ReadAllText(path);
+        return UserText.Decode(File.ReadAllBytes(path))
+            ?? throw new InvalidDataException($"{UserText.Rejection(path)}.");
     }
 
     private static void RequirePrivate(string path)

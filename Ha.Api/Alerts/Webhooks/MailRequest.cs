@@ -85,7 +85,8 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
         server with
         {
             Password = server.User is null ? null
-                : (await File.ReadAllTextAsync(options.MailPasswordFile!, cancel)).Trim(),
+                : UserText.Decode(await File.ReadAllBytesAsync(options.MailPasswordFile!, cancel))?.Trim()
+                    ?? throw new IOException($"{UserText.Rejection(options.MailPasswordFile!)}."),
             CaCertificates = options.MailCaFile is { } file ? await File.ReadAllTextAsync(file, cancel) : null,
         };
 

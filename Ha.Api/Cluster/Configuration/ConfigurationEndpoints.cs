@@ -169,7 +169,7 @@ internal static class ConfigurationEndpoints
         string expected, CommandSender commands, AgentClient agent, HttpContext context)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
-        var document = await DocumentLimiter.ReadAsync(context.Request);
+        var document = await DocumentLimiter.ReadConfigurationAsync(context.Request);
         var fingerprint =
             $"configure {expected} {force} {reason} {Convert.ToHexString(SHA256.HashData(document.Span))}";
         if (HiddenSecrets.MayHide(document.Span))

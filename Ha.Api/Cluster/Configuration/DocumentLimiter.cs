@@ -1,4 +1,5 @@
 using Ha.Api.Rest.Problems;
+using Ha.Core.Configuration.Reading;
 
 namespace Ha.Api.Cluster.Configuration;
 
@@ -41,6 +42,10 @@ internal sealed class DocumentLimiter : IDisposable
         }
         return body.GetBuffer().AsMemory(0, (int)body.Length);
     }
+
+    /// <summary>Decodes first, so that masks are looked for in the same text that is validated.</summary>
+    public static async Task<ReadOnlyMemory<byte>> ReadConfigurationAsync(HttpRequest request) =>
+        ConfigurationReader.ToUtf8((await ReadAsync(request)).Span);
 
     public void Dispose() => turns.Dispose();
 }

@@ -105,7 +105,7 @@ internal static class HiddenSecrets
     {
         try
         {
-            var tree = JsonNode.Parse(document.StartsWith("\uFEFF"u8) ? document[3..] : document, null, Strict);
+            var tree = JsonNode.Parse(document, null, Strict);
             // Invalid UTF-8 is detected only when a string is read.
             foreach (var text in ConfiguredValue.Strings(tree)) _ = text.GetValue<string>();
             return tree;

@@ -40,7 +40,7 @@ internal static class ConfigurationCheckEndpoint
         if (!turns.TryBegin()) return DocumentLimiter.Busy;
         try
         {
-            var text = await DocumentLimiter.ReadAsync(context.Request);
+            var text = await DocumentLimiter.ReadConfigurationAsync(context.Request);
             var cluster = await PresentCluster.FetchAsync(agent, context.RequestAborted);
             // HAProxy validates raw lines as root, which lesser roles must not cause.
             if (MaskFilter.MaskOf(context) is not null) return TypedResults.Ok(CheckWithoutSecrets(text, cluster));

@@ -61,7 +61,7 @@ internal sealed class Preprocessor(string configId, KeepalivedHost host, ImportR
 
     private void ReadFile(KeepalivedFile file, int depth)
     {
-        var texts = file.Text.TrimStart('\uFEFF').Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n', '\r');
+        var texts = file.Text.Replace("\r\n", "\n", StringComparison.Ordinal).Split('\n', '\r');
         budget -= file.Text.Length;
         for (var i = 0; i < texts.Length && budget >= 0; i++)
         {

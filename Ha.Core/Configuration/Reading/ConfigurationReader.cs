@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.Unicode;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration.Reading;
@@ -30,7 +29,12 @@ public static class ConfigurationReader
 
     public const int MaxDepth = 32;
 
-    /// <param name="text">JSON, UTF-8.</param>
+    /// <summary>A user's document as plain UTF-8. One that is too large or not text is left for Read to reject.
+    /// </summary>
+    public static byte[] ToUtf8(ReadOnlySpan<byte> file) =>
+        file.Length <= MaxBytes && UserText.Decode(file) is { } text ? Encoding.UTF8.GetBytes(text) : file.ToArray();
+
+    /// <param name="text">JSON, in an encoding that <see cref="UserText"/> reads.</param>
     public static ConfigurationReading Read(ReadOnlyMemory<byte> text, ClusterFacts facts)
     {
         var findings = new DocumentFindings();
@@ -104,13 +108,13 @@ public static class ConfigurationReader
             return null;
         }
 
-        if (text.Span.StartsWith("\uFEFF"u8)) text = text[3..];
-        if (!Utf8.IsValid(text.Span))
+        if (UserText.Decode(text.Span) is not { } decoded)
         {
-            findings.Error("", "the text is not valid UTF-8", "save the file as UTF-8");
+            findings.Error("", $"the file {UserText.Problem}", UserText.Advice);
             return null;
         }
 
+        text = Encoding.UTF8.GetBytes(decoded);
         JsonNode? checkedText;
         try
         {

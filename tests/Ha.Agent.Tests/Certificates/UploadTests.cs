@@ -114,11 +114,25 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
     }
 
     [Fact]
-    public void TextInUtf16_IsRejectedByName()
+    public void PemPartsWithByteOrderMarks_AreAllRead()
     {
-        byte[] file = [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(files["ec.crt"] + files["ec.key"])];
+        string[] parts = ["ec.crt", "middle.crt", "root.crt", "ec.key"];
+        var text = string.Concat(parts.Select(part => $"\uFEFF{files[part]}"));
 
-        Assert.Contains("UTF-16", Rejection(() => CertificateBundle.FromPkcs12(file, null, Now)).Detail);
+        Assert.All([Encoding.UTF8, Encoding.Unicode], encoding => AssertBundle(
+            "ec", CertificateBundle.FromPem(CertificateSettings.OfFiles([encoding.GetBytes(text)]).Pem!, null, Now)));
+        var acme = SettingsValidation.Acme(
+            new() { Email = "a@a.test", AcceptTerms = true, DirectoryCa = text }, ["a.test"], null);
+        Assert.Equal(3, PemBlock.Parse(acme.DirectoryCa!).Count);
+    }
+
+    [Fact]
+    public void TextInUtf16WithoutAMark_IsRejectedWithTheEncodingToUse()
+    {
+        var upload = CertificateSettings.OfFiles([Encoding.Unicode.GetBytes(files["ec.crt"] + files["ec.key"])]);
+
+        Assert.Contains(UserText.Advice,
+            Rejection(() => CertificateBundle.FromPkcs12(upload.Pkcs12!, null, Now)).Detail);
     }
 
     [Fact]

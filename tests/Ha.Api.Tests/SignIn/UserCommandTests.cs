@@ -1,3 +1,4 @@
+using System.Text;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Hosting;
@@ -27,13 +28,14 @@ public sealed class UserCommandTests
             session.Token, "PUT", "/api/v1/account/totp", new TotpEnrollment(Password, Key, Totp.Code(Key)))
             .ReadAsync<UserAccount>();
 
-        Assert.Equal(0, await RunAsync(s2, OtherPassword, "reset-password", "anna"));
+        Assert.Equal(0, await RunAsync(s2, $"\uFEFF{OtherPassword}\r", "reset-password", "anna"));
         Assert.Empty(await s1.RightsAsync(session.Token));
         Assert.NotNull((await s1.SignInAsync("anna", OtherPassword)).Challenge);
         Assert.Equal(0, await RunAsync(s2, "", "remove-totp", "anna"));
         Assert.Equal(0, await RunAsync(s2, "", "set-role", "anna", "--role=viewer"));
         Assert.Equal([Right.Read], await s1.RightsAsync((await s1.SignInAsync("anna", OtherPassword)).Token));
 
+        Assert.Equal(1, await RunAsync(s1, $"{Password}\0", "reset-password", "anna"));
         Assert.Equal(1, await RunAsync(s1, "short", "reset-password", "anna"));
         Assert.Equal(1, await RunAsync(s1, Password, "reset-password", "bert"));
         Assert.Equal(1, await RunAsync(s1, Password, "add", "Anna", "--role", "viewer"));
@@ -52,7 +54,7 @@ public sealed class UserCommandTests
         var copy = new ApiOptions { StateDirectory = Path.Join(api.StateDirectory, "copy") };
         Directory.CreateDirectory(copy.OwnDirectory);
         File.Copy(api.StateFile(AccountStore.FileName), copy.OwnFile(AccountStore.FileName));
-        using var reader = new StringReader(OtherPassword + "\n");
+        using var reader = new MemoryStream(Encoding.UTF8.GetBytes(OtherPassword + "\n"));
         await Startup.RunAsync(CommandLine.Parse(["user", "reset-password", anna.Name, "--state-dir",
             copy.StateDirectory, "--runtime-dir", api.RuntimeDirectory]), TextWriter.Null, TextWriter.Null, reader);
         var file = AccountChange.Pending(copy).Single();
@@ -118,7 +120,7 @@ public sealed class UserCommandTests
     private static async Task<int> RunAsync(ApiApplication node, string input, int seconds, params string[] args)
     {
         using var output = new StringWriter();
-        using var reader = new StringReader(input + "\n");
+        using var reader = new MemoryStream(Encoding.UTF8.GetBytes(input + "\n"));
         return await Startup.RunAsync(CommandLine.Parse(
             ["user", .. args, "--state-dir", node.StateDirectory, "--runtime-dir", node.RuntimeDirectory,
                 $"--Api:RenewalSeconds={seconds}"]), output, output, reader);
