@@ -32,7 +32,7 @@ architecture=$(dpkg --print-architecture)
 size=$(du -sk --apparent-size --exclude=DEBIAN "$root" | cut -f 1)
 sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$architecture/" -e "s/@MAINTAINER@/$maintainer/" \
     -e "s/@SIZE@/$size/" -e "s/@GLIBC@/$(needed_glibc "$root")/" "$here/debian/control" >"$root/DEBIAN/control"
-for script in postinst prerm postrm; do
+for script in preinst postinst prerm postrm; do
     sed -e "/@COMMON@/{r $here/scripts/common.sh" -e 'd}' "$here/debian/$script" >"$root/DEBIAN/$script"
     chmod 755 "$root/DEBIAN/$script"
 done

@@ -39,17 +39,7 @@ internal static class IncidentsCommand
     private static ImmutableArray<Incident> Fetch(AgentPaths paths)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        // Connection errors appear here, so that they are not mistaken for an older agent's rejection of the method.
-        var mayBeOlder = agent.ReadSnapshot().IncidentsVersion == 0;
-        try
-        {
-            return agent.Request(new(ControlMethod.Incidents)).Incidents?.Incidents
-                ?? throw new RequestFailedException("the agent's response has no incidents");
-        }
-        catch (RequestFailedException) when (mayBeOlder)
-        {
-            throw new RequestFailedException("the running agent provides no incidents, probably because it is an "
-                + "older version; run 'ha-agent restart' to start the installed one");
-        }
+        return agent.Request(new(ControlMethod.Incidents)).Incidents?.Incidents
+            ?? throw new RequestFailedException("the agent's response has no incidents");
     }
 }

@@ -65,6 +65,13 @@ internal static class RestartCommand
                 return ExitCode.Configuration;
             }
 
+            if (before?.Nodes.FirstOrDefault(static node => node.NeedsUpgrade) is { Name: var older })
+            {
+                Console.Error.WriteLine($"not restarted: {ReleaseMessages.HealthReleaseTooOld(older).Text}; "
+                    + ReleaseMessages.RemedyUpgradeNode(older).Text);
+                return ExitCode.Configuration;
+            }
+
             var unnoticed = configuration.HaCf.Deadtime >= Reload.MinDeadtime;
             if (isGuarded && Standstill.AfterRestart(before, unnoticed) is { } problem)
             {
@@ -118,7 +125,7 @@ internal static class RestartCommand
         }
         catch (Exception e) when (e is NotRunningException or RequestFailedException)
         {
-            // An older agent does not know the request. Its successor has the usual deadtime to start.
+            // An agent that hangs is replaced too. Its successor has the usual deadtime to start.
         }
 
         HostServices.Control("kill", "--kill-who=main", "--signal=KILL", Unit);

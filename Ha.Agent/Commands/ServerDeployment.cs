@@ -110,7 +110,7 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
             [
                 .. from report in Read(agent)
                    let obstacle = report.Value?.Server is { } state ? findObstacle(report.Key, state)
-                       : "the server is not reported; that needs a responding HAProxy and version 0.3.0"
+                       : "the server is not reported; that needs a responding HAProxy"
                    where obstacle is not null
                    select $"{report.Key}: {obstacle}",
             ];

@@ -141,7 +141,8 @@ internal sealed class AgentDaemon : IDisposable
         var departure = $"Node {agent.Node} has left the cluster";
         if (end.Clean) reports.Log(LogLevel.Info, departure);
         else reports.Log(LogLevel.Critical, $"{departure} without stopping all resources ({end.Detail})");
-        // systemd restarts the agent only after a failure.
+        // systemd restarts the agent only after a failure, and not after a configuration error.
+        if (end.IsForOlderPeer) return ExitCode.Configuration;
         return end.Clean && !stops.Returns ? ExitCode.Done : ExitCode.Failed;
     }
 }

@@ -15,7 +15,7 @@ public static class WaitMessages
     public static TransitionCause WaitEndedCause(string node, string resource) =>
         new(CauseKind.ConditionMet, resource, Message.Of($"node {node} now meets the prerequisites of {resource}"));
 
-    /// <summary>The detail of the start failure that represents a condition for older coordinators.</summary>
+    /// <summary>The detail of the start failure that represents a condition in a report.</summary>
     public static Message WaitAsFailure(WaitCondition condition) =>
         Message.Of($"it is waiting for {condition.Description}");
 

@@ -63,13 +63,13 @@ public sealed record ActiveConfiguration
     /// <summary>Health checks, in configured order.</summary>
     public ImmutableArray<CheckDefinition> Checks { get; init; } = [];
 
-    /// <summary>Whether it defines load-balanced services, which older releases cannot read.</summary>
+    /// <summary>The load-balanced services.</summary>
     public ImmutableArray<ServiceSnapshot> Services { get; init; } = [];
 
     /// <summary>A setting of the services that release 0.2.0 cannot read; null if there is none.</summary>
     public string? LaterServiceSetting { get; init; }
 
-    /// <summary>The same for release 0.3.0.</summary>
+    /// <summary>A setting that the previous release cannot read; null if there is none.</summary>
     public string? LatestServiceSetting { get; init; }
 
     public ImmutableArray<ForwardedService> Forwarded { get; init; } = [];

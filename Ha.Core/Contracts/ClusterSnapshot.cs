@@ -203,6 +203,9 @@ public sealed record NodeSnapshot
     /// <summary>True if the node sends heartbeats but receives no packets, so clients cannot reach it.</summary>
     public bool IsDeaf { get; init; }
 
+    /// <summary>True if the node is reachable, but its release is too old to be a member.</summary>
+    public bool NeedsUpgrade { get; init; }
+
     /// <summary>The node's last reported MAC addresses, for example <c>02:00:00:00:00:01</c>.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];
 

@@ -114,20 +114,15 @@ public sealed record OperationReport(
 /// <param name="Detail">The error message of the last failure.</param>
 public sealed record FailureReport(string Operation, int Count, long AgeMs, string Detail)
 {
-    /// <summary>The number of consecutive failures of the resource; 0 from an older node.</summary>
+    /// <summary>The number of consecutive failures of the resource.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int InARow { get; init; }
 
-    /// <summary>
-    /// How long the resource had run before the last failure, in ms; 0 if it had not, or from an older node.
-    /// </summary>
+    /// <summary>How long the resource had run before the last failure, in ms; 0 if it had not.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long RanMs { get; init; }
 
-    /// <summary>
-    /// True if this entry only represents <see cref="ResourceReport.WaitsFor"/> for older coordinators. Others ignore
-    /// it.
-    /// </summary>
+    /// <summary>True if this entry represents <see cref="ResourceReport.WaitsFor"/>, and bans nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCondition { get; init; }
 }

@@ -236,4 +236,7 @@ public sealed class Halt(bool Clean, string Detail) : ClusterEffect
     public bool Clean { get; } = Clean;
 
     public string Detail { get; } = Detail;
+
+    /// <summary>Whether a peer's release is the cause, which a restart does not change.</summary>
+    public bool IsForOlderPeer { get; init; }
 }

@@ -130,6 +130,7 @@ public sealed class ClusterEngine
         // 4. What the driver and the peers must learn.
         fencing.RenewAuthority();
         if (executor.Settle()) controller.NoteLink(isBack: true);
+        lifecycle.YieldToOlderPeer();
         lifecycle.AdvanceStop();
         if (!lifecycle.IsOver) reports.SendWhatChanged();
     }

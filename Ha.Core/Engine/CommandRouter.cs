@@ -71,8 +71,6 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         if (!transport.TryRead(message, EngineJson.Default.CommandMessage, from, out var body) || !nodes.IsCoordinator)
             return;
         if (commands.All.Any(command => command.Id == body.OperationId)) return;
-        // Older nodes forward commands without sanitizing them.
-        body = body with { Command = OneLine.Of(body.Command) };
         if (Refuse(body.Command) is { } rejection)
         {
             refusals.Report(body.Command, rejection);

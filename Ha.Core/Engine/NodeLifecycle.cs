@@ -28,6 +28,7 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
     private readonly Departure departure = new(step);
     private ulong leaveSequence;
     private bool stopsAgentOnly;
+    private bool isForOlderPeer;
 
     public MonotonicTime NextDeadline => departure.NextDeadline;
 
@@ -63,6 +64,30 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         step.RequestPlan();
         events.Emit(EventKind.AgentStopping, EventSeverity.Info, nodes.LocalName,
             LifecycleMessages.AgentStopping(nodes.LocalName));
+    }
+
+    /// <summary>
+    /// Ends a node that starts beside a peer with too old a release. A member stays, unless that peer has taken groups
+    /// over in a partition: it would never release them, so only this node can end the split brain.
+    /// </summary>
+    public void YieldToOlderPeer()
+    {
+        if (nodes.IsLeaving || !local.AllProbed || membership.FindExcludingPeer() is not { } older) return;
+        isForOlderPeer = true;
+        events.Emit(EventKind.AgentStopping, EventSeverity.Critical, nodes.LocalName,
+            ReleaseMessages.AgentStoppedForOlderPeer(nodes.LocalName, older.Name));
+        if (nodes.HasBeenMember)
+        {
+            Stop(hostStaysUp: false);
+            return;
+        }
+
+        // Nothing is stopped. Clones may run on all nodes, so the peer need not fence this one for them.
+        var left = local.All.Where(resource => resource.MayRun
+            && configuration.Active.GroupOf(resource.Definition.Id) is not { IsClone: true })
+            .Select(static resource => resource.Definition.Id).ToList();
+        if (left.Count == 0) SendLeave();
+        End(left);
     }
 
     public void AdvanceStop()
@@ -181,8 +206,16 @@ internal sealed class NodeLifecycle(EngineOptions options, EngineStep step, Clus
         events.Emit(EventKind.AgentStopped, severity, nodes.LocalName,
             left.Count == 0 ? LifecycleMessages.AgentStopped(nodes.LocalName, note)
                 : LifecycleMessages.AgentStoppedUncleanly(nodes.LocalName, left, note));
+        End(left);
+    }
+
+    private void End(List<string> left)
+    {
         events.Share();
         departure.Halt();
-        step.Effects.Add(new Halt(left.Count == 0, left.Count == 0 ? "" : $"still running: {string.Join(", ", left)}"));
+        step.Effects.Add(new Halt(left.Count == 0, left.Count == 0 ? "" : $"still running: {string.Join(", ", left)}")
+        {
+            IsForOlderPeer = isForOlderPeer,
+        });
     }
 }

@@ -48,25 +48,10 @@ internal static class ClusterMessageTypes
 /// <summary>Protocol versions, announced in each status as <see cref="ClusterFields.Product"/>.</summary>
 internal static class ClusterProtocol
 {
-    /// <summary>Unfragmented messages and the original event kinds only.</summary>
-    public const int Whole = 1;
+    /// <summary>The version of the previous release. A node with a lower one does not become a member.</summary>
+    public const int Previous = 6;
 
-    /// <summary>Fragmented messages (<c>MessageSender</c>); unknown event kinds are tolerated.</summary>
-    public const int Pieces = 2;
-
-    /// <summary>Encrypted messages (<see cref="MessageEncryption"/>).</summary>
-    public const int Encryption = 3;
-
-    /// <summary>Managed files, and the <c>services</c> section of the configuration.</summary>
-    public const int ManagedFiles = 4;
-
-    /// <summary>An interface for each node, and the further settings that <c>ReleaseSupport</c> lists.</summary>
-    public const int NodeInterfaces = 5;
-
-    /// <summary>Path rules, access lists, and the other settings of services that came with them.</summary>
-    public const int PathRules = 6;
-
-    public const int Present = PathRules;
+    public const int Present = 7;
 }
 
 /// <summary>HaAppliance's fields within Heartbeat's frame format.</summary>
@@ -141,10 +126,10 @@ internal sealed record OrderMessage(
 internal sealed record OrderedAction(
     int Number, string Resource, OperationKind Kind, bool Urgent, long IntervalMs = 0)
 {
-    /// <summary>See <see cref="Driver.RunOperation.Counterpart"/>. Older nodes ignore it.</summary>
+    /// <summary>See <see cref="Driver.RunOperation.Counterpart"/>.</summary>
     public string? Counterpart { get; init; }
 
-    /// <summary>See <see cref="Driver.RunOperation.IsUnplanned"/>. Older nodes ignore it.</summary>
+    /// <summary>See <see cref="Driver.RunOperation.IsUnplanned"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnplanned { get; init; }
 }

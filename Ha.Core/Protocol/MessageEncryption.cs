@@ -6,7 +6,7 @@ namespace Ha.Core.Protocol;
 
 /// <summary>
 /// Encrypts HaAppliance messages (docs/internals/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c> with
-/// all its fields in one ciphertext. Older nodes and Heartbeat ignore these types.
+/// all its fields in one ciphertext. Heartbeat ignores these types.
 /// </summary>
 internal sealed class MessageEncryption(AuthenticationKeys keys)
 {

@@ -36,6 +36,10 @@ cp -a @ROOT@/. %{buildroot}/
 %defattr(-,root,root)
 @FILES@
 
+%pre
+@COMMON@
+refuse_older_cluster
+
 %post
 @COMMON@
 make_users

@@ -9,6 +9,38 @@ is_active() {
     has_systemd && systemctl --quiet is-active "$1"
 }
 
+# The nodes of the running agent, one a line. The JSON of a node begins with its name, and ends with its links.
+nodes_of_agent() {
+    timeout 20 ha-agent status --json 2>/dev/null | tr -d ' \n' | sed 's/{"name":"/\n/g' |
+        sed -n '/"isLocal":/{s/"links":.*//; p}'
+}
+
+# Prints the nodes that must be upgraded to 0.4.0 first. A later agent marks them. 0.4.0 shows no node's version, but
+# only it reports default routes; a host with a blackhole route reports none, which the refusal allows for.
+find_older_nodes() {
+    nodes=$(nodes_of_agent)
+    if echo "$nodes" | grep -q '"needsUpgrade":'; then
+        echo "$nodes" | grep '"needsUpgrade":true'
+    elif echo "$nodes" | grep '"isLocal":false' | grep -Eqv '"product":"(heartbeat|keepalived)"'; then
+        echo "$nodes" | grep -E '"isLocal":true|"state":"(online|leaving)".*"product":"haAppliance"' |
+            grep -v '"defaultRouteSources":'
+    fi | cut -d '"' -f 1
+}
+
+# Before anything is unpacked: the new agent would exit when it hears an older node.
+refuse_older_cluster() {
+    is_active ha-agent.service || return 0
+    older=$(find_older_nodes)
+    [ -n "$older" ] || return 0
+    {
+        echo "ha-appliance: nothing was changed, because these nodes appear to run a release before 0.4.0:" $older
+        echo "ha-appliance: upgrade every node to 0.4.0 first. Or stop ha-agent on all nodes, upgrade each, and start" \
+            "them again; the stored data of every release is kept."
+        echo "ha-appliance: if all nodes already run 0.4.0, stop ha-agent on this node only, and repeat the upgrade."
+    } >&2
+    exit 1
+}
+
 # Members of the group ha may move services: operators and ha-api, nobody else.
 make_users() {
     getent group ha >/dev/null || groupadd --system ha

@@ -86,15 +86,12 @@ public sealed class IncidentsCommandTests
     }
 
     [Fact]
-    public async Task NoIncidents_IsASuccess_ButAnOlderAgentIsAFailureWithARemedy()
+    public async Task NoIncidents_IsASuccess()
     {
         await using var agent = new ControlFixture();
         var empty = AgentProgram.Run(agent, "incidents");
-        agent.Incidents = null;
-        var older = AgentProgram.Run(agent, "incidents");
 
         Assert.Single(empty.Output.TrimEnd().Split('\n'), static line => line.Length > 0);
-        Assert.Equal((0, 1, ""), (empty.Code, older.Code, older.Output));
-        Assert.Contains("ha-agent restart", older.Error, StringComparison.Ordinal);
+        Assert.Equal(0, empty.Code);
     }
 }

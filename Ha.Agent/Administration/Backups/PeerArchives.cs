@@ -48,7 +48,7 @@ internal static class PeerArchives
             var reply = exchange(new ChunkRequest(id, kind, content.Length));
             attempts = reply is null ? attempts + 1 : 0;
             if (attempts == MaxAttempts)
-                throw new BackupException("it did not respond; it probably runs an older version of ha-agent");
+                throw new BackupException("it did not respond");
             if (reply?.Error is { } error) throw new BackupException(error);
             if (reply is { Data: null }) Thread.Sleep(PollInterval);
             if (reply is not { Data: { } data }) continue;

@@ -14,8 +14,7 @@ namespace Ha.Agent.Commands.Setup;
 /// <param name="nodes">The nodes that may join.</param>
 /// <param name="access">Reads the new member's files; a <see cref="SetupException"/> rejects the join.</param>
 internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> nodes,
-    Func<JoinApplication, ClusterAccess> access)
-    : IDisposable
+    Func<ClusterAccess> access) : IDisposable
 {
     public const int Port = 8442;
 
@@ -146,8 +145,7 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             throw new InvalidDataException(cause);
         }
 
-        // The nodes would count the vote of a host that has given up.
-        if (Defers && !request.AcceptsDeferral)
+        if (!request.AcceptsDeferral)
         {
             const string Cause = "its version is older than 0.4.0";
             Send(tls, new JoinResponse($"{Cause}; upgrade its package, and run this again", null, null));
@@ -160,16 +158,16 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             return request.Node;
         }
 
-        var content = JsonSerializer.SerializeToUtf8Bytes(Grant(tls, request), JoinMessages.Default.ClusterAccess);
+        var content = JsonSerializer.SerializeToUtf8Bytes(Grant(tls), JoinMessages.Default.ClusterAccess);
         Send(tls, new JoinResponse(null, code.Proof(JoinRole.Inviting, hash, content), content));
         return request.Node;
     }
 
-    private ClusterAccess Grant(SslStream tls, JoinApplication request)
+    private ClusterAccess Grant(SslStream tls)
     {
         try
         {
-            return access(request);
+            return access();
         }
         catch (Exception e) when (e is SetupException or StateException)
         {

@@ -7,8 +7,6 @@ using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Setup;
-using Ha.Core.Configuration.Versions;
-using Ha.Core.Model;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -23,7 +21,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         var (access, configuration, here) = Prepare();
         ImmutableArray<string> others = [.. configuration.HaCf.Nodes.Where(node => node != files.Node)];
         var code = JoinCode.New();
-        using var invitation = new Invitation(code, others, request => Complete(access, configuration, request))
+        using var invitation = new Invitation(code, others, () => Complete(access, configuration))
         {
             IsMigration = KeepalivedUnit.IsSuspended,
         };
@@ -62,7 +60,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
     public bool Admit(JoinCode code, IReadOnlyCollection<string> nodes, int port, TimeSpan time, bool defers = false)
     {
         var (access, configuration, here) = Prepare();
-        using var invitation = new Invitation(code, nodes, request => Complete(access, configuration, request))
+        using var invitation = new Invitation(code, nodes, () => Complete(access, configuration))
         {
             IsUnattended = true, Defers = defers, Addresses = here is null ? [] : Addresses,
         };
@@ -77,39 +75,21 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
     /// Adds the cluster configuration and HAProxy's files. They are read when a node joins, because the operator may
     /// change them while the invitation waits.
     /// </summary>
-    /// <exception cref="SetupException">The joining node could not run the configuration.</exception>
-    public ClusterAccess Complete(ClusterAccess access, BootstrapConfiguration bootstrap, JoinApplication request)
+    /// <exception cref="SetupException">The configuration has errors.</exception>
+    public ClusterAccess Complete(ClusterAccess access, BootstrapConfiguration bootstrap)
     {
-        var history = ConfigurationFiles.Read(paths.StateDirectory, bootstrap, TimeProvider.System).History;
-        var current = history.Current
+        var current = ConfigurationFiles.Read(paths.StateDirectory, bootstrap, TimeProvider.System).History.Current
             ?? throw new SetupException($"the configuration of {files.Node} has errors; see `ha-agent check-config`");
-        var imported = bootstrap.Import();
-        var isImported = current.Hash == ConfigurationText.Hash(imported);
+        var isImported = current.Hash == ConfigurationText.Hash(bootstrap.Import());
         var resources = current.Document.Resources;
-        if (request.AcceptsConfiguration)
+        return access with
         {
-            if (!request.AcceptsEarlyTakeover && EarlyTakeoverDefaults.AreUsed(current.Document))
-                current = WithoutEarlyTakeover(history, request.Node);
-            return access with
-            {
-                Configuration = isImported ? null : StoredConfiguration.Write(current),
-                Files = ServiceFile.Collect(resources.Where(HaproxySetup.IsHaproxy).Select(HaproxySetup.Of)),
-                ComparedFiles = [.. resources.Where(static resource => !HaproxySetup.IsHaproxy(resource))
-                    .Select(DirectoryOf).OfType<string>().Distinct().SelectMany(ServiceFile.Survey)],
-                ManagedPaths = ManagedPaths(),
-            };
-        }
-
-        // An older node imports haresources as version 1.0, and fetches only a later version that it can read.
-        var canFetch = current.Version > imported.Version && !resources.Any(static resource =>
-            resource.Type == CloudParameters.Type
-            || (resource.Type == HaproxyParameters.Type && resource.Parameters.ContainsKey(HaproxyParameters.Unit)))
-            && current.Document.Services.IsEmpty && current.Document is { Vrrp: null, Bgp: null }
-            && !EarlyTakeoverDefaults.AreUsed(current.Document)
-            && !current.Document.Checks.Any(static check => check.Type == CheckKind.Service);
-        return isImported || canFetch ? access : throw new SetupException(
-            $"{request.Node} has an older ha-appliance, which cannot run this cluster's configuration; "
-            + $"install the package that {files.Node} has, and run the same line again");
+            Configuration = isImported ? null : StoredConfiguration.Write(current),
+            Files = ServiceFile.Collect(resources.Where(HaproxySetup.IsHaproxy).Select(HaproxySetup.Of)),
+            ComparedFiles = [.. resources.Where(static resource => !HaproxySetup.IsHaproxy(resource))
+                .Select(DirectoryOf).OfType<string>().Distinct().SelectMany(ServiceFile.Survey)],
+            ManagedPaths = ManagedPaths(),
+        };
     }
 
     private (ClusterAccess Access, BootstrapConfiguration Configuration, IPAddress? Here) Prepare()
@@ -130,17 +110,6 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
             Dashboard = new DashboardFiles().Read(),
         };
         return (access, configuration, ways.Count > 0 ? ways[0].Way.Own : null);
-    }
-
-    // This node adopts the newer version when the two meet.
-    private static ConfigurationRecord WithoutEarlyTakeover(ConfigurationHistory history, string older)
-    {
-        Console.Out.WriteLine($"{older} has an older ha-appliance, so early takeover is switched off. Upgrade {older}, "
-            + "then run `ha-agent early-takeover on`.");
-        var current = history.Current!;
-        return history.Adopt(history.Next(EarlyTakeoverDefaults.Disable(current.Document)), "setup",
-            DateTimeOffset.UtcNow, $"{older} runs a release without early takeover",
-            [current.Identity, .. history.Offer()!.Ancestors]).Current!;
     }
 
     private ImmutableArray<string> ManagedPaths()

@@ -4,14 +4,12 @@ namespace Ha.Agent.Commands.Setup;
 /// <param name="Proof">Over the name.</param>
 internal sealed record JoinApplication(string Node, byte[] Proof)
 {
-    /// <summary>Whether it reads <see cref="ClusterAccess.Configuration"/> and the service's files. Released versions
-    /// omit this member.</summary>
+    /// <summary>An inviting node of 0.4.0 requires this, and <see cref="AcceptsEarlyTakeover"/>.</summary>
     public bool AcceptsConfiguration { get; init; }
 
-    /// <summary>Whether it reads the options of early takeover. Version 0.2.0 omits this member.</summary>
     public bool AcceptsEarlyTakeover { get; init; }
 
-    /// <summary>Whether it retries after <see cref="JoinResponse.IsDeferred"/>. 0.3.0 omits this member.</summary>
+    /// <summary>Releases before 0.4.0 omit this member, and may not join.</summary>
     public bool AcceptsDeferral { get; init; }
 }
 
@@ -61,8 +59,8 @@ internal sealed record ClusterAccess
 internal sealed record DashboardKeys(
     string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis)
 {
-    /// <summary>Earlier releases omit this member.</summary>
-    public DashboardPorts Ports { get; init => field = value ?? new(); } = new();
+    /// <summary>Releases before 0.4.0 omit this member, which is the only sign of them in a response.</summary>
+    public DashboardPorts Ports { get; init; } = new();
 }
 
 /// <summary>The join messages as length-prefixed JSON.</summary>

@@ -121,7 +121,10 @@ internal static class JoinRequest
                 + "printed it; nothing that it sent was used");
         }
 
-        return JsonSerializer.Deserialize(content, JoinMessages.Default.ClusterAccess)
+        var access = JsonSerializer.Deserialize(content, JoinMessages.Default.ClusterAccess)
             ?? throw new InvalidDataException("the response has no content");
+        return access.Dashboard is not { Ports: null } ? access : throw new SetupException(
+            "nothing was changed: the inviting node runs a release before 0.4.0; upgrade the cluster's nodes, and "
+            + "run `ha-agent setup --invite` there again");
     }
 }

@@ -78,7 +78,7 @@ internal sealed class BlobTransfer(RolloutContext context)
         foreach (var hash in request.Hashes.Take(MaxBlobsPerChunk))
         {
             var whole = _serving.Remove(peer, out var open) && open.Hash == hash && request.Offset > 0
-                ? open : Open(hash, request.AcceptsPacked == true);
+                ? open : Open(hash);
             var offset = parts.Count == 0 ? Math.Clamp(request.Offset, 0, whole.Length) : 0;
             var end = Math.Min(whole.Length, offset + room);
             parts.Add(whole with { Offset = offset, Data = whole.Data?[offset..end] });
@@ -90,10 +90,10 @@ internal sealed class BlobTransfer(RolloutContext context)
         context.Effects.Send(peer, new Packet(Parts: [.. parts]));
     }
 
-    private BlobPart Open(string hash, bool mayPack)
+    private BlobPart Open(string hash)
     {
         var content = Read(hash);
-        return mayPack && content is { Length: > ChunkBytes } && new byte[content.Length] is var packed
+        return content is { Length: > ChunkBytes } && new byte[content.Length] is var packed
             && BrotliEncoder.TryCompress(content, packed, out var length, PackQuality, PackWindow)
             ? new(hash, 0, length, packed[..length], content.Length) : new(hash, 0, content?.Length ?? 0, content);
     }

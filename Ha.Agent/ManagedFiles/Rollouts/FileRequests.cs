@@ -132,8 +132,7 @@ internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEd
             throw new RejectedException(ChangeRejectionKind.TooLarge, excess);
         return new()
         {
-            // A coordinator of an earlier release validates nothing.
-            Errors = sets.Local.Validate(committed, proposed) is [_, ..] local ? local : sets.Check(change),
+            Errors = sets.Check(change),
             Differences = FileComparison.Of(sets.Blobs, [.. committed.Files, .. change.Originals], proposed.Files),
         };
     }

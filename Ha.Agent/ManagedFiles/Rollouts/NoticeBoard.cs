@@ -22,9 +22,8 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
     public bool AgreesOnConfiguration =>
         context.Peers.All(peer => StatusOf(peer)?.ConfigurationHash == context.Cluster.ConfigurationHash);
 
-    /// <summary>Whether every member runs a release that merges diverged changes; null while that is unknown.</summary>
-    public bool? CanMerge => context.Peers.Any(peer => StatusOf(peer) is { ConfigurationHash: null }) ? false
-        : context.Peers.All(peer => StatusOf(peer) is not null) ? true : null;
+    /// <summary>True once every member can take part in a merge; null while that is unknown.</summary>
+    public bool? CanMerge => context.Peers.All(peer => StatusOf(peer) is not null) ? true : null;
 
     /// <summary>Whether this node is a member and has the state of all others.</summary>
     public bool IsComplete => context.Cluster.View is not null && context.Peers.All(peer => Of(peer).IsKnown);

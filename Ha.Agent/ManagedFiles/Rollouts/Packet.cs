@@ -17,7 +17,7 @@ internal sealed record NoticeAck(string View, long Last);
 internal sealed record Notice(NodeStatus? Node = null, SetStatus? Set = null, Rollout? Rollout = null);
 
 /// <summary>A node's configuration, and the unfinished changes that were submitted on it.</summary>
-/// <param name="ConfigurationHash">Empty without a configuration; null from a release that does not merge.</param>
+/// <param name="ConfigurationHash">Empty without a configuration.</param>
 internal sealed record NodeStatus(
     ConfigurationVersion? Configuration, ImmutableArray<Submission> Queue, string? ConfigurationHash = null);
 
@@ -47,7 +47,7 @@ internal sealed record OrderProgress(
     string Order, RolloutAction Action, bool IsActive, ImmutableArray<FileError> Errors);
 
 /// <summary>Asks for as many of these blobs as fit in one reply; the offset applies to the first.</summary>
-/// <param name="AcceptsPacked">Whether large blobs may be compressed. Releases before 0.4.0 ignore it.</param>
+/// <param name="AcceptsPacked">The previous release compresses large blobs only if this is set.</param>
 internal sealed record BlobRequest(ImmutableArray<string> Hashes, int Offset, bool? AcceptsPacked = null);
 
 /// <summary>A piece of a blob. Without data, the sender does not have the blob.</summary>

@@ -109,7 +109,7 @@ internal sealed record SetOverview(Revision? Head, FileSetContent? Content,
 /// <summary>All sets after a step of the protocol, for other threads.</summary>
 /// <param name="IsLeader">Whether this node leads rollouts, has the newest versions, and may change them.</param>
 /// <param name="IsCatchingUp">Whether this node has yet to fetch what was committed while it was away.</param>
-/// <param name="CanMerge">Whether every member runs a release that merges diverged changes; null if unknown.</param>
+/// <param name="CanMerge">Whether every member can take part in a merge; null if unknown.</param>
 internal sealed record StoreOverview(ClusterConditions Cluster, ImmutableDictionary<string, SetOverview> Sets,
     bool IsLeader, bool IsCatchingUp, bool? CanMerge)
 {

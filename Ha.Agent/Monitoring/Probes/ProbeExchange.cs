@@ -12,7 +12,6 @@ internal sealed class ProbeExchange
     private static readonly TimeSpan Tolerance = TimeSpan.FromMilliseconds(250);
 
     private readonly SharedList<ServiceProbe> probes;
-    private readonly SharedList<ClientLook> looks;
     private readonly Dictionary<string, TimeSpan> offsets = new(StringComparer.Ordinal);
     private TimeSpan wallOffset;
 
@@ -26,10 +25,6 @@ internal sealed class ProbeExchange
         {
             Clock = Now,
         };
-        looks = new(PeerTopics.GroupProbes, HaJson.Default.ImmutableArrayClientLook, static result => result.From, post)
-        {
-            Clock = Now,
-        };
     }
 
     public ImmutableArray<ServiceProbe> Own => probes.Own;
@@ -37,7 +32,6 @@ internal sealed class ProbeExchange
     /// <summary>Stores a peer's results. Ignores other topics and invalid messages.</summary>
     public void Receive(SideMessageReceived message, DateTimeOffset receivedAt)
     {
-        looks.Receive(message);
         if (!probes.Takes(message)) return;
         try
         {
@@ -53,20 +47,7 @@ internal sealed class ProbeExchange
     }
 
     /// <summary>Stores this node's results, and sends them if they have changed.</summary>
-    public void Publish(ClusterSnapshot cluster, IEnumerable<ServiceProbe> results)
-    {
-        probes.Publish(cluster, results);
-        looks.Publish(cluster, probes.Own
-            .Where(probe => !probe.IsStandby && probe.On != probe.From && cluster.Groups.Any(group =>
-                group.Id == probe.Group && group is { State: GroupState.Active, ActiveOn: [var on] } && on == probe.On))
-            .GroupBy(static probe => probe.Group)
-            .Select(static group => group.FirstOrDefault(ProbeResults.IsFailure)
-                ?? group.MinBy(static probe => probe.IsNeverReached)!)
-            .Select(static probe => new ClientLook(probe.From, probe.Group, probe.On!, probe.Problem)
-            {
-                IsCutOff = probe.IsNeverReached,
-            }));
-    }
+    public void Publish(ClusterSnapshot cluster, IEnumerable<ServiceProbe> results) => probes.Publish(cluster, results);
 
     /// <summary>The results of the other members, by the clock of this node's results.</summary>
     public IEnumerable<ServiceProbe> OfPeers(ClusterSnapshot cluster) => probes.All(cluster)
@@ -82,10 +63,20 @@ internal sealed class ProbeExchange
             probes.All(cluster), probe => Shift(probe, offsets.GetValueOrDefault(probe.From) + wallOffset));
     }
 
-    /// <summary>One result for each group and probing member, in the format of older nodes.</summary>
-    /// <remarks>Their message can lag behind the end of a member's last probe, and would revive its failure.</remarks>
+    /// <summary>The worst result that affects clients, for each group and probing member.</summary>
     public ImmutableArray<ClientLook> Results(ClusterSnapshot cluster) =>
-        looks.All(cluster).RemoveAll(result => probes.IsKnownEmpty(result.From));
+    [
+        .. probes.All(cluster)
+            .Where(probe => !probe.IsStandby && probe.On != probe.From && cluster.Groups.Any(group =>
+                group.Id == probe.Group && group is { State: GroupState.Active, ActiveOn: [var on] } && on == probe.On))
+            .GroupBy(static probe => (probe.From, probe.Group))
+            .Select(static group => group.FirstOrDefault(ProbeResults.IsFailure)
+                ?? group.MinBy(static probe => probe.IsNeverReached)!)
+            .Select(static probe => new ClientLook(probe.From, probe.Group, probe.On!, probe.Problem)
+            {
+                IsCutOff = probe.IsNeverReached,
+            }),
+    ];
 
     private static SendSideMessage WithTime(SendSideMessage message, DateTimeOffset now)
     {

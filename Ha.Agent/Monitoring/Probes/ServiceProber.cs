@@ -54,7 +54,6 @@ internal sealed class ServiceProber : IDisposable
         }
 
         routes.OnMessage(PeerTopics.ServiceProbes, Enqueue);
-        routes.OnMessage(PeerTopics.GroupProbes, Enqueue);
     }
 
     /// <summary>Adds the results to a snapshot, on the loop thread.</summary>

@@ -84,9 +84,6 @@ internal sealed class SharedList<T>(PeerTopic topic, JsonTypeInfo<ImmutableArray
     public ImmutableArray<T> All(ClusterSnapshot cluster) =>
         [.. cluster.View!.Members.SelectMany(node => byNode.GetValueOrDefault(node, []))];
 
-    /// <summary>Whether a node has sent an empty list, which an older node without this topic never does.</summary>
-    public bool IsKnownEmpty(string node) => byNode.TryGetValue(node, out var items) && items.IsEmpty;
-
     /// <summary>The members whose lists may be cut off.</summary>
     public IEnumerable<string> Incomplete(ClusterSnapshot cluster) => cluster.View!.Members.Where(node =>
         byNode.GetValueOrDefault(node, []).Length >= (node == cluster.Node || IsPaged(node) ? MaxTotal : maxItems));

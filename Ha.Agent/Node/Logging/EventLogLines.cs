@@ -77,20 +77,8 @@ internal static class EventLogLines
     }
 
     /// <summary>The unreachable nodes that caused a transition; null for any other cause.</summary>
-    private static string? DeadNode(ClusterEvent happened) => happened.Fact("cause") switch
-    {
-        null => DeadNodeOfOlderVersion(happened),
-        "nodeDead" => happened.Fact("causeSubject")?.Replace(",", ", ", StringComparison.Ordinal),
-        _ => null,
-    };
-
-    /// <summary>An older node sends its cause only as text: <c>s2 is dead: …</c>.</summary>
-    private static string? DeadNodeOfOlderVersion(ClusterEvent happened)
-    {
-        if (!happened.Data.TryGetValue("trigger", out var trigger)) return null;
-        var end = trigger.IndexOf(" is dead: ", StringComparison.Ordinal);
-        return end > 0 ? trigger[..end] : null;
-    }
+    private static string? DeadNode(ClusterEvent happened) => happened.Fact("cause") == "nodeDead"
+        ? happened.Fact("causeSubject")?.Replace(",", ", ", StringComparison.Ordinal) : null;
 
     /// <summary>
     /// Heartbeat names a link after node and interface: <c>s2:ucast eth0 192.168.1.203</c> is its <c>s2:eth0</c>.

@@ -5,10 +5,8 @@ namespace Ha.Core.Engine.Configuration;
 
 /// <summary>The configuration that a member uses, as an input of the choice.</summary>
 /// <param name="Serves">Whether a service runs there.</param>
-/// <param name="CanFollow">Whether it can run another member's content for a while.</param>
 /// <param name="ClientTraffic">How much it has served during the last partition.</param>
-internal sealed record RunningContent(
-    string Node, ConfigurationOffer Runs, bool Serves, bool CanFollow, long ClientTraffic);
+internal sealed record RunningContent(string Node, ConfigurationOffer Runs, bool Serves, long ClientTraffic);
 
 /// <summary>
 /// Chooses the configuration that all members use during a conflict, so that failures are still handled. No file
@@ -19,7 +17,7 @@ internal static class ConfigurationChoice
 {
     /// <param name="members">All members, the coordinator first.</param>
     public static RunningContent Choose(IReadOnlyCollection<RunningContent> members) => members
-        .OrderBy(content => content.CanFollow).ThenByDescending(content => content.Serves)
+        .OrderByDescending(content => content.Serves)
         .ThenByDescending(content => content.ClientTraffic).ThenByDescending(content => content.Runs.Version)
         .First();
 

@@ -8,8 +8,7 @@ namespace Ha.Core.Engine.Configuration;
 /// Detects configurations of which neither descends from the other: two operators made concurrent changes, or the
 /// nodes' files differ.
 /// </summary>
-internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep step, NodeTable nodes,
-    MessageSender sender, EventLog events)
+internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events)
 {
     /// <summary>The version derived from haresources. Every submitted version supersedes it.</summary>
     public static readonly ConfigurationVersion Imported = new(1, 0);
@@ -35,11 +34,8 @@ internal sealed class ConfigurationConflicts(EngineOptions options, EngineStep s
         if (found is not null)
         {
             // Differing files are reported by the node that borrows a configuration, which knows the differences.
-            if (!nodes.IsCoordinator) return;
-            if (!IsOfFiles)
+            if (nodes.IsCoordinator && !IsOfFiles)
                 events.Emit(EventKind.ConfigurationConflict, EventSeverity.Warning, "configuration", found.Message);
-            else if (sender.AnyOlder)
-                events.Emit(EventKind.FilesDiffer, EventSeverity.Warning, "configuration", found.Message);
         }
         else if (before is not null && nodes.IsFirstOf(informedView))
         {

@@ -41,9 +41,9 @@ internal sealed class ConfigurationStore
         var events = transport.Events;
         var local = executor.Resources;
         var documents = new DocumentExchange(options, step, nodes, sender);
-        conflicts = new ConfigurationConflicts(options, step, nodes, sender, events);
+        conflicts = new ConfigurationConflicts(options, step, nodes, events);
         directives = new DirectiveComparison(options, step, nodes, events, conflicts);
-        choice = new ContentChoice(step, nodes, sender, running, local);
+        choice = new ContentChoice(step, nodes, running, local);
         var activation = new ConfigurationActivation(step, running, executor, fencing);
         replication = new ConfigurationReplication(options, step, nodes, events, running, documents, conflicts,
             activation);

@@ -1,14 +1,12 @@
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Engine.Executor;
-using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Configuration;
 
 /// <summary>
 /// Which content all members run while their configurations differ (<see cref="ConfigurationChoice"/>).
 /// </summary>
-internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSender sender,
-    RunningConfiguration running, LocalResourceSet local)
+internal sealed class ContentChoice(EngineStep step, NodeTable nodes, RunningConfiguration running, LocalResourceSet local)
 {
     public HeldContent? Current { get; private set; }
 
@@ -22,12 +20,8 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
     {
         if (!nodes.IsCoordinator)
         {
-            if (nodes.Find(nodes.AgreedView.Coordinator) is not { Report: { } report } peer
-                || report.View != nodes.ViewId.ToString())
-                return null;
-            // An older coordinator uses its own configuration and waits until all members use it.
-            return sender.IsOlder(peer) && report.Configuration is { } its
-                ? new HeldContent(peer.Name, its) : report.Holds;
+            return nodes.Find(nodes.AgreedView.Coordinator) is { Report: { } report }
+                && report.View == nodes.ViewId.ToString() ? report.Holds : null;
         }
 
         if (!nodes.HaveAllReports()) return null;
@@ -43,19 +37,18 @@ internal sealed class ContentChoice(EngineStep step, NodeTable nodes, MessageSen
     private List<RunningContent> RunningContents(ConfigurationOffer own)
     {
         List<RunningContent> found = [Describe(
-            nodes.LocalName, own, [.. local.All.Select(resource => resource.Report(step.At))], canFollow: true)];
+            nodes.LocalName, own, [.. local.All.Select(resource => resource.Report(step.At))])];
         foreach (var peer in nodes.Peers)
         {
             if (nodes.IsMember(peer) && peer.Report is { Configuration: { } runs } report)
-                found.Add(Describe(peer.Name, runs, report.Resources, !sender.IsOlder(peer)));
+                found.Add(Describe(peer.Name, runs, report.Resources));
         }
 
         return found;
     }
 
-    private RunningContent Describe(
-        string node, ConfigurationOffer runs, ImmutableArray<ResourceReport> resources, bool canFollow) =>
-        new(node, runs, Serves(resources), canFollow, resources.Sum(static report => (long)report.ClientTraffic));
+    private RunningContent Describe(string node, ConfigurationOffer runs, ImmutableArray<ResourceReport> resources) =>
+        new(node, runs, Serves(resources), resources.Sum(static report => (long)report.ClientTraffic));
 
     private bool Serves(ImmutableArray<ResourceReport> resources) => resources.Any(report =>
         report.State is ResourceState.Started or ResourceState.Failed

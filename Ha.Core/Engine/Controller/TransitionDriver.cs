@@ -81,17 +81,13 @@ internal sealed class TransitionDriver(EngineStep step, EventLog events, Running
         transition.IsRoutine = reporter.Retries.IsRoutine(
             [.. graph.Actions.Where(PlanSummary.Changes).Select(action => action.Group).Distinct()]);
         if (transition.IsRoutine) return;
-        var data = ImmutableSortedDictionary<string, string>.Empty.Add("trigger", Trigger(cause))
+        var data = ImmutableSortedDictionary<string, string>.Empty.Add("trigger", cause.Description.Text)
             .Add("plan", graph.ToString()).Add("cause", Message.CodeOf(cause.Kind.ToString()));
         if (cause.Subject.Length > 0) data = data.Add("causeSubject", cause.Subject);
         if (move != MoveKind.None) data = data.Add("move", Message.CodeOf(move.ToString()));
         if (without.Length > 0) data = data.Add(ServiceGuard.WithoutNodes, without);
         events.Emit(EventKind.TransitionStarted, EventSeverity.Info, "cluster", message, begun.Id, data);
     }
-
-    // Nodes of 0.1.0 search the trigger for these words to write Heartbeat's log line about a takeover.
-    private static string Trigger(TransitionCause cause) =>
-        cause.Kind == CauseKind.NodeDead ? $"{cause.Subject} is dead: {cause.Description}" : cause.Description.Text;
 
     private void RememberRootCause()
     {

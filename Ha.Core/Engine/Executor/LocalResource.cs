@@ -172,7 +172,7 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
         Drain = Drain,
     }.InPhase(Phase);
 
-    // A coordinator that does not know conditions would order the same start again and again: to it this is a failure.
+    // The coordinator plans again when the number of entries changes, and quotes this one when it refuses a move.
     private ImmutableArray<FailureReport> ReportFailures(MonotonicTime now)
     {
         var failures = History.ReportFailures(now);

@@ -24,8 +24,8 @@ internal sealed class AutomaticFencing(EngineOptions options, EngineStep step, N
         var peerHeld = report?.Resources.Any(other => other.State == ResourceState.Started) == true;
         var isFirst = peer.NodeList.IsInOtherOrder // names decide if the two ha.cf files disagree
             ? string.CompareOrdinal(nodes.LocalName, peer.Name) < 0 : nodes.LocalIndex < peer.Index;
-        // A version before encryption keeps the order of ha.cf, and no peer fences the holder of the grant.
-        var yields = isFirst && !peer.Heartbeats.CannotDecrypt && authority.Holdings.Current == HeldResources.Clones;
+        // No peer fences the holder of the grant.
+        var yields = isFirst && authority.Holdings.Current == HeldResources.Clones;
         var wait = FenceDelay.Extra(local.AnyActive, peerHeld, isFirst, margin);
         if (!yields || authority.HoldsGrant) return StandbyDelay.Outwait(safety, nodes.LocalName, peer.Name, wait);
         var peerCall = StandbyDelay.LongestCall(safety, report!.Fencings);

@@ -39,7 +39,7 @@ internal sealed class ClusterMembership
         events = transport.Events;
         reception = transport.Reception;
         var local = executor.Resources;
-        joining = new JoinRules(options, step, nodes, work, isFenced);
+        joining = new JoinRules(options, step, nodes, running, work, isFenced);
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
         heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
         var margin = new PauseMargin(options, running, local);
@@ -172,8 +172,9 @@ internal sealed class ClusterMembership
         peer.Heartbeats.LastUnixMs = step.Now.UnixMilliseconds;
 
         var (receivedUs, wasDeaf) = (peer.ReceivesOurs(Workload.MaxDeadtime), peer.IsDeaf);
+        var neededUpgrade = peer.NeedsUpgrade;
         statuses.Read(peer, message);
-        transport.Sender.ReadProtocol(peer, message);
+        if (peer.NeedsUpgrade != neededUpgrade) step.RequestSnapshot();
         detector.UpdateState(peer);
         if (!step.IsStalled) Network.Advance();
         oneWay.Note(peer, wasDeaf);
@@ -240,6 +241,17 @@ internal sealed class ClusterMembership
     public bool IsUnaccountedFor(Peer peer) =>
         peer.IsAlive && !peer.IsDeaf && !Nodes.IsMember(peer) && !joining.IsHarmless(peer);
 
+    /// <summary>A peer with too old a release, beside which this node must not run; null if there is none.</summary>
+    public Peer? FindExcludingPeer()
+    {
+        foreach (var peer in Nodes.Peers)
+        {
+            if (peer.NeedsUpgrade && (!Nodes.HasBeenMember || joining.ServesApart(peer))) return peer;
+        }
+
+        return null;
+    }
+
     public Message WhyNotJoined() => nodeSnapshots.WhyNotJoined();
 
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => snapshot with
@@ -247,8 +259,8 @@ internal sealed class ClusterMembership
         View = Nodes.View is not { } view ? null
             : new ViewSnapshot(view.Id.ToString(), Nodes.NameOf(view.Coordinator), [.. Nodes.NamesOf(view.Members)])
             {
-                WithoutManagedFiles =
-                    [.. Nodes.Peers.Where(static peer => peer.IsAlive && peer.Heartbeats.LacksManagedFiles)
+                WithoutManagedFiles = [.. Nodes.Peers
+                    .Where(static peer => peer is { IsAlive: true, Product: NodeProduct.Heartbeat })
                     .Select(static peer => peer.Name)],
             },
         Nodes = [.. nodeSnapshots.Read().Select(node =>

@@ -5,8 +5,8 @@ namespace Ha.Core.Engine.Membership;
 /// ha.cf changes node by node, so a peer may list other nodes, or the same ones in another order. Node indexes are
 /// therefore local, and a view is sent with the list that its indexes refer to.
 /// </remarks>
-internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTable nodes, Workload work,
-    Func<Peer, bool> isFenced)
+internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
+    Workload work, Func<Peer, bool> isFenced)
 {
     public bool MayJoin(Peer peer) =>
         peer.Product == NodeProduct.HaAppliance && peer.IsAlive && peer.State != NodeState.HalfConnected
@@ -14,7 +14,7 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
         && peer.ReceivesOurs(work.MaxDeadtime) && peer.Protection?.Refusal is null
         // A fenced node that still sends heartbeats is excluded until a false success is ruled out.
         && !isFenced(peer)
-        && !IsLeftOut(peer);
+        && !IsLeftOut(peer) && !peer.NeedsUpgrade;
 
     /// <summary>Whether nothing is proposed before a peer has joined or fallen silent.</summary>
     public bool MustBeWaitedFor(Peer peer)
@@ -27,6 +27,8 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
                 : nodes.View.Contains(peer.Index);
         }
 
+        // Such a peer waits for this node to admit it, and so starts nothing.
+        if (peer.NeedsUpgrade) return !nodes.HasBeenMember;
         if (!peer.IsAlive || peer.Product == NodeProduct.Heartbeat || MayJoin(peer)) return false;
         if (nodes.View is null && DelaysNoPeer(peer)) return false;
         // A peer that receives nothing cannot acknowledge a view, so it is awaited like a silent one.
@@ -40,8 +42,15 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
     /// Whether a node that is no member holds nothing and starts nothing: it waits itself until all know it. One that
     /// does not know all may start anything.
     /// </summary>
-    public bool IsHarmless(Peer peer) => peer.NodeList.IsComplete && IsLeftOut(peer)
-        && peer.Report?.Resources.All(static report => report.State == ResourceState.Stopped) == true;
+    public bool IsHarmless(Peer peer) => peer.NeedsUpgrade
+        ? peer is { State: NodeState.Joining, Report: { } state } && !state.Resources.Any(IsOfOneNode)
+        : peer.NodeList.IsComplete && IsLeftOut(peer)
+            && peer.Report?.Resources.All(static report => report.State == ResourceState.Stopped) == true;
+
+    /// <summary>Whether a peer runs a group in a view without this node, as after a partition.</summary>
+    public bool ServesApart(Peer peer) =>
+        peer is { State: NodeState.Joining, AnnouncedView.Exists: true, Report: { } state }
+        && state.Resources.Any(report => report.State == ResourceState.Started && IsOfOneNode(report));
 
     /// <summary>
     /// Whether a node comes first, and coordinates. All must agree on that: as long as their lists do not, names
@@ -70,6 +79,9 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
                 member => member with { Node = member.Node < names.Length ? nodes.IndexOf(names[member.Node]) : -1 })
             .Where(static member => member.Node >= 0)];
     }
+
+    private bool IsOfOneNode(ResourceReport report) =>
+        report.State != ResourceState.Stopped && running.Active.GroupOf(report.Id) is not { IsClone: true };
 
     private bool SeesRunningView()
     {

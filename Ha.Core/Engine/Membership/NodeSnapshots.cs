@@ -69,8 +69,10 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         DefaultRouteSources = peer.Report?.DefaultRouteSources,
         MayStillServe = MayStillServe(peer),
         IsDeaf = peer.IsDeaf,
+        NeedsUpgrade = peer.NeedsUpgrade,
         Reason = transport.Identity.DuplicateOf(peer) is { } other
             ? SnapshotMessages.SnapshotDuplicateName(peer.Name, other).Text
+            : peer.NeedsUpgrade ? ReleaseMessages.HealthReleaseTooOld(peer.Name).Text
             : MayStillServe(peer) ? SnapshotMessages.SnapshotPeerUnconfirmed(peer.Name, peer.Reason).Text : peer.Reason,
         Links = [.. peer.Links.Select((link, medium) => (link, medium))
             .Where(one => !transport.Links.LeadsElsewhere(peer, one.medium))

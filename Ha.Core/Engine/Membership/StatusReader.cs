@@ -43,6 +43,7 @@ internal sealed class StatusReader(EngineOptions options, EngineStep step, NodeT
         }
 
         peer.Product = NodeProduct.HaAppliance;
+        peer.Heartbeats.Protocol = message.TryGetDecimal(ClusterFields.Product, out var protocol) ? protocol : 0;
         peer.Heartbeats.ReadsChanges = message.TryGet(ClusterFields.ReadsChanges, out _);
         peer.Heartbeats.EarlyDelay = message.TryGetHex(ClusterFields.EarlyTakeover, out var delay)
             && delay < (ulong)peer.Deadtime.TotalMilliseconds ? TimeSpan.FromMilliseconds((long)delay) : TimeSpan.Zero;

@@ -6,16 +6,8 @@ internal sealed class HeartbeatArrivals
     /// <summary>Whether the last one asked for the changes of reports only.</summary>
     public bool ReadsChanges { get; set; }
 
-    /// <summary>Whether the peer runs a release without encryption, and has proven to be live.</summary>
-    public bool CannotDecrypt { get; set; }
-
-    /// <summary>Whether the peer runs Heartbeat, or a release without managed files.</summary>
-    public bool LacksManagedFiles { get; set; }
-
-    /// <summary>Whether the peer runs Heartbeat, or a release before 0.3.0.</summary>
-    public bool LacksNodeInterfaces { get; set; }
-
-    public bool LacksPathRules { get; set; }
+    /// <summary>The <see cref="ClusterProtocol"/> version in the last one, if the peer runs HaAppliance.</summary>
+    public long Protocol { get; set; }
 
     /// <summary>The silence after which the last one permits an early takeover; zero if it does not.</summary>
     public TimeSpan EarlyDelay { get; set; }

@@ -78,9 +78,11 @@ internal sealed class Peer
     /// <summary>Such a peer is the faulty side of an asymmetric partition, and counts as lost.</summary>
     public bool IsDeaf => ReceivesNothing && State == NodeState.HalfConnected;
 
-    /// <summary>Whether messages for it must be clear text. A node that counts as dead may still receive them.
+    /// <summary>
+    /// Whether it is reachable, and runs a release before the previous one. The echo rules out a replayed heartbeat.
     /// </summary>
-    public bool NeedsClearText => Heartbeats.CannotDecrypt && State != NodeState.Left;
+    public bool NeedsUpgrade => Product == NodeProduct.HaAppliance && Heartbeats.Protocol < ClusterProtocol.Previous
+        && IsAlive && Echo.Exists;
 
     /// <summary>It is deaf, and claims addresses that this node holds.</summary>
     public bool ClaimsOurs { get; set; }

@@ -2,7 +2,7 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>Why secrets on the cluster network are not protected: the cluster key, or an older node.</summary>
+/// <summary>Why the cluster key does not protect the secrets on the cluster network.</summary>
 internal static class EncryptionWarnings
 {
     // Twenty random hexadecimal digits have 80 bits.
@@ -26,11 +26,6 @@ internal static class EncryptionWarnings
             yield return $"cluster traffic is weakly encrypted because the secret of key {key.Id} in authkeys "
                 + $"is short or easy to guess: {Exposed} can be recovered from captured packets; {renew}";
         }
-
-        var older = string.Join(" and ", peers.Where(static peer => peer.NeedsClearText).Select(peer => peer.Name));
-        if (older.Length == 0) yield break;
-        yield return $"cluster traffic is not encrypted because the release on {older} cannot decrypt it: {Exposed} "
-            + $"cross the network in clear text; upgrade {older}";
     }
 
     private static bool IsGuessable(ReadOnlySpan<byte> secret) => secret.Length < MinSecretLength

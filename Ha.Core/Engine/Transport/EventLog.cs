@@ -38,8 +38,7 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
             // The text may quote a process's output or a remote host.
             Sentence = OneLine.Of(message.Text),
             TransitionId = transition,
-            // Clients of 0.1.0 read every key of a drift as the name of a node.
-            Data = kind == EventKind.ConfigurationDrift && data is not null ? data : message.ToEventData(data),
+            Data = message.ToEventData(data),
         };
         step.Effects.Add(new AppendEvent(happened));
         step.RequestSnapshot();
@@ -77,11 +76,8 @@ internal sealed class EventLog(EngineOptions options, EngineStep step, NodeTable
         if (!AnyToShare) return;
         if (nodes.AnyListens())
         {
-            foreach (var one in unshared)
-            {
-                if ((sender.AnyOlder ? OlderNodeEvents.Translate(one) : one) is not { } happened) continue;
+            foreach (var happened in unshared)
                 sender.Send(ClusterMessageTypes.Event, happened, EngineJson.Default.ClusterEvent);
-            }
         }
 
         unshared.Clear();

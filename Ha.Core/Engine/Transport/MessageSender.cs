@@ -11,9 +11,8 @@ namespace Ha.Core.Engine.Transport;
 /// an echo can be dated.
 /// </summary>
 /// <remarks>
-/// A message that is too long for the path is compressed, and then split unless a receiver cannot join pieces. Each
-/// piece has its own number and signature, so it is retransmitted like any message. A message that may carry a secret
-/// is encrypted, unless a receiver needs clear text.
+/// A message that is too long for the path is compressed, and then split. Each piece has its own number and signature,
+/// so it is retransmitted like any message. A message that may carry a secret is encrypted, if the key permits.
 /// </remarks>
 internal sealed class MessageSender
 {
@@ -38,7 +37,6 @@ internal sealed class MessageSender
     private readonly byte[] load = new byte[64];
     private int loadLength;
     private readonly PathWidth path = new();
-    private ulong readsWholeOnly;
     private readonly byte[] type = new byte[32];
     private int typeLength;
 
@@ -61,36 +59,7 @@ internal sealed class MessageSender
 
     public ulong LastSequence { get; private set; }
 
-    /// <summary>Whether a peer supports only the first release's protocol.</summary>
-    public bool AnyOlder => readsWholeOnly != 0;
-
-    public bool IsOlder(Peer peer) => (readsWholeOnly & (1UL << peer.Index)) != 0;
-
-    /// <summary>Notes what a peer understands. Call it after the echo of the status was read.</summary>
-    public void ReadProtocol(Peer peer, in HeartbeatMessage status)
-    {
-        var isOurs = status.TryGet(ClusterFields.Product, out _);
-        if (!status.TryGetDecimal(ClusterFields.Product, out var protocol)) protocol = ClusterProtocol.Whole;
-        if (isOurs) SetProtocol(peer, protocol);
-        // A recorded status of the time before an upgrade must not switch encryption off: only a peer that echoes a
-        // status of this generation is live.
-        var cannotDecrypt = isOurs && protocol < ClusterProtocol.Encryption
-            && (peer.Heartbeats.CannotDecrypt || peer.Echo.Exists);
-        if (cannotDecrypt != peer.Heartbeats.CannotDecrypt) step.RequestSnapshot();
-        peer.Heartbeats.CannotDecrypt = cannotDecrypt;
-        peer.Heartbeats.LacksManagedFiles = protocol < ClusterProtocol.ManagedFiles;
-        peer.Heartbeats.LacksNodeInterfaces = protocol < ClusterProtocol.NodeInterfaces;
-        peer.Heartbeats.LacksPathRules = protocol < ClusterProtocol.PathRules;
-    }
-
-    /// <summary>Whether a message to a peer, or to all, would be encrypted.</summary>
-    public bool Encrypts(Peer? to) => encryption.IsPossible && !NeedsClearText(to);
-
-    public void SetProtocol(Peer peer, long protocol)
-    {
-        var bit = 1UL << peer.Index;
-        readsWholeOnly = protocol >= ClusterProtocol.Pieces ? readsWholeOnly & ~bit : readsWholeOnly | bit;
-    }
+    public bool Encrypts => encryption.IsPossible;
 
     /// <summary>Takes the load average for the <c>ld</c> field.</summary>
     public void SetLoad(ReadOnlySpan<byte> text)
@@ -110,12 +79,11 @@ internal sealed class MessageSender
     /// <summary>Ends a message to all, or to one node, gives it a number and sends it over all media.</summary>
     public void Send(Peer? to = null)
     {
-        var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength)) && Encrypts(to);
+        var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength)) && Encrypts;
         if (isEncrypted) Encrypt(to);
         var own = Encoder.Written.Length;
         AddControlFields(to, LastSequence + 1);
-        var readsPieces = isEncrypted || (to is null ? !AnyOlder : !IsOlder(to));
-        if (IsOwnType && readsPieces && Encoder.FinishedLength > path.MaxLength)
+        if (IsOwnType && Encoder.FinishedLength > path.MaxLength)
             SendInPieces(Encoder.Written[..own].ToArray(), Encoder.FinishedLength - own, to, compress: !isEncrypted);
         else
             Transmit();
@@ -159,17 +127,6 @@ internal sealed class MessageSender
     }
 
     private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith(ClusterMessageTypes.Prefix);
-
-    private bool NeedsClearText(Peer? to)
-    {
-        if (to is not null) return to.NeedsClearText;
-        foreach (var peer in nodes.Peers)
-        {
-            if (peer.NeedsClearText) return true;
-        }
-
-        return false;
-    }
 
     private void Encrypt(Peer? to)
     {

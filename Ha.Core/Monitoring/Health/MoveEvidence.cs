@@ -24,7 +24,7 @@ public sealed class MoveEvidence(ImmutableArray<MovedPort> ports, AddressKind ki
 
     private const int MinFailures = 4;
 
-    /// <summary>An older release never responds.</summary>
+    /// <summary>How long a node may fail to respond.</summary>
     public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(3);
 
     /// <summary>How long the former owner may keep the address in such a way that it reaches only itself.</summary>

@@ -21,9 +21,8 @@ internal sealed record PortFailures(List<ServiceProbe> OfAddresses, List<Service
 
     public bool IsEmpty => OfAddresses.Count + OfPorts.Count == 0;
 
-    /// <summary>The unavailable virtual IPs. An older node does not name them.</summary>
-    public List<string> Addresses =>
-        [.. OfAddresses.Select(static failure => failure.Address).Where(static text => text.Length > 0).Distinct()];
+    /// <summary>The unavailable virtual IPs.</summary>
+    public List<string> Addresses => [.. OfAddresses.Select(static failure => failure.Address).Distinct()];
 
     /// <summary>The failure of one of a service's ports; null if there is none.</summary>
     public ServiceProbe? Of(ServiceSnapshot service) => OfPorts.Find(service.IsTargetOf);

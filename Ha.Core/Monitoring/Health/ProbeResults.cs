@@ -29,16 +29,8 @@ public static class ProbeResults
     private static ServiceProbe CombineStandby(IEnumerable<ServiceProbe> port) =>
         port.MinBy(static probe => (!IsFailure(probe), probe.IsNeverReached, probe.From != probe.On))!;
 
-    // An older node reports one result for each group, without times.
     private static IEnumerable<ServiceProbe> All(ClusterSnapshot cluster, GroupSnapshot group) =>
-        cluster.ServiceProbes.Where(probe => probe.Group == group.Id && !IsRemoved(cluster, probe))
-            .Concat(cluster.ClientLooks
-                .Where(look => look.Group == group.Id && group.State == GroupState.Active
-                    && !cluster.ServiceProbes.Any(probe => probe.From == look.From))
-                .Select(static look => new ServiceProbe(look.From, look.Group, look.On, "", 0, look.Problem)
-                {
-                    IsNeverReached = look.IsCutOff,
-                }));
+        cluster.ServiceProbes.Where(probe => probe.Group == group.Id && !IsRemoved(cluster, probe));
 
     // HAProxy closes a port before the configuration loses it, and its probes can outlast both.
     private static bool IsRemoved(ClusterSnapshot cluster, ServiceProbe probe) =>

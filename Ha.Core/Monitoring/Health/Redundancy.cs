@@ -25,6 +25,9 @@ internal static class Redundancy
     /// <returns>The nodes whose obstacles the warnings name.</returns>
     public static HashSet<string> Check(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {
+        problems.AddRange(cluster.Nodes.Where(static node => node.NeedsUpgrade).Select(static node => Problems.Warning(
+            node.Name, ReleaseMessages.HealthReleaseTooOld(node.Name), ReleaseMessages.RemedyUpgradeNode(node.Name))
+            .On(node.Name) with { Topic = "release" }));
         if (cluster.Maintenance || cluster.View is null) return [];
         // Whether keepalived would take over is unknown, which the warning about the bridge states.
         var isBridged = cluster.Nodes.Any(static node => node.Product == NodeProduct.Keepalived);

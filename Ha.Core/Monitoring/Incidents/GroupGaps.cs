@@ -59,7 +59,7 @@ internal sealed class GroupGaps(OutageCauses causes)
 
     private DateTimeOffset PreviousEnd => gaps.Count > 1 ? gaps[^2].To!.Value : DateTimeOffset.MinValue;
 
-    /// <param name="hasTimeline">Whether a node records a timeline. Older releases and Heartbeat do not.</param>
+    /// <param name="hasTimeline">Whether a node records a timeline. Heartbeat does not.</param>
     public void Observe(ClusterSnapshot cluster, GroupSnapshot group, Predicate<string> hasTimeline, DateTimeOffset now)
     {
         var condition = RoutedGroups.Revise(

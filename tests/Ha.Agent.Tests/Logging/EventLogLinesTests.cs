@@ -19,7 +19,7 @@ public sealed class EventLogLinesTests
     {
         var happened = Events.Of(
             1, kind: kind, subject: subject, text: "why",
-            data: [("status", "active"), ("trigger", "s2 is dead: silent for 30 s")]);
+            data: [("status", "active"), ("cause", "nodeDead"), ("causeSubject", "s2")]);
 
         Assert.Equal([familiar, "why"], EventLogLines.Lines(happened).Select(line => line.Text));
     }

@@ -58,26 +58,6 @@ public sealed class FileMergeTests
         Assert.Null(cluster[1].Set.Head!.Conflict);
     }
 
-    [Fact]
-    public void WithAnOlderMember_OneSideIsSuperseded()
-    {
-        var cluster = new SimulatedCluster
-        {
-            OnWire = static packet => packet.Notices is not { } batch ? packet : packet with
-            {
-                Notices = batch with
-                {
-                    Items = [.. batch.Items.Select(static notice => notice.Node is not { } node ? notice
-                        : notice with { Node = node with { ConfigurationHash = null } })],
-                },
-            },
-        };
-        Diverge(cluster, () => cluster.Put(1, "left"), () => cluster.Put(2, "right", FakeService.Other));
-
-        Assert.Single(cluster[1].Set.Content!.Files);
-        Assert.NotNull(cluster[1].Set.Conflict);
-    }
-
     private static void Diverge(SimulatedCluster cluster, params Action[] changes)
     {
         cluster.Isolate(cluster[2]);

@@ -16,13 +16,12 @@ public sealed class ProbeExchangeTests
     private readonly ProbeExchange s1 = new(() => Start, static _ => true);
     private readonly ProbeExchange s2;
     private int messages;
-    private string? lostTopic;
 
     public ProbeExchangeTests() => s2 = new(() => Start.AddHours(1), input =>
     {
         var message = (SendSideMessage)input;
         messages++;
-        if (message.Topic != lostTopic) s1.Receive(new SideMessageReceived("s2", message.Topic, message.Text), Start);
+        s1.Receive(new SideMessageReceived("s2", message.Topic, message.Text), Start);
         return true;
     });
 
@@ -42,7 +41,7 @@ public sealed class ProbeExchangeTests
     [InlineData(false, false, "refused")]
     [InlineData(true, false, null)]
     [InlineData(false, true, null)]
-    public void OlderNodes_GetTheWorstResultThatAffectsClients(bool isNeverReached, bool isStandby, string? problem)
+    public void ResultOfAGroup_IsTheWorstThatAffectsClients(bool isNeverReached, bool isStandby, string? problem)
     {
         var failing = Passing with
         {
@@ -52,27 +51,6 @@ public sealed class ProbeExchangeTests
         s2.Publish(Snapshot("s2"), [failing, Passing]);
 
         Assert.Equal(new ClientLook("s2", Group, "s1", problem), Assert.Single(s1.Results(Snapshot("s1"))));
-    }
-
-    [Fact]
-    public void PeerEndsItsLastProbe_ItsFailureEnds_AlthoughTheMessageForOlderNodesIsLost()
-    {
-        s2.Publish(Snapshot("s2"), [Passing with { Problem = "refused" }]);
-
-        lostTopic = PeerTopics.GroupProbes.Name;
-        s2.Publish(Snapshot("s2"), []);
-
-        Assert.Empty(s1.Results(Snapshot("s1")));
-    }
-
-    [Fact]
-    public void OlderPeer_ReportsItsFailureWithoutPorts()
-    {
-        lostTopic = PeerTopics.ServiceProbes.Name;
-
-        s2.Publish(Snapshot("s2"), [Passing with { Problem = "refused" }]);
-
-        Assert.Equal(new ClientLook("s2", Group, "s1", "refused"), Assert.Single(s1.Results(Snapshot("s1"))));
     }
 
     [Theory]

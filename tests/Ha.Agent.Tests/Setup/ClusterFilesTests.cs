@@ -69,37 +69,8 @@ public sealed class ClusterFilesTests : IDisposable
         Assert.NotNull(ConfigurationFiles.Read(folder.Path, bootstrap, TimeProvider.System).Active!.Find("vip"));
     }
 
-    [Theory]
-    [InlineData(true, 1, true, true)]
-    [InlineData(false, 1, false, false)]
-    [InlineData(false, 2, false, true)]
-    [InlineData(false, 2, true, false)]
-    [InlineData(false, 2, false, false, true)]
-    public void OlderNode_JoinsOnlyIfItCanFetchAndReadTheConfiguration(
-        bool isCurrent, int epoch, bool hasUnit, bool joins, bool hasServiceCheck = false)
-    {
-        var document = (Layout("192.0.2.100") with
-        {
-            WarmHaproxy = hasUnit ? ClusterLayout.Haproxy("haproxy.service") : null,
-            Services = hasServiceCheck ? [new() { Id = "web", Type = "systemd:web" }] : [],
-        }).NewDocument("s1", 2) with { Version = new ConfigurationVersion(epoch, 0) };
-        if (!hasServiceCheck) document = EarlyTakeoverDefaults.Disable(document) with { Checks = [] };
-        var bootstrap = Write(Files, Cluster, document).Configuration!;
-        var access = new ClusterAccess
-        {
-            HaCf = "", AuthKeys = "", HaResources = "", SeenFrom = ImmutableSortedDictionary<string, string>.Empty,
-        };
-        ClusterAccess Join() => new Inviting(Paths, Files)
-            .Complete(access, bootstrap, new JoinApplication("s2", []) { AcceptsConfiguration = isCurrent });
-
-        if (joins) Assert.Equal(isCurrent, Join().Configuration is not null);
-        else Assert.Throws<SetupException>(Join);
-    }
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void NodeWithoutEarlyTakeover_JoinsWithANewerVersionThatLacksTheOptions(bool hasEarlyTakeover)
+    [Fact]
+    public void JoiningNode_GetsTheConfiguration()
     {
         var document = Layout("192.0.2.100").NewDocument("s1", 2) with { Checks = [] };
         var access = new ClusterAccess
@@ -107,12 +78,10 @@ public sealed class ClusterFilesTests : IDisposable
             HaCf = "", AuthKeys = "", HaResources = "", SeenFrom = ImmutableSortedDictionary<string, string>.Empty,
         };
 
-        var granted = new Inviting(Paths, Files).Complete(access, Write(Files, Cluster, document).Configuration!,
-            new JoinApplication("s2", []) { AcceptsConfiguration = true, AcceptsEarlyTakeover = hasEarlyTakeover });
+        var granted = new Inviting(Paths, Files).Complete(access, Write(Files, Cluster, document).Configuration!);
 
-        var (stored, received) = StoredConfiguration.Read(granted.Configuration!)!.Value;
-        Assert.Equal(hasEarlyTakeover, EarlyTakeoverDefaults.AreUsed(received));
-        Assert.Equal(hasEarlyTakeover, !stored.Ancestors.Any(ancestor => ancestor.Version == document.Version));
+        var (_, received) = StoredConfiguration.Read(granted.Configuration!)!.Value;
+        Assert.Equal(ConfigurationText.Hash(document), ConfigurationText.Hash(received));
     }
 
     [Theory]

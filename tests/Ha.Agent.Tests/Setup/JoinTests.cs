@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text.Json;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
 
@@ -14,11 +17,11 @@ public sealed class JoinTests : IDisposable
     private readonly JoinCode code = JoinCode.New();
     private readonly List<string> reported = [];
     private readonly Invitation invitation;
-    private Func<JoinApplication, ClusterAccess> grant = static _ => Access;
+    private Func<ClusterAccess> grant = static () => Access;
 
     public JoinTests()
     {
-        invitation = new Invitation(code, ["s2"], request => grant(request));
+        invitation = new Invitation(code, ["s2"], () => grant());
         invitation.Open(IPAddress.Loopback, port: 0);
     }
 
@@ -45,18 +48,52 @@ public sealed class JoinTests : IDisposable
     public async Task RejectedServer_GetsTheReason_AndMayJoinLaterWithTheFiles()
     {
         var file = new ServiceFile("/etc/haproxy/haproxy.cfg", 0b110_100_000, "root", "haproxy") { Content = [1, 2] };
-        grant = static _ => throw new SetupException("the reason");
+        grant = static () => throw new SetupException("the reason");
         var waiting = Wait(Limit);
         var refused = Assert.Throws<SetupException>(
             () => JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2"));
         Assert.Contains("the reason", refused.Message, StringComparison.Ordinal);
 
-        grant = request => request.AcceptsConfiguration ? Access with { Files = [file] } : Access;
+        grant = () => Access with { Files = [file] };
         var received = Assert.Single(JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2").Files);
 
         Assert.Equal(file with { Content = null }, received with { Content = null });
         Assert.Equal(file.Content, received.Content);
         Assert.Equal("s2", await waiting);
+    }
+
+    [Fact]
+    public async Task JoiningServerOfARelease_BeforeThePreviousOne_GetsNothing_AndMayJoinAfterItsUpgrade()
+    {
+        var waiting = Wait(Limit);
+        using (var client = new TcpClient("127.0.0.1", invitation.OpenPort))
+        {
+            using var tls = new SslStream(client.GetStream(), false, static (_, offered, _, _) => offered is not null);
+            tls.AuthenticateAsClient(SetupCertificates.InvitationName);
+            var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
+            JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(
+                new("s2", code.Proof(JoinRole.Joining, hash, "s2"u8)), JoinMessages.Default.JoinApplication));
+
+            Assert.True(JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinResponse)
+                is { Refusal: not null, Content: null, IsDeferred: false });
+        }
+
+        JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2");
+        Assert.Equal("s2", await waiting);
+    }
+
+    [Fact]
+    public async Task InvitingServerOfARelease_BeforeThePreviousOne_IsRefused()
+    {
+        var older = JsonSerializer.Deserialize("""
+            {"haCf":"","authKeys":"","haResources":"","seenFrom":{},
+             "dashboard":{"token":"","certificate":"","sessionKey":"","apis":[]}}
+            """, JoinMessages.Default.ClusterAccess)!;
+        grant = () => older;
+        var waiting = Wait(Limit);
+
+        Assert.Throws<SetupException>(() => JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2"));
+        await waiting;
     }
 
     [Fact]

@@ -177,7 +177,7 @@ public sealed class ConditionScenarios
     }
 
     [Fact]
-    public void CoordinatorThatDoesNotKnowConditions_ReadsAFailureThatEndsWithThem()
+    public void Condition_IsReportedAsAFailureThatEndsWithIt()
     {
         var set = new LocalResourceSet(Serving().Options("s1", 1).Configuration.Groups);
         set.NoteCondition(Proxy, WaitMessages.WaitForDevice("/dev/sdb"));

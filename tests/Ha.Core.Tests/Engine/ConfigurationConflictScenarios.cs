@@ -49,7 +49,7 @@ public sealed class ConfigurationConflictScenarios
     public void OfTwoOwners_TheConfigurationThatClientsWereUsingWins_EvenIfItIsOlder()
     {
         static RunningContent Side(string node, int epoch, long traffic) =>
-            new(node, new(new(epoch, 0), node, []), Serves: true, CanFollow: true, traffic);
+            new(node, new(new(epoch, 0), node, []), Serves: true, traffic);
 
         Assert.Equal("s2", ConfigurationChoice.Choose([Side("s1", 5, 0), Side("s2", 3, 900)]).Node);
         Assert.Equal("s1", ConfigurationChoice.Choose([Side("s2", 3, 0), Side("s1", 5, 0)]).Node);

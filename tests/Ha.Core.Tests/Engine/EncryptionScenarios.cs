@@ -7,7 +7,7 @@ using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
 
-/// <summary>Secrets do not cross the cluster network in clear text, and older nodes stay in the cluster.</summary>
+/// <summary>Secrets do not cross the cluster network in clear text.</summary>
 public sealed class EncryptionScenarios
 {
     private const string Strong = "5d0b8e27c4f1a9630e7b2d48";
@@ -15,22 +15,17 @@ public sealed class EncryptionScenarios
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(30);
 
-    // The nodes that act like a release without encryption.
-    private readonly HashSet<string> older = [];
-
     [Fact]
-    public void ConfidentialMessage_IsSentOnlyToOnePeerThatSupportsManagedFiles()
+    public void ConfidentialMessage_IsSentOnlyToOnePeer()
     {
-        older.Add("s3");
-        var cluster = Mixed("s1", "s2", "s3");
+        var cluster = WithKey(AuthenticationMethod.Sha256, Strong, "s1", "s2", "s3");
         Start(cluster);
 
-        foreach (var peer in new[] { "s2", "s3", null }) cluster["s1"].SendConfidential(peer, "key");
+        foreach (var peer in new[] { "s2", null }) cluster["s1"].SendConfidential(peer, "key");
         cluster.Run(Second);
 
         Assert.Single(cluster["s2"].Heard);
         Assert.Empty(cluster["s3"].Heard);
-        Assert.Equal("s3", Assert.Single(cluster["s1"].Snapshot.View!.WithoutManagedFiles));
         Assert.True(cluster["s1"].Snapshot.View!.HasQuorum);
     }
 
@@ -100,82 +95,16 @@ public sealed class EncryptionScenarios
         Assert.Equal(secret.Length == 0, wire.Types.Any(IsClearText));
     }
 
-    [Theory]
-    [InlineData("s1", "s2")]
-    [InlineData("s2", "s1")]
-    public void NodeIsUpgradedAndDowngraded_ItStaysAMember_AndEncryptionFollows(string changing, string newer)
-    {
-        var cluster = Mixed("s1", "s2");
-        older.Add(changing);
-        Start(cluster);
-        foreach (var isOlder in (bool[])[true, false, true])
-        {
-            if (isOlder ? older.Add(changing) : older.Remove(changing)) Restart(cluster, changing);
-            var wire = new Eavesdropper(cluster);
-            cluster[changing].Heard.Clear();
-
-            cluster[newer].Relay(null, "users", "canary");
-            cluster.Run(Second);
-
-            Assert.Single(cluster[changing].Heard);
-            Assert.Equal(isOlder, wire.HasSeen("canary"));
-            Assert.Equal(isOlder ? 1 : 0, cluster[newer].Snapshot.Warnings.Count(text => text.Contains(changing)));
-            Assert.Equal(["s1"], cluster.HoldersOf(ScenarioCluster.Proxy));
-        }
-    }
-
-    [Fact]
-    public void OneOfThreeIsOlder_MessagesBetweenTheOtherTwoAreEncrypted_AndAllAreOnceItHasLeft()
-    {
-        var cluster = Mixed("s1", "s2", "s3");
-        older.Add("s3");
-        var wire = new Eavesdropper(cluster);
-        Start(cluster);
-
-        cluster["s1"].Relay("s2", "users", "canary-direct");
-        cluster["s3"].Stop();
-        cluster.Run(Second);
-        cluster["s1"].Relay(null, "users", "canary-all");
-        cluster.Run(Second);
-
-        Assert.Equal(2, cluster["s2"].Heard.Count);
-        Assert.False(wire.HasSeen("canary"));
-        Assert.Empty(cluster["s1"].Snapshot.Warnings);
-    }
-
     [Fact]
     public void ThirdNodeWasNeverSeen_NothingIsSentInClearText()
     {
-        var cluster = Mixed("s1", "s2", "s3");
+        var cluster = WithKey(AuthenticationMethod.Sha256, Strong, "s1", "s2", "s3");
         var wire = new Eavesdropper(cluster);
         cluster["s1"].Start();
         cluster["s2"].Start();
         cluster.RunUntil(() => cluster["s1"].Runs(ScenarioCluster.Proxy), Long);
 
         Assert.Contains("ha_enc_report", wire.Types);
-        Assert.DoesNotContain(wire.Types, IsClearText);
-    }
-
-    [Fact]
-    public void StatusesOfBeforeTheUpgradeAreReplayed_EncryptionStaysOn()
-    {
-        var cluster = Mixed("s1", "s2");
-        older.Add("s2");
-        var recorded = new List<byte[]>();
-        cluster.Overhears = (from, datagram) => recorded.AddRange(from == "s2" ? [Rewrite(datagram, true)] : []);
-        Start(cluster);
-        foreach (var name in cluster.Names) cluster[name].PowerOff();
-        var wire = new Eavesdropper(cluster);
-
-        cluster["s1"].Start();
-        foreach (var datagram in recorded)
-        {
-            cluster["s1"].Receive(datagram);
-            cluster["s1"].Relay(null, "users", "canary");
-            cluster.Run(TimeSpan.FromMilliseconds(10));
-        }
-
-        Assert.Contains("ha_enc_side", wire.Types);
         Assert.DoesNotContain(wire.Types, IsClearText);
     }
 
@@ -215,37 +144,6 @@ public sealed class EncryptionScenarios
         foreach (var name in names)
             cluster[name].Keys = new(1, [new AuthenticationKey(1, method, Encoding.ASCII.GetBytes(secret))]);
         return cluster;
-    }
-
-    private ScenarioCluster Mixed(params string[] names)
-    {
-        var cluster = WithKey(AuthenticationMethod.Sha256, Strong, names);
-        cluster.Line = (from, datagram) =>
-        {
-            foreach (var to in names.Where(name => name != from))
-            {
-                var arrives = Rewrite(datagram, older.Contains(from), older.Contains(to));
-                cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1),
-                    () => cluster[to].Receive(arrives, cluster[from].Address));
-            }
-        };
-        return cluster;
-    }
-
-    // An older node announces protocol 2, and does not know the types of encrypted messages.
-    private static byte[] Rewrite(byte[] datagram, bool fromOlder, bool toOlder = false)
-    {
-        AuthenticationKeys keys = new(1, [new(1, AuthenticationMethod.Sha256, Encoding.ASCII.GetBytes(Strong))]);
-        Assert.Equal(DecodeResult.Ok, new MessageDecoder(keys).TryDecode(datagram, out var message));
-        var encoder = new MessageEncoder(keys, innerAuth: false);
-        foreach (var field in message)
-        {
-            if (fromOlder && field.Name.SequenceEqual("hap"u8)) encoder.Add(field.Name, "2");
-            else if (toOlder && field.Value.StartsWith("ha_enc_"u8)) encoder.Add(field.Name, "unknown");
-            else if (!field.Name.SequenceEqual(FieldNames.Authentication)) encoder.Add(field);
-        }
-
-        return encoder.Finish().ToArray();
     }
 
     private static void PlantInDocument(ScenarioCluster cluster, string canary)

@@ -72,47 +72,6 @@ public sealed class LongMessageScenarios
         Assert.InRange(packets, 0, 2000);
     }
 
-    [Fact]
-    public void ReleasedNode_GetsWholeMessages_AndNoKindOfEventThatItDoesNotKnow()
-    {
-        var step = new EngineStep();
-        var options = new ScenarioCluster().Options("s1", 5);
-        var nodes = new NodeTable(options);
-        var sender = new MessageSender(options, step, nodes);
-        var old = nodes.Peers[0];
-        old.Heartbeats.CannotDecrypt = true;
-        var text = string.Concat(Enumerable.Range(0, 2000).Select(number => $"{number * 7919 % 10007}"));
-
-        Assert.True(Datagrams(sender, step, text) > 1);
-        sender.SetProtocol(old, ClusterProtocol.Whole);
-        Assert.Equal(1, Datagrams(sender, step, text));
-        sender.SetProtocol(old, ClusterProtocol.Pieces);
-        Assert.True(Datagrams(sender, step, text) > 1);
-
-        var updates = Event(EventKind.FilesDiffer, EventSeverity.Warning);
-        Assert.Equal(updates.Sentence, OlderNodeEvents.Translate(updates)!.Sentence);
-        Assert.True(OlderNodeEvents.IsKnown(OlderNodeEvents.Translate(updates)!.Kind));
-        Assert.Null(OlderNodeEvents.Translate(Event(EventKind.FilesAgree, EventSeverity.Info)));
-        Assert.Equal(
-            EventKind.NodeDead, OlderNodeEvents.Translate(Event(EventKind.NodeDead, EventSeverity.Error))!.Kind);
-    }
-
-    private static int Datagrams(MessageSender sender, EngineStep step, string text)
-    {
-        var effects = new EffectList();
-        step.Begin(new ScenarioCluster().Clock, TimeAdvanced.Instance, effects);
-        sender.Begin(ClusterMessageTypes.Report);
-        sender.Encoder.Add(ClusterFields.Body, text);
-        sender.Send();
-        return effects.Count;
-    }
-
-    private static ClusterEvent Event(EventKind kind, EventSeverity severity) => new()
-    {
-        Id = "s1/1/1", Node = "s1", At = DateTimeOffset.UnixEpoch, MonotonicMicroseconds = 1, Kind = kind,
-        Severity = severity, Subject = "s1", Sentence = "something happened",
-    };
-
     private static ScenarioCluster Large()
     {
         var cluster = new ScenarioCluster(AutoFailback.Off);

@@ -5,7 +5,6 @@ using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Model.Safety;
 using Ha.Core.Primitives;
-using Ha.Core.Protocol.Packets;
 using Ha.Core.Tests.ClusterConfiguration;
 using static Ha.Core.Tests.Engine.HaproxyCluster;
 
@@ -66,21 +65,6 @@ public sealed class WarmStandbyScenarios
             Assert.Single(cluster["s1"].Fencings.Concat(cluster["s2"].Fencings));
             Assert.Single(cluster.HoldersOf(Address));
         }
-    }
-
-    [Fact]
-    public void PartitionWithAReleasedVersion_TheFirstNodeFences()
-    {
-        var cluster = Pair(SafetyScenarios.Fenced);
-        var isCut = false;
-        Connect(cluster, (from, datagram) => isCut ? null : from == "s2" ? AsReleased(cluster, datagram) : datagram);
-        Serving("s2", cluster);
-
-        isCut = true;
-        cluster.Run(Long);
-
-        Assert.Single(cluster["s1"].Fencings);
-        Assert.Empty(cluster["s2"].Fencings);
     }
 
     [Theory]
@@ -316,28 +300,5 @@ public sealed class WarmStandbyScenarios
         };
         cluster.Run(5 * Second);
         return cluster;
-    }
-
-    private static void Connect(ScenarioCluster cluster, Func<string, byte[], byte[]?> carry) =>
-        cluster.Line = (from, datagram) =>
-        {
-            if (carry(from, datagram) is not { } arrives) return;
-            var to = cluster[from == "s1" ? "s2" : "s1"];
-            cluster.At(cluster.Now + Millisecond, () => to.Receive(arrives, cluster[from].Address));
-        };
-
-    // The released versions announce protocol 2 at most.
-    private static byte[] AsReleased(ScenarioCluster cluster, byte[] datagram)
-    {
-        var keys = cluster["s2"].Keys;
-        Assert.Equal(DecodeResult.Ok, new MessageDecoder(keys).TryDecode(datagram, out var message));
-        var encoder = new MessageEncoder(keys, innerAuth: false);
-        foreach (var field in message)
-        {
-            if (field.Name.SequenceEqual("hap"u8)) encoder.Add(field.Name, "2");
-            else if (!field.Name.SequenceEqual(FieldNames.Authentication)) encoder.Add(field);
-        }
-
-        return encoder.Finish().ToArray();
     }
 }

@@ -139,7 +139,7 @@ public sealed class VerdictScenarios
     [Fact]
     public void SuccessfulServiceProbe_IsInTheSummary()
     {
-        var verdict = VerdictRules.Of(Cluster() with { ClientLooks = [new("s2", Web, "s1", null)] }, Now);
+        var verdict = VerdictRules.Of(Cluster() with { ServiceProbes = [Probe("s2", "s1", null)] }, Now);
 
         Assert.Equal((VerdictLevel.Well, HealthOk(ActiveOnS1(isProbed: true), ["s2"]).Text),
             (verdict.Level, verdict.Sentence));
@@ -151,7 +151,7 @@ public sealed class VerdictScenarios
         var verdict = VerdictRules.Of(Cluster() with
         {
             Maintenance = true,
-            ClientLooks = [new("s2", Web, "s1", Failure)],
+            ServiceProbes = [Probe("s2", "s1", Failure)],
         }, Now);
 
         var problem = HealthServiceProbeFailed(Vip, ["s1"], Failure);
@@ -164,20 +164,19 @@ public sealed class VerdictScenarios
     {
         var cluster = Cluster() with
         {
-            ClientLooks =
-                [new("s2", Web, "s1", "http://192.168.1.100:80/ does not answer within 2 s") { IsCutOff = true }],
+            ServiceProbes = [Probe("s2", "s1", "no response") with { IsNeverReached = true }],
         };
 
         Assert.Equal(VerdictLevel.Warning, VerdictRules.Of(cluster, Now).Level);
         // The probe of a third node succeeded.
         Assert.Equal(VerdictLevel.Well, VerdictRules.Of(
-            cluster with { ClientLooks = [.. cluster.ClientLooks, new("s3", Web, "s1", null)] }, Now).Level);
+            cluster with { ServiceProbes = [.. cluster.ServiceProbes, Probe("s3", "s1", null)] }, Now).Level);
     }
 
     [Fact]
     public void ServiceProbeOfAFormerNode_IsIgnored()
     {
-        var verdict = VerdictRules.Of(Cluster() with { ClientLooks = [new("s1", Web, "s2", "no answer")] }, Now);
+        var verdict = VerdictRules.Of(Cluster() with { ServiceProbes = [Probe("s1", "s2", "no answer")] }, Now);
 
         Assert.Equal(HealthOk(ActiveOnS1(), ["s2"]).Text, verdict.Sentence);
     }
@@ -188,11 +187,14 @@ public sealed class VerdictScenarios
         var verdict = VerdictRules.Of(Cluster() with
         {
             EmptyBackends = [new EmptyBackend("s1", "haproxy", "web")],
-            ClientLooks = [new("s2", Web, "s1", "http://192.168.1.100:80/ answers with 503")],
+            ServiceProbes = [Probe("s2", "s1", "http://192.168.1.100:80/ answers with 503")],
         }, Now);
 
         AssertProblem(HealthBackendEmpty("web"), Assert.Single(verdict.Problems));
     }
+
+    private static ServiceProbe Probe(string from, string on, string? problem) =>
+        new(from, Web, on, "192.168.1.100", 80, problem);
 
     private static CommandSnapshot Maintenance(bool enabled, string actor, string reason) => new()
     {
