@@ -6,7 +6,7 @@ namespace Ha.Core.Contracts;
 /// <param name="Items">One entry for each configured virtual IP.</param>
 public sealed record Availability(DateTimeOffset At, ImmutableArray<AddressAvailability> Items)
 {
-    /// <summary>One entry for each load-balanced service; empty from an older node.</summary>
+    /// <summary>One entry for each load-balanced service.</summary>
     public ImmutableArray<ServiceAvailability> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 

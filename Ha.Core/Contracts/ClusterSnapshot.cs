@@ -27,7 +27,7 @@ public sealed record ClusterSnapshot
     /// <summary>The split-brain guarantee of this configuration, as a message for operators.</summary>
     public required string Promise { get; init; }
 
-    /// <summary>Where early takeover applies, and why not elsewhere; null from an older agent.</summary>
+    /// <summary>Where early takeover applies, and why not elsewhere.</summary>
     public EarlyTakeoverSnapshot? EarlyTakeover { get; init; }
 
     /// <summary>All configured nodes, in the order of ha.cf.</summary>
@@ -45,18 +45,17 @@ public sealed record ClusterSnapshot
     /// <summary>Configuration warnings, such as weak keys or ignored directives. No entry is empty.</summary>
     public required ImmutableArray<string> Warnings { get; init; }
 
-    /// <summary>Whether members have diverging versions of the configuration; false from an older agent.</summary>
+    /// <summary>Whether members have diverging versions of the configuration.</summary>
     public bool HasConfigurationConflict { get; init; }
 
-    /// <summary>Whether ha.cf or haresources differs between nodes; false from an older agent.</summary>
+    /// <summary>Whether ha.cf or haresources differs between nodes.</summary>
     public bool HasDifferingFiles { get; init; }
 
-    /// <summary>The nodes that use another node's configuration while theirs differs; empty from an older agent.
-    /// </summary>
+    /// <summary>The nodes that use another node's configuration while theirs differs.</summary>
     public ImmutableArray<string> OverriddenNodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>
-    /// The version of this node's active cluster configuration, <c>epoch.update</c>; null from an older agent.
+    /// The version of this node's active cluster configuration, <c>epoch.update</c>.
     /// </summary>
     public string? ConfigurationVersion { get; init; }
 
@@ -66,19 +65,19 @@ public sealed record ClusterSnapshot
     /// <summary>When maintenance mode ends automatically, UTC; null if it is off or has no end time.</summary>
     public DateTimeOffset? MaintenanceUntil { get; init; }
 
-    /// <summary>All health checks, in the order of the cluster configuration; empty from an older agent.</summary>
+    /// <summary>All health checks, in the order of the cluster configuration.</summary>
     public ImmutableArray<CheckSnapshot> Checks { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The fencing status; null if fencing is disabled, or from an older agent.</summary>
+    /// <summary>The fencing status; null if fencing is disabled.</summary>
     public FencingSnapshot? Fencing { get; init; }
 
-    /// <summary>The arbiter's status; null if no arbiter is in use, or from an older agent.</summary>
+    /// <summary>The arbiter's status; null if no arbiter is in use.</summary>
     public ArbiterSnapshot? Arbiter { get; init; }
 
-    /// <summary>The ping nodes of ha.cf; empty when there are none, or from an older agent.</summary>
+    /// <summary>The ping nodes of ha.cf; empty when there are none.</summary>
     public ImmutableArray<PingNodeSnapshot> PingNodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The load-balanced services, in configuration order; empty from an older agent.</summary>
+    /// <summary>The load-balanced services, in configuration order.</summary>
     public ImmutableArray<ServiceSnapshot> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>HAProxy backends without an available server; empty if there are none or none were checked.</summary>
@@ -87,7 +86,7 @@ public sealed record ClusterSnapshot
     /// <summary>Results of service probes through other nodes' virtual IPs; empty if none has run.</summary>
     public ImmutableArray<ClientLook> ClientLooks { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Problems that members found in their local services; empty from an older agent.</summary>
+    /// <summary>Problems that members found in their local services.</summary>
     public ImmutableArray<ServiceFinding> ServiceFindings { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Results of the probes of every port, on the active node and on standbys.</summary>
@@ -99,7 +98,7 @@ public sealed record ClusterSnapshot
     /// <summary>The members that may have more empty backends or failed servers than they can report.</summary>
     public ImmutableArray<string> IncompleteReports { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The layer-4 services of this node; empty from an older agent.</summary>
+    /// <summary>The layer-4 services of this node.</summary>
     public ImmutableArray<VirtualServerStatus> VirtualServers { get; init => field = value.IsDefault ? [] : value; }
         = [];
 
@@ -118,8 +117,7 @@ public sealed record ClusterSnapshot
     /// <summary>The start and the incident of each active problem of cluster health.</summary>
     public ImmutableArray<ProblemStart> ProblemStarts { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Changes whenever an incident changes, within one <see cref="Generation"/>; 0 from an older agent.
-    /// </summary>
+    /// <summary>Changes whenever an incident changes, within one <see cref="Generation"/>.</summary>
     public long IncidentsVersion { get; init; }
 
     /// <summary>How many operations a snapshot carries at most.</summary>
@@ -191,7 +189,7 @@ public sealed record NodeSnapshot
 
     /// <summary>
     /// The seconds by which the node's clock was ahead of the local one at its last heartbeat; negative if it was
-    /// behind. Null if they differed by less than 3 s, or from an older agent.
+    /// behind. Null if they differed by less than 3 s.
     /// </summary>
     public long? ClockOffsetSeconds { get; init; }
 
@@ -279,7 +277,7 @@ public sealed record GroupSnapshot
     /// <summary>The retry on a node where the group has failed, if no other node is left; otherwise null.</summary>
     public NextTrySnapshot? NextTry { get; init; }
 
-    /// <summary>Ids of the clones that must run on the group's node; empty from an older agent.</summary>
+    /// <summary>Ids of the clones that must run on the group's node.</summary>
     public ImmutableArray<string> Needs { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The resources, in start order.</summary>
@@ -324,7 +322,7 @@ public sealed record ResourceSnapshot
 /// <param name="Label">The address label, for example <c>eth0:0</c>; null if none.</param>
 public sealed record VipSnapshot(string Address, int PrefixLength, string? Interface, string? Label)
 {
-    /// <summary>How long connections may drain after a planned move, in seconds; null from an older agent.</summary>
+    /// <summary>How long connections may drain after a planned move, in seconds.</summary>
     public int? DrainSeconds { get; init; }
 
     /// <summary>True if a router or a cloud provider directs the clients to the owner. Omitted otherwise.</summary>

@@ -43,7 +43,7 @@ public sealed record NodeSituation
     /// <summary>Its health checks as it reported them last.</summary>
     public ImmutableArray<CheckReport> Checks { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>The reachability of its ping nodes; null if it has none, or from an older node.</summary>
+    /// <summary>The reachability of its ping nodes; null if it has none.</summary>
     public ConnectivityReport? Connectivity { get; init; }
 
     /// <summary>Whether the connectivity has been stable for long enough to move groups.</summary>

@@ -14,6 +14,6 @@ public sealed record ViewSnapshot(string Id, string Coordinator, ImmutableArray<
     [JsonIgnore]
     public ImmutableArray<string> WithoutManagedFiles { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>How split-brain protection restricts the members; null if it does not, or from an older node.</summary>
+    /// <summary>How split-brain protection restricts the members; null if it does not.</summary>
     public AuthoritySnapshot? Authority { get; init; }
 }

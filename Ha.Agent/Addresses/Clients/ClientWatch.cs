@@ -19,7 +19,7 @@ internal sealed class ClientWatch : IDisposable
 {
     private const int MaxWaiting = 4096;
 
-    // Followed by an address: the sender cannot forward its packets. Older versions ignore the message.
+    // Followed by an address: the sender cannot forward its packets.
     private const string Abandoned = "abandoned ";
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1), MaxSleep = TimeSpan.FromMinutes(1);
 

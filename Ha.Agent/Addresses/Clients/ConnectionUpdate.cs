@@ -24,12 +24,12 @@ internal enum ClientChange
 /// <param name="Connections">The connections, all of one IP version.</param>
 internal sealed record ConnectionUpdate(ClientChange Change, ulong Series, IReadOnlyList<ClientConnection> Connections)
 {
-    // Keeps a message and its envelope in one packet, for nodes that cannot reassemble fragments.
+    // Keeps a message and its envelope in one packet.
     private const int MaxBytes = 480;
     private const int FourBytes = 12;
     private const int SixBytes = 36;
 
-    /// <summary>Its position in the series, from 1. Releases before 0.4.0 send none.</summary>
+    /// <summary>Its position in the series, from 1.</summary>
     public long Number { get; init; }
 
     /// <summary>The maximum number of connections in one message.</summary>

@@ -85,7 +85,7 @@ internal abstract class SeriesChannel<T>(PeerTopic topic, Func<ClusterInput, boo
         if (sent > 0 && summaryAt == MonotonicTime.Never) summaryAt = now + SummaryInterval;
     }
 
-    // Outside the series, and ahead of its backlog. Older versions ignore these texts.
+    // Outside the series, and ahead of its backlog.
     protected void Notify(string text, string? peer = null)
     {
         if (notices.Count < MaxNotices) notices.Enqueue(new(peer, topic, text));

@@ -6,7 +6,6 @@ using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Setup;
 
 namespace Ha.Agent.Commands.Setup;
 

@@ -26,7 +26,7 @@ internal sealed record FileChange(string Set, string Author, string Reason, Immu
     public ImmutableArray<WatchedService>? Watched { get; init; }
 
     /// <summary>
-    /// The change that a dry run validates. It is nested, so that a coordinator of an earlier release applies nothing.
+    /// The change that a dry run validates.
     /// </summary>
     public FileChange? Checked { get; init; }
 

@@ -6,7 +6,8 @@ namespace Ha.Core.Engine.Configuration;
 /// <summary>
 /// Which content all members run while their configurations differ (<see cref="ConfigurationChoice"/>).
 /// </summary>
-internal sealed class ContentChoice(EngineStep step, NodeTable nodes, RunningConfiguration running, LocalResourceSet local)
+internal sealed class ContentChoice(EngineStep step, NodeTable nodes, RunningConfiguration running,
+    LocalResourceSet local)
 {
     public HeldContent? Current { get; private set; }
 

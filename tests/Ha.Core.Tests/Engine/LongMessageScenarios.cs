@@ -3,10 +3,6 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
-using Ha.Core.Engine.State;
-using Ha.Core.Engine.Transport;
-using Ha.Core.Protocol;
 
 namespace Ha.Core.Tests.Engine;
 
