@@ -132,7 +132,8 @@ internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEd
             throw new RejectedException(ChangeRejectionKind.TooLarge, excess);
         return new()
         {
-            Errors = sets.Check(change),
+            // A local error needs no rollout, so it is found in maintenance mode and without quorum too.
+            Errors = sets.Local.Validate(committed, proposed) is [_, ..] local ? local : sets.Check(change),
             Differences = FileComparison.Of(sets.Blobs, [.. committed.Files, .. change.Originals], proposed.Files),
         };
     }

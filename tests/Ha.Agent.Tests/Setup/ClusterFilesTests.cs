@@ -9,6 +9,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
 
 namespace Ha.Agent.Tests.Setup;
 
