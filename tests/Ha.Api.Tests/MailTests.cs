@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using System.Text.Json;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Infrastructure.Hosting;
@@ -36,6 +37,19 @@ public sealed class MailTests : IDisposable
 
         Assert.True((await SendAsync()).IsSuccess);
         Assert.Equal(received.Split('|'), await StopAsync());
+    }
+
+    [Fact]
+    public async Task PasswordFile_IsReadInUtf16_AndRejectedInLatin1()
+    {
+        await StartAsync("starttls", "right-password");
+
+        await File.WriteAllTextAsync(options.MailPasswordFile!, "pässword", Encoding.Latin1);
+        Assert.Contains(options.MailPasswordFile!, (await Assert.ThrowsAsync<MailException>(() => SendAsync())).Message,
+            StringComparison.Ordinal);
+        await File.WriteAllTextAsync(options.MailPasswordFile!, "right-password", Encoding.Unicode);
+        Assert.True((await SendAsync()).IsSuccess);
+        Assert.Equal(["login PLAIN tls", "message night@example.com tls"], await StopAsync());
     }
 
     [Theory]
