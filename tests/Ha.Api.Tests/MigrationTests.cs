@@ -21,6 +21,17 @@ public sealed class MigrationTests
         Compare<WebhooksContext>(options => new(options), WebhooksMigrations.All);
     }
 
+    // Earlier versions can corrupt a database in WAL mode that has several connections.
+    [Fact]
+    public void BundledSqlite_HasTheFixForTheWalReset()
+    {
+        using var database = Open();
+
+        var version = database.Rows("SELECT sqlite_version()").Select(static row => row.GetString(0)).Single();
+
+        Assert.True(Version.Parse(version) >= new Version(3, 51, 3), version);
+    }
+
     [Fact]
     public void Migration_RunsOnce_AndOneThatFailsChangesNothing()
     {

@@ -63,11 +63,11 @@ internal sealed class CredentialCheck(AccountStore accounts, AttemptLimits attem
     }
 
     /// <summary>Null if the code is right and was not used before. It then counts as used on every node.</summary>
-    public async Task<ProblemResult?> CodeAsync(AccountRecord account, string key, string code)
+    public ProblemResult? Code(AccountRecord account, string key, string code)
     {
         var limits = AttemptLimits.OfCode(account);
         if (attempts.Charge(limits) is { } limited) return limited;
-        if (!await Authenticator.MatchesAsync(key, code) || !TryUse(account.Id, code))
+        if (!Authenticator.Matches(key, code, clock.GetUtcNow()) || !TryUse(account.Id, code))
         {
             return new(ProblemType.SignInFailed,
                 "The code is wrong or was already used. Wait for the next code, and check the device's clock.");

@@ -60,7 +60,7 @@ internal static class OwnAccountEndpoints
         if (account.HasTotp)
             return new ProblemResult(ProblemType.Conflict, "You already have an authenticator. Remove it first.");
         if ((await check.PasswordAsync(context, account.Name, account, request.Password, WrongPassword)
-            ?? await check.CodeAsync(account, request.Key, request.Code)) is { } problem) return problem;
+            ?? check.Code(account, request.Key, request.Code)) is { } problem) return problem;
         var changed = account.WithTotp(request.Key, isReset: false, store.Now);
         return Store(account, changed, store, context) ? TypedResults.Ok(changed.Show()) : Outdated;
     }

@@ -51,7 +51,7 @@ internal static class SignInEndpoints
             .WithDescription("Returns a session token that is valid for 12 hours on every node. For a user with an " +
                 "authenticator, it returns a challenge for /auth/v1/totp instead.")
             .WithProblems(ProblemType.Busy);
-        attempts.MapPost("/totp", WithCodeAsync).WithName("signInWithCode")
+        attempts.MapPost("/totp", WithCode).WithName("signInWithCode")
             .WithSummary("Sign in with an authenticator code")
             .WithDescription("Completes a sign-in within five minutes of the password. Each code works once.");
         attempts.MapPost("/provider", WithProviderAsync).WithName("signInWithProvider")
@@ -74,12 +74,12 @@ internal static class SignInEndpoints
             ? TypedResults.Ok(sessions.Challenge(account)) : Accept(sessions.Begin(account), audit, context);
     }
 
-    private static async Task<Results<Ok<SignInResult>, ProblemResult>> WithCodeAsync(
+    private static Results<Ok<SignInResult>, ProblemResult> WithCode(
         TotpSignIn request, CredentialCheck check, Sessions sessions, AuditLog audit, HttpContext context)
     {
         if (sessions.Challenged(request.Challenge ?? "") is not { HasTotp: true } account)
             return ProblemResult.Malformed(new ProblemError("/challenge", "Expired or invalid. Sign in again."));
-        if (await check.CodeAsync(account, account.Totp.Value, request.Code) is { } problem)
+        if (check.Code(account, account.Totp.Value, request.Code) is { } problem)
             return Reject(problem, account.Name, audit, context);
         return Accept(sessions.Begin(account), audit, context);
     }
