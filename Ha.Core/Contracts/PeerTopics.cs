@@ -126,14 +126,6 @@ public static class PeerTopics
         "haproxy-files", Api, "FilesMessage", Secret, "0.1.0",
         "A request for HAProxy's files, or the compressed files"));
 
-    public static PeerTopic LegacyUsers { get; } = Declare(new(
-        "people", Api, "LegacyUsers", Secret, "0.1.0",
-        "All API tokens, for nodes of version 0.1.0"));
-
-    public static PeerTopic LegacyWebhooks { get; } = Declare(new(
-        "webhooks", Api, "LegacyWebhooks", Secret, "0.1.0",
-        "All receivers, for nodes of version 0.1.0"));
-
     public static PeerTopic UserRecords { get; } = Declare(new(
         "user-records", Api, "SyncMessage<UserRecord>", Secret, "0.2.0",
         "Named API tokens"));

@@ -1,9 +1,8 @@
 using Ha.Api.Alerts.Webhooks;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Tests;
 
-/// <summary>Replication of the receiver settings that the release db4ea691 lacks.</summary>
+/// <summary>Replication of a receiver's name, content and service.</summary>
 public sealed class ReceiverReplicationTests
 {
     private const long Start = 1_800_000_000_000_000;
@@ -17,8 +16,8 @@ public sealed class ReceiverReplicationTests
     [Fact]
     public void RenameAndConcurrentEdit_BothApply()
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         s1.AddWebhook(Slack);
         Converge(s1, s2);
 
@@ -37,8 +36,8 @@ public sealed class ReceiverReplicationTests
     [Fact]
     public void AccessTokenAndConcurrentMove_TheNewServerDoesNotGetTheToken()
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         s1.AddWebhook(Slack with { Format = WebhookFormat.Ntfy, Url = "https://old.example/topic", Secret = "" });
         Converge(s1, s2);
 
@@ -51,34 +50,15 @@ public sealed class ReceiverReplicationTests
     }
 
     [Fact]
-    public void Name_IsNotSentToAnOlderNode_AndSurvivesAnEditThere()
+    public void ContentAndConcurrentEdit_BothApply()
     {
-        using var s1 = new CurrentNode("s1");
-        var s2 = new ReleasedNode("s2");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         s1.AddWebhook(Slack);
-        Rename(s1, "On call", Start + 10);
-
-        var sent = Converge(s1, s2);
-        s2.EditWebhook(Slack.Id, own => own with { MinimumSeverity = EventSeverity.Error }, Start + 20);
         Converge(s1, s2);
 
-        Assert.DoesNotContain(sent, message => message.Text.Contains("On call", StringComparison.Ordinal));
-        Assert.Equal(("On call", EventSeverity.Error), (NameOn(s1), s1.Webhooks.Single().MinimumSeverity));
-    }
-
-    [Fact]
-    public void Content_ReachesCurrentNodes_AndSurvivesAnEditOnAnOlderNode()
-    {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
-        var older = new ReleasedNode("s3");
-        s1.AddWebhook(Slack);
         s1.Write(db => WebhookRecord.SetContent(db.Webhooks.Find(Slack.Id)!, Start + 10, WebhookContent.Events));
-
-        Converge(s1, older);
-        older.EditWebhook(Slack.Id, own => own with { MinimumSeverity = EventSeverity.Error }, Start + 20);
-        Converge(older, s2);
-        s2.Write(db => Assert.Equal(WebhookContent.Incidents, db.Webhooks.Find(Slack.Id)!.Content));
+        s2.EditWebhook(Slack.Id, own => own with { MinimumSeverity = EventSeverity.Error }, Start + 20);
         Converge(s1, s2);
 
         Assert.All([s1, s2], node => node.Write(db => Assert.True(
@@ -90,62 +70,47 @@ public sealed class ReceiverReplicationTests
     [InlineData(WebhookFormat.Discord)]
     [InlineData(WebhookFormat.Ntfy)]
     [InlineData(WebhookFormat.Pagerduty)]
-    public void NewFormat_ReachesCurrentNodes_AndOlderReleasesNeitherSeeNorDropIt(WebhookFormat format)
+    public void ReceiverOfAService_IsReplicatedAndRemoved(WebhookFormat format)
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
-        var older = new ReleasedNode("s3");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         var added = Slack with { Id = "added", Format = format };
         s1.AddWebhook(Slack);
         s1.AddWebhook(added);
 
-        Converge(s1, older);
-        Converge(older, s2);
         Converge(s1, s2);
-        Converge(s2, older);
 
-        Assert.Equal([Slack], older.Webhooks);
-        Assert.All([s1, s2], node =>
-        {
-            Assert.Equal([added, Slack], node.Webhooks);
-            // The table that an older release reads after a downgrade.
-            node.Write(db => Assert.Equal(
-                [Slack.Id], db.Database.SqlQueryRaw<string>("SELECT Id AS Value FROM Webhooks").ToList()));
-        });
+        Assert.All([s1, s2], node => Assert.Equal([added, Slack], node.Webhooks));
 
         s2.RemoveWebhook(added.Id, Start + 10);
         Converge(s1, s2);
         Assert.Equal([Slack], s1.Webhooks);
     }
 
-    private static void Rename(CurrentNode node, string name, long now) =>
+    private static void Rename(ReplicaNode node, string name, long now) =>
         node.Write(db => WebhookRecord.Rename(db.Webhooks.Find(Slack.Id)!, now, name));
 
-    private static string? NameOn(CurrentNode node)
+    private static string? NameOn(ReplicaNode node)
     {
         string? name = null;
         node.Write(db => name = db.Webhooks.Find(Slack.Id)!.Name);
         return name;
     }
 
-    // Returns every message that was exchanged.
-    private static List<PeerMessage> Converge(ReplicaNode first, ReplicaNode second)
+    private static void Converge(ReplicaNode first, ReplicaNode second)
     {
-        List<PeerMessage> sent = [];
+        var sent = 0;
         foreach (var starter in new[] { first, second })
         {
             var queue = new Queue<(ReplicaNode From, PeerMessage Message)>(
                 starter.BeginRound().Select(message => (starter, message)));
             while (queue.TryDequeue(out var next))
             {
-                sent.Add(next.Message);
-                Assert.True(sent.Count < 100);
+                Assert.True(++sent < 100);
                 var to = next.From == first ? second : first;
                 foreach (var reply in to.Receive(next.Message with { Node = next.From.Name }))
                     queue.Enqueue((to, reply));
             }
         }
-
-        return sent;
     }
 }

@@ -12,8 +12,6 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Api)
         {
             [PeerTopics.HaproxyFiles] = ApiJson.Shared.FilesMessage,
             [PeerTopics.RequestSearch] = ApiJson.Readable.RequestLogMessage,
-            [PeerTopics.LegacyUsers] = ApiJson.Shared.LegacyUsers,
-            [PeerTopics.LegacyWebhooks] = ApiJson.Shared.LegacyWebhooks,
             [PeerTopics.UserRecords] = ApiJson.Shared.SyncMessageUserRecord,
             [PeerTopics.ClusterTokens] = ApiJson.Shared.SyncMessageTokenRecord,
             [PeerTopics.TokenRenewal] = ApiJson.Shared.TokenRecord,

@@ -1,6 +1,6 @@
-using System.Text.Json;
 using Ha.Api.Access.Users;
 using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Sharing;
 
 namespace Ha.Api.Tests;
 
@@ -12,30 +12,19 @@ public sealed class ReplicationTests
     private const int MaxMessage = 256 * 1024;
     private static readonly ImmutableArray<Right> Both = [Right.Operate, Right.Configure];
 
-    [Theory]
+    [Fact]
     [Trait(Category.Name, Category.Ci)]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void RandomEditsPartitionsAndRestarts_UndoNoRevocation(bool withReleasedNode) =>
-        RunSeeds(1, 2, withReleasedNode);
+    public void RandomEditsPartitionsAndRestarts_UndoNoRevocation() => RunSeeds(1, 2);
 
-    [Theory]
+    [Fact]
     [Trait(Category.Name, Category.Extended)]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void RandomEditsPartitionsAndRestarts_UndoNoRevocation_WithMoreSeeds(bool withReleasedNode) =>
-        RunSeeds(100, 25, withReleasedNode);
+    public void RandomEditsPartitionsAndRestarts_UndoNoRevocation_WithMoreSeeds() => RunSeeds(100, 25);
 
-    [Theory]
-    [InlineData(false, false)]
-    [InlineData(true, false)]
-    [InlineData(false, true)]
-    public void Revocations_WinOverLaterEditsOnTheOtherSide(bool revokerIsReleased, bool editorIsReleased)
+    [Fact]
+    public void Revocations_WinOverLaterEditsOnTheOtherSide()
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
-        ReplicaNode revoker = revokerIsReleased ? new ReleasedNode("s1") : s1;
-        ReplicaNode editor = editorIsReleased ? new ReleasedNode("s2") : s2;
+        using var revoker = new ReplicaNode("s1");
+        using var editor = new ReplicaNode("s2");
         foreach (var id in new[] { "deleted", "lowered", "renewed" }) revoker.AddUser(id, id, Both, $"old-{id}", Start);
         revoker.AddWebhook(Webhook("changed", Start));
         revoker.AddWebhook(Webhook("deleted", Start));
@@ -52,7 +41,7 @@ public sealed class ReplicationTests
         Converge(editor, revoker);
 
         Assert.Equal([("lowered 2", "Read,Operate", "old-lowered"), ("renewed 2", "Read,Operate,Configure", "new")],
-            editor.Users.Select(user => (user.Name, user.Rights, user.Sha256)));
+            editor.Users.Select(user => (user.Name, RightsOf(user), user.Sha256)));
         Assert.Equal([("https://new", "new", EventSeverity.Error)],
             editor.Webhooks.Select(webhook => (webhook.Url, webhook.Secret, webhook.MinimumSeverity)));
     }
@@ -62,8 +51,8 @@ public sealed class ReplicationTests
     [InlineData(true)]
     public void ReplacedAddressAndKey_WinOverANewFormat_AndOverANodeThatWasUpgradedWhileCutOff(bool upgraded)
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         s1.AddWebhook(Webhook("w", Start));
         s1.EditWebhook("w", webhook => webhook with { Url = "https://new", Secret = "new" }, Start + 10);
 
@@ -76,42 +65,52 @@ public sealed class ReplicationTests
     }
 
     [Fact]
-    public void DowngradeAndUpgrade_KeepTheUsers_AndWhatTheOlderReleaseChanged()
+    public void RenewedToken_KeepsItsLifetime_ThroughAConcurrentEdit()
     {
-        using var s1 = new CurrentNode("s1");
-        foreach (var id in new[] { "deleted", "kept", "renewed" }) s1.AddUser(id, id, Both, $"old-{id}", Start);
-        var file = s1.Options.OwnFile("people.json");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
+        s1.Store.Change(static _ => UserRecord.Create("u", "ci", [], "first", Start) with { ExpiresAt = Start + Hour });
+        Converge(s1, s2);
 
-        var users = JsonSerializer.Deserialize(File.ReadAllBytes(file), ApiJson.Shared.LegacyUsers)!.People;
-        Assert.Equal(s1.Users, users);
-        File.WriteAllBytes(file, JsonSerializer.SerializeToUtf8Bytes(new(
-        [
-            users[0] with { Sha256 = "", ChangedAt = Start + 1 }, users[1],
-            users[2] with { Sha256 = "new", Rights = "Read", TokenSince = Start + 1, ChangedAt = Start + 1 },
-        ]), ApiJson.Shared.LegacyUsers));
+        s1.SetToken("u", "second", Start + 10);
+        s2.EditUser("u", "renamed", [], Start + 20);
+        Converge(s1, s2);
+
+        Assert.Equal([("renamed", "second", Start + 10 + Hour)],
+            s2.Users.Select(static user => (user.Name, user.Sha256, user.ExpiresAt ?? 0)));
+    }
+
+    // Otherwise the digests would differ for ever, or that release would reject the record.
+    [Fact]
+    public void FingerprintsThatRelease040Adds_AreSentBackUnchanged()
+    {
+        using var s1 = new ReplicaNode("s1");
+        s1.AddUser("u", "anna", Both, "first", Start);
+        Assert.Contains("\"knownTokens\":[]", Stored(), StringComparison.Ordinal);
+        var renewed = s1.Users[0].WithToken("second", Start + 10) with { KnownTokens = ["a1"] };
+        Replica<UserRecord> theirs = new([renewed], []);
+
+        s1.Store.Merge(theirs);
         s1.Restart();
 
-        Assert.Equal([("old-kept", "Read,Operate,Configure"), ("new", "Read")],
-            s1.Users.Select(user => (user.Sha256, user.Rights)));
+        Assert.Equal(UserFiles.Serialize(theirs), UserFiles.Serialize(s1.Store.All));
+
+        string Stored() => File.ReadAllText(s1.Options.OwnFile("users.json"));
     }
 
     [Fact]
-    public void PermissionGrantedAfterItsRevocation_IsHeld_AlsoWithASlowClockAndAReleasedNode()
+    public void PermissionGrantedAfterItsRevocation_IsHeld_AlsoWithASlowClock()
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
-        var s3 = new ReleasedNode("s3");
-        s3.AddUser("u", "anna", Both, "token", Start);
-        Converge(s1, s2, s3);
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
+        s1.AddUser("u", "anna", Both, "token", Start);
         s1.EditUser("u", "anna", [], Start + Hour);
-        Converge(s1, s2, s3);
+        Converge(s1, s2);
 
         s2.EditUser("u", "anna", Both, Start - Hour);
-        Converge(s1, s2, s3);
-        s3.EditUser("u", "anna", [.. Both, Right.Fence], Start - Hour);
-        Converge(s1, s2, s3);
+        Converge(s1, s2);
 
-        Assert.Equal("Read,Operate,Fence,Configure", s1.Users.Single().Rights);
+        Assert.Equal("Read,Operate,Configure", RightsOf(s1.Users.Single()));
     }
 
     [Theory]
@@ -119,8 +118,8 @@ public sealed class ReplicationTests
     [InlineData(true)]
     public void SameNameOnBothSides_StaysWithTheEarlierUser(bool reversed)
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         s1.AddUser("p-00000000aaaaaaaa", "Anna", Both, "later", Start + 1);
         s2.AddUser("p-00000000bbbbbbbb", "anna", [], "earlier", Start);
 
@@ -134,8 +133,8 @@ public sealed class ReplicationTests
     [Trait(Category.Name, Category.Ci)]
     public void MoreRemovalsThanFitIntoAReply_AllReachTheOtherNode()
     {
-        using var s1 = new CurrentNode("s1");
-        using var s2 = new CurrentNode("s2");
+        using var s1 = new ReplicaNode("s1");
+        using var s2 = new ReplicaNode("s2");
         s1.AddUser("first", "anna", Both, "token", Start);
         s1.AddWebhook(Webhook("first", Start));
         Converge(s1, s2);
@@ -151,14 +150,14 @@ public sealed class ReplicationTests
         Assert.Equal((0, 0, 25_001), (s2.Users.Count, s2.Webhooks.Count, s2.Store.All.Removed.Length));
     }
 
-    private static void RunSeeds(int first, int count, bool withReleasedNode)
+    private static void RunSeeds(int first, int count)
     {
         foreach (var seed in Enumerable.Range(first, count))
         {
-            using var s1 = new CurrentNode("s1");
-            using var s2 = new CurrentNode("s2");
-            using var s3 = new CurrentNode("s3");
-            new RandomRun(seed, withReleasedNode ? [s1, new ReleasedNode("s2")] : [s1, s2, s3]).Run();
+            using var s1 = new ReplicaNode("s1");
+            using var s2 = new ReplicaNode("s2");
+            using var s3 = new ReplicaNode("s3");
+            new RandomRun(seed, [s1, s2, s3]).Run();
         }
     }
 
@@ -171,14 +170,12 @@ public sealed class ReplicationTests
             foreach (var node in nodes) Exchange(node, nodes, static () => false);
         foreach (var node in nodes.Skip(1))
         {
-            Assert.Equal(nodes[0].Users.Select(Content), node.Users.Select(Content));
-            Assert.Equal(nodes[0].Webhooks.Select(Content), node.Webhooks.Select(Content));
+            Assert.Equal(UserFiles.Serialize(nodes[0].Store.All), UserFiles.Serialize(node.Store.All));
+            Assert.Equal(nodes[0].Webhooks, node.Webhooks);
         }
     }
 
-    private static object Content(LegacyUser user) => (user.Id, user.Name, user.Rights, user.Sha256);
-
-    private static object Content(SharedWebhook webhook) => webhook with { ChangedAt = 0 };
+    private static string RightsOf(UserRecord user) => string.Join(',', user.RightsOf());
 
     private static void Exchange(ReplicaNode starter, ReplicaNode[] reachable, Func<bool> isLost)
     {
@@ -249,13 +246,11 @@ public sealed class ReplicationTests
                     break;
                 case 2 or 3 or 4 when user is not null:
                     var right = Pick(Both);
-                    // A released node cannot restore a permission, and its revocations are ordered by its clock.
-                    var toggles = user.Has(right) || !nodes.OfType<ReleasedNode>().Any();
                     node.EditUser(user.Id, user.Name,
-                        [.. Both.Where(each => user.Has(each) != (toggles && each == right))], now);
+                        [.. Both.Where(each => user.RightsOf().Contains(each) != (each == right))], now);
                     break;
                 case 5 or 6 when user is not null:
-                    node.EditUser(user.Id, name, [.. Both.Where(user.Has)], now);
+                    node.EditUser(user.Id, name, [.. Both.Intersect(user.RightsOf())], now);
                     break;
                 case 7 or 8 or 9 when webhook is not null:
                     node.EditWebhook(webhook.Id, own => random.Next(5) switch
@@ -285,13 +280,13 @@ public sealed class ReplicationTests
         private void Restore(ReplicaNode granter, string permission)
         {
             revokedOn[granter].Remove(permission);
-            if (permission.Split(' ') is not [var id, var right] || granter is not CurrentNode current) return;
-            var seen = Record(current)!.Restored;
-            foreach (var other in nodes.OfType<CurrentNode>().Where(other => Record(other)?.Revoked
+            if (permission.Split(' ') is not [var id, var right]) return;
+            var seen = Record(granter)!.Restored;
+            foreach (var other in nodes.Where(other => Record(other)?.Revoked
                 .All(revocation => seen.GetValueOrDefault(revocation.Key) >= revocation.Value) ?? false))
                 revokedOn[other].Remove(permission);
 
-            PermissionRecord? Record(CurrentNode node) =>
+            PermissionRecord? Record(ReplicaNode node) =>
                 node.Store.All.Records.FirstOrDefault(user => user.Id == id)?.Permissions[right];
         }
 
@@ -304,7 +299,7 @@ public sealed class ReplicationTests
         private static HashSet<string> Credentials(ReplicaNode node) =>
         [
             .. node.Users.SelectMany(static user =>
-                Both.Where(user.Has).Select(right => $"{user.Id} {right}").Append(user.Id)
+                Both.Intersect(user.RightsOf()).Select(right => $"{user.Id} {right}").Append(user.Id)
                     .Append(user.Sha256.StartsWith("token", StringComparison.Ordinal) ? user.Sha256 : user.Id)),
             .. node.Webhooks.SelectMany(static webhook => new[] { webhook.Id, webhook.Url, webhook.Secret }),
         ];

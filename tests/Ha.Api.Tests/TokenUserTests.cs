@@ -139,8 +139,8 @@ public sealed class TokenUserTests
 
         using var client = api.NewClient(anna.Token);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/api/v1/session")).StatusCode);
-        Assert.All(["users.json", "people.json"], file =>
-            Assert.DoesNotContain(anna.Token!, File.ReadAllText(api.StateFile(file)), StringComparison.Ordinal));
+        Assert.DoesNotContain(
+            anna.Token!, await File.ReadAllTextAsync(api.StateFile("users.json")), StringComparison.Ordinal);
     }
 
     [Fact]

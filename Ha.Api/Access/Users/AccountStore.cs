@@ -5,7 +5,7 @@ using Ha.Core.Contracts;
 
 namespace Ha.Api.Access.Users;
 
-/// <summary>The users with passwords. Older releases know neither this file nor this topic.</summary>
+/// <summary>The users with passwords.</summary>
 internal sealed class AccountStore(ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<AccountStore> log)
     : StoredReplica<AccountRecord>(PeerTopics.Accounts, options.OwnFile(FileName), agent, clock, log)
 {

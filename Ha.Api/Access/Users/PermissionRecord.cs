@@ -5,7 +5,7 @@ namespace Ha.Api.Access.Users;
 /// wins over every concurrent change, whatever the clocks show.
 /// </summary>
 /// <param name="GrantedAt">Stamp of the last grant; 0: never granted.</param>
-/// <param name="AbsentAt">Stamp of the last record of an older release that lacked the permission.</param>
+/// <param name="AbsentAt">Stamp of the last <see cref="PeopleEntry"/> that lacked the permission.</param>
 /// <param name="Revoked">Stamp of the last revocation on each node.</param>
 /// <param name="Restored">The revocations that a grant has cancelled.</param>
 internal sealed record PermissionRecord(long GrantedAt, long AbsentAt,
@@ -23,14 +23,6 @@ internal sealed record PermissionRecord(long GrantedAt, long AbsentAt,
 
     public PermissionRecord Merge(PermissionRecord other) => new(Math.Max(GrantedAt, other.GrantedAt),
         Math.Max(AbsentAt, other.AbsentAt), Latest(Revoked, other.Revoked), Latest(Restored, other.Restored));
-
-    /// <summary>
-    /// Applies a record of an older release. It can revoke and make the first grant. It cannot restore a permission,
-    /// because that looks the same as an edit that has not seen the revocation.
-    /// </summary>
-    public PermissionRecord MergeLegacy(bool held, long stamp) =>
-        !held ? this with { AbsentAt = Math.Max(AbsentAt, stamp) }
-        : GrantedAt == 0 && stamp > AbsentAt ? this with { GrantedAt = stamp } : this;
 
     private static ImmutableSortedDictionary<string, long> Latest(
         ImmutableSortedDictionary<string, long> own, ImmutableSortedDictionary<string, long> other) =>

@@ -6,32 +6,39 @@ using Ha.Api.Infrastructure.Storage;
 namespace Ha.Api.Access.Users;
 
 /// <summary>
-/// The stored users, with the hashes of their tokens. <c>users.json</c> has the records. <c>people.json</c> repeats
-/// them in the format of the release db4ea691, so that they survive a downgrade.
+/// The stored users, with the hashes of their tokens. <c>users.json</c> has the records. A <see cref="PeopleFile"/> is
+/// only read, and the first write deletes it.
 /// </summary>
 internal sealed class UserFiles(ApiOptions options, ILogger log)
 {
     private readonly string path = options.OwnFile("users.json");
-    private readonly string legacyPath = options.OwnFile("people.json");
+    private readonly string peoplePath = options.OwnFile("people.json");
+
+    public bool NeedsMigration => File.Exists(peoplePath);
 
     public static byte[] Serialize(Replica<UserRecord> users) =>
         JsonSerializer.SerializeToUtf8Bytes(users, ApiJson.Shared.ReplicaUserRecord);
 
-    /// <summary>The records, and the users that an older release has added or changed afterwards.</summary>
-    public (Replica<UserRecord> Stored, ImmutableArray<LegacyUser> Changed) Read()
+    /// <summary>The records, and the changes that only <c>people.json</c> has.</summary>
+    public (Replica<UserRecord> Stored, Replica<UserRecord> Migrated) Read()
     {
-        var stored = Read(path, ApiJson.Shared.ReplicaUserRecord,
-            static users => users is { Records.IsDefault: false, Removed.IsDefault: false }) ?? new([], []);
-        var legacy = Read(legacyPath, ApiJson.Shared.LegacyUsers, static users => !users.People.IsDefault)?.People;
-        return (stored, [.. (legacy ?? []).Except(stored.Records.Select(static user => user.ToLegacy()))]);
+        Replica<UserRecord> none = new([], []);
+        var stored = !File.Exists(path) ? none : Read(path, ApiJson.Shared.ReplicaUserRecord,
+            static users => users is { Records.IsDefault: false, Removed.IsDefault: false });
+        // Only the records show whether people.json is stale, and would restore a revoked token.
+        if (stored is null) return (none, none);
+        var people = Read(peoplePath, ApiJson.Shared.PeopleFile, static file => !file.People.IsDefault)?.People ?? [];
+        return (stored, new(
+        [
+            .. people.Select(static entry => entry.ToRecord()).Where(user => !user.IsRemoved
+                && !stored.Records.Any(own => own.Id == user.Id && own.ChangedAt >= user.ChangedAt)),
+        ], [.. people.Where(static entry => entry.Sha256.Length == 0).Select(static entry => entry.Id)]));
     }
 
-    // After a crash in between, the next start merges a stale people.json, which cannot undo a revocation.
     public void Write(Replica<UserRecord> users)
     {
         OwnerOnly.WriteFile(path, Serialize(users));
-        OwnerOnly.WriteFile(legacyPath, JsonSerializer.SerializeToUtf8Bytes(
-            new([.. users.Records.Select(static user => user.ToLegacy())]), ApiJson.Shared.LegacyUsers));
+        File.Delete(peoplePath);
     }
 
     private T? Read<T>(string file, JsonTypeInfo<T> type, Func<T, bool> isComplete) where T : class

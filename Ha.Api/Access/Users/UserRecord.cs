@@ -11,13 +11,6 @@ namespace Ha.Api.Access.Users;
 /// </summary>
 internal sealed record UserRecord : IReplicated
 {
-    // No token has this hash.
-    private static readonly string NoToken = new('0', 64);
-
-    // What older releases get instead of the hash of an expiring token, which they would accept for ever. It loses
-    // against the real hash with the same stamp.
-    private static readonly string Withheld = NoToken[1..] + "1";
-
     public required string Id { get; init; }
 
     public required string Name { get; init; }
@@ -33,7 +26,7 @@ internal sealed record UserRecord : IReplicated
     /// <summary>When the token expires, microseconds since 1970. It changes only together with the token.</summary>
     public long? ExpiresAt { get; init; }
 
-    /// <summary><see cref="Fingerprints"/> of the present and earlier token hashes.</summary>
+    /// <summary>Unused. Release 0.4.0 requires it and includes it in its digests, so it is stored and merged.</summary>
     public required ImmutableArray<string> KnownTokens { get; init; }
 
     /// <summary>By the name of the <see cref="Right"/>. Every user may read.</summary>
@@ -50,19 +43,13 @@ internal sealed record UserRecord : IReplicated
     public static UserRecord Create(string id, string name, ImmutableArray<Right> rights, string sha256, long now) =>
         new()
         {
-            Id = id, Name = name, NameAt = now, Sha256 = sha256, TokenSince = now, ChangedAt = now,
-            KnownTokens = [Fingerprints.Of(sha256)],
+            Id = id, Name = name, NameAt = now, Sha256 = sha256, TokenSince = now, ChangedAt = now, KnownTokens = [],
             Permissions = Each(right => PermissionRecord.Never.Set(rights.Contains(right), "", now)),
         };
 
-    /// <summary>Converts a record of an older release. Its grants count as older than every revocation.</summary>
-    public static UserRecord Of(LegacyUser user) => Create(user.Id, user.Name, [], user.Sha256, user.ChangedAt) with
-    {
-        TokenSince = user.TokenSince,
-        Permissions = Each(right => user.Has(right)
-            ? PermissionRecord.Never with { GrantedAt = 1 }
-            : PermissionRecord.Never with { AbsentAt = user.ChangedAt }),
-    };
+    /// <summary>One record for each permission that can be granted.</summary>
+    public static ImmutableSortedDictionary<string, PermissionRecord> Each(Func<Right, PermissionRecord> record) =>
+        Grantable.ToImmutableSortedDictionary(static right => right.ToString(), record, StringComparer.Ordinal);
 
     public ImmutableArray<Right> RightsOf() => [Right.Read, .. Grantable.Where(right => Permission(right).IsHeld())];
 
@@ -84,7 +71,6 @@ internal sealed record UserRecord : IReplicated
         return this with
         {
             Sha256 = sha256, TokenSince = stamp, ChangedAt = stamp, ExpiresAt = stamp + (ExpiresAt - TokenSince),
-            KnownTokens = Fingerprints.Union(KnownTokens, Fingerprints.Of(sha256)),
         };
     }
 
@@ -108,51 +94,14 @@ internal sealed record UserRecord : IReplicated
         };
     }
 
-    /// <summary>Applies what an older node reports. A result that differs gets a stamp that the node accepts.</summary>
-    public UserRecord MergeLegacy(LegacyUser theirs)
-    {
-        var merged = WithLegacyToken(theirs) with
-        {
-            Permissions = Permissions.SetItems(
-                Each(right => Permission(right).MergeLegacy(theirs.Has(right), theirs.ChangedAt))),
-        };
-        if (theirs.Name != Name && theirs.ChangedAt > NameAt)
-            merged = merged with { Name = theirs.Name, NameAt = theirs.ChangedAt };
-        return merged with
-        {
-            ChangedAt = Math.Max(ChangedAt, theirs.ChangedAt + (merged.ToLegacy().Differs(theirs) ? 1 : 0)),
-        };
-    }
-
-    public LegacyUser ToLegacy() =>
-        new(Id, Name, string.Join(',', RightsOf()), ExpiresAt is null ? Sha256 : Withheld, TokenSince, ChangedAt);
-
     public Person Show(string? token = null) => new()
     {
         Id = Id, Name = Name, Rights = RightsOf(), TokenSince = UnixTime.FromMicroseconds(TokenSince), Token = token,
         ExpiresAt = ExpiresAt is { } end ? UnixTime.FromMicroseconds(end) : null,
     };
 
-    private UserRecord WithLegacyToken(LegacyUser theirs)
-    {
-        if (theirs.Sha256 == Withheld)
-            return theirs.TokenSince > TokenSince ? Replaced(this, Withheld, theirs.TokenSince) : this;
-        var fingerprint = Fingerprints.Of(theirs.Sha256);
-        if (theirs.Sha256 == Sha256 || KnownTokens.Contains(fingerprint)) return this;
-        var known = this with { KnownTokens = Fingerprints.Union(KnownTokens, fingerprint) };
-        if (theirs.TokenSince > TokenSince) return Replaced(known, theirs.Sha256, theirs.TokenSince);
-        // An earlier token in a later record: either token may have replaced the other, so neither stays valid.
-        return theirs.ChangedAt > TokenSince ? Replaced(known, NoToken, theirs.ChangedAt) : known;
-
-        static UserRecord Replaced(UserRecord user, string sha256, long since) =>
-            user with { Sha256 = sha256, TokenSince = since, ExpiresAt = null };
-    }
-
     private PermissionRecord Permission(Right right) =>
         Permissions.GetValueOrDefault(right.ToString(), PermissionRecord.Never);
-
-    private static ImmutableSortedDictionary<string, PermissionRecord> Each(Func<Right, PermissionRecord> record) =>
-        Grantable.ToImmutableSortedDictionary(static right => right.ToString(), record, StringComparer.Ordinal);
 
     private static bool IsLater(long stamp, string value, long otherStamp, string otherValue) =>
         stamp != otherStamp ? stamp > otherStamp : string.CompareOrdinal(value, otherValue) > 0;

@@ -20,9 +20,9 @@ internal sealed class UserStore
     public UserStore(ApiOptions options, ILogger<UserStore> log)
     {
         files = new(options, log);
-        var (stored, changedByOlderRelease) = files.Read();
+        var (stored, migrated) = files.Read();
         known = Normalize(stored.Records, stored.Removed);
-        known = WithLegacy(changedByOlderRelease);
+        (known, unsaved) = (With(migrated), files.NeedsMigration);
     }
 
     /// <summary>All users in the order of their ids, and the ids of the removed ones.</summary>
@@ -49,15 +49,23 @@ internal sealed class UserStore
         }
     }
 
-    /// <summary>Whether a change is in effect that could not be written.</summary>
+    /// <summary>Whether a change is in effect that has not been written.</summary>
     public bool IsUnsaved => Volatile.Read(ref unsaved);
 
     /// <summary>Merges records of another node; true when something has changed.</summary>
-    public bool Merge(Replica<UserRecord> theirs) => Apply(() =>
-        With(theirs.Records.Select(user => Find(user.Id)?.Merge(user) ?? user), theirs.Removed));
-
-    /// <summary>Merges the list of an older node; true when something has changed.</summary>
-    public bool MergeLegacy(ImmutableArray<LegacyUser> theirs) => Apply(() => WithLegacy(theirs));
+    public bool Merge(Replica<UserRecord> theirs)
+    {
+        lock (gate)
+        {
+            var next = With(theirs);
+            var changed = !UserFiles.Serialize(next).AsSpan().SequenceEqual(UserFiles.Serialize(known));
+            // A revocation applies at once, also while the disk is full.
+            (known, unsaved) = (next, unsaved || changed);
+            if (unsaved) files.Write(next);
+            unsaved = false;
+            return changed;
+        }
+    }
 
     public static (string Token, string Sha256) NewToken()
     {
@@ -69,26 +77,9 @@ internal sealed class UserStore
 
     private UserRecord? Find(string id) => known.Records.FirstOrDefault(user => user.Id == id);
 
-    private Replica<UserRecord> With(IEnumerable<UserRecord> merged, IEnumerable<string> removed) =>
-        Normalize([.. merged.UnionBy(known.Records, user => user.Id)], known.Removed.Concat(removed));
-
-    private Replica<UserRecord> WithLegacy(ImmutableArray<LegacyUser> theirs) => With(
-        theirs.Where(user => !user.IsRemoved).Select(user => Find(user.Id)?.MergeLegacy(user) ?? UserRecord.Of(user)),
-        theirs.Where(user => user.IsRemoved).Select(user => user.Id));
-
-    private bool Apply(Func<Replica<UserRecord>> merge)
-    {
-        lock (gate)
-        {
-            var next = merge();
-            var changed = !UserFiles.Serialize(next).AsSpan().SequenceEqual(UserFiles.Serialize(known));
-            // A revocation applies at once, also while the disk is full.
-            (known, unsaved) = (next, unsaved || changed);
-            if (unsaved) files.Write(next);
-            unsaved = false;
-            return changed;
-        }
-    }
+    private Replica<UserRecord> With(Replica<UserRecord> theirs) => Normalize(
+        [.. theirs.Records.Select(user => Find(user.Id)?.Merge(user) ?? user).UnionBy(known.Records, user => user.Id)],
+        known.Removed.Concat(theirs.Removed));
 
     // Of users with the same name, the one who had it first keeps it.
     private static Replica<UserRecord> Normalize(ImmutableArray<UserRecord> users, IEnumerable<string> removed)

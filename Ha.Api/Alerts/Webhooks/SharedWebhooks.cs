@@ -12,43 +12,13 @@ internal sealed class SharedWebhooks(
     SqliteFile<WebhooksContext> file, AgentClient agent, OutboxSignal outbox, TimeProvider clock,
     ILogger<SharedWebhooks> log) : RecordReplicator<WebhookRecord>(agent, PeerTopics.WebhookRecords, clock)
 {
-    private const string Placeholder = "wh-request";
-
-    // An older node replies only to a list that differs from its own, and its own never has a removed webhook.
-    protected override PeerMessage LegacyRequest { get; } = PeerTopics.LegacyWebhooks.Message(Serialize(new(
-        [new(Placeholder, "", "", false, null, EventSeverity.Info, "[]", 0, 0)], new() { [Placeholder] = 0 },
-        Asks: true)));
-
     protected override Replica<WebhookRecord> Read() => file.Use(static known => new Replica<WebhookRecord>(
         [.. known.Webhooks.AsNoTracking().AsEnumerable().Select(WebhookRecord.Of)],
         [.. known.Removed.Select(static row => row.Id)]));
 
-    protected override bool Merge(Replica<WebhookRecord> theirs) =>
-        Merge(theirs, static (own, other) => own.Merge(other));
-
-    protected override string? MergeLegacy(string list)
-    {
-        if (JsonSerializer.Deserialize(list, ApiJson.Shared.LegacyWebhooks)
-            is not { Webhooks.IsDefault: false, Removed: not null } theirs) return null;
-        var received = new Replica<WebhookRecord>(
-            [.. theirs.Webhooks.Select(WebhookRecord.Of)], [.. theirs.Removed.Keys.Where(id => id != Placeholder)]);
-        if (Merge(received, static (own, other) => own.MergeLegacy(other.Settings))) Announce();
-        // An older node rejects a list with a format that it does not know. It never deletes what a list omits.
-        var kept = Read().Records.Select(static record => record.Settings)
-            .Where(static own => AlertService.Of(own.Format) is null).ToList();
-        var corrections = new LegacyWebhooks(
-            [.. kept.Where(own => theirs.Webhooks.FirstOrDefault(other => other.Id == own.Id)?.Differs(own) ?? true)],
-            theirs.Webhooks.ExceptBy(kept.Select(static own => own.Id), static other => other.Id)
-                .ToDictionary(static other => other.Id, _ => Clock.GetUtcNow().ToMicroseconds()));
-        return corrections is { Webhooks.IsEmpty: true, Removed.Count: 0 } ? null : Serialize(corrections);
-    }
-
     protected override void HeldUp(string reason) => log.WebhooksHeldUp(reason);
 
-    private static string Serialize(LegacyWebhooks list) =>
-        JsonSerializer.Serialize(list, ApiJson.Shared.LegacyWebhooks);
-
-    private bool Merge(Replica<WebhookRecord> theirs, Func<WebhookRecord, WebhookRecord, WebhookRecord> merge)
+    protected override bool Merge(Replica<WebhookRecord> theirs)
     {
         var changed = file.Use(known =>
         {
@@ -61,7 +31,7 @@ internal sealed class SharedWebhooks(
             {
                 var isNew = !rows.TryGetValue(record.Settings.Id, out var row);
                 row ??= rows[record.Settings.Id] = known.Webhooks.Add(record.Settings.ToRow()).Entity;
-                (isNew ? record : merge(WebhookRecord.Of(row), record)).CopyTo(row);
+                (isNew ? record : WebhookRecord.Of(row).Merge(record)).CopyTo(row);
             }
 
             Remove(known, removed,
@@ -97,17 +67,11 @@ internal sealed class SharedWebhooks(
     ];
 }
 
-/// <summary>The webhooks as the release db4ea691 sends them. That release rejects unknown fields.</summary>
-/// <param name="Removed">When each deleted webhook was deleted, by id; microseconds since 1970.</param>
-/// <param name="Asks">Whether a receiver with a different list replies with it.</param>
-internal sealed record LegacyWebhooks(
-    ImmutableArray<SharedWebhook> Webhooks, Dictionary<string, long> Removed, bool Asks = false);
-
 /// <summary>A replicated webhook. It includes the secret because any node may have to sign.</summary>
 internal sealed record SharedWebhook(string Id, string Url, string Secret, bool Enabled, string? DisabledReason,
     EventSeverity MinimumSeverity, string Kinds, long CreatedAt, long ChangedAt)
 {
-    /// <summary>Omitted for the signed format, so that older nodes can read the list.</summary>
+    /// <summary>Null for the signed format.</summary>
     public WebhookFormat? Format { get; init; }
 
     public static SharedWebhook Of(WebhookRow row) => new(row.Id, row.Url, row.Secret, row.Enabled, row.DisabledReason,
@@ -115,8 +79,6 @@ internal sealed record SharedWebhook(string Id, string Url, string Secret, bool 
     {
         Format = row.Format == WebhookFormat.Signed ? null : row.Format,
     };
-
-    public bool Differs(SharedWebhook other) => this != other with { ChangedAt = ChangedAt };
 
     public WebhookRow ToRow()
     {

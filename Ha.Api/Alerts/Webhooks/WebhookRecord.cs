@@ -16,13 +16,12 @@ namespace Ha.Api.Alerts.Webhooks;
 internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long SecretAt, long EnabledAt,
     long FilterAt, ImmutableArray<string> Replaced) : IReplicated
 {
-    /// <summary>Not part of <see cref="Settings"/>, which older nodes receive: they reject unknown fields.</summary>
     public string? Name { get; init; }
 
     /// <summary>Stamp of the name.</summary>
     public long NameAt { get; init; }
 
-    /// <summary>The explicit choice of content. Older nodes do not receive it either.</summary>
+    /// <summary>The explicit choice of content.</summary>
     public WebhookContent? Content { get; init; }
 
     /// <summary>Stamp of the content.</summary>
@@ -35,10 +34,6 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
     {
         Name = row.Name, NameAt = row.NameAt, Content = row.ChosenContent, ContentAt = row.ContentAt,
     };
-
-    /// <summary>Converts a webhook of an older release.</summary>
-    public static WebhookRecord Of(SharedWebhook settings) =>
-        new(settings, settings.ChangedAt, settings.ChangedAt, settings.ChangedAt, settings.ChangedAt, []);
 
     /// <summary>Applies a local change to a row and stamps the settings that it alters.</summary>
     public static void Edit(WebhookRow row, long now, Func<SharedWebhook, SharedWebhook> change)
@@ -61,25 +56,6 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
             (row.ChosenContent, row.ContentAt) = (content, ChangeStamp.After(row.ContentAt, now));
     }
 
-    // A stamp alone does not decide: a new format, or the upgrade of a node, also stamps a replaced address or key.
-    public WebhookRecord Merge(WebhookRecord other) => Merge(other,
-        Replacing(other, static settings => settings.Url), Replacing(other, static settings => settings.Secret));
-
-    /// <summary>
-    /// Applies what an older node reports, except an address or key that was replaced. A result that differs gets a
-    /// stamp that the node accepts.
-    /// </summary>
-    public WebhookRecord MergeLegacy(SharedWebhook theirs)
-    {
-        var current = theirs;
-        if (theirs.Url != Settings.Url && MayBeReplaced(theirs.Url))
-            current = current with { Url = Settings.Url, Format = Settings.Format };
-        if (MayBeReplaced(theirs.Secret)) current = current with { Secret = Settings.Secret };
-        var merged = Merge(With(current), target: null, secret: null);
-        var stamp = theirs.ChangedAt + (merged.Settings.Differs(theirs) ? 1 : 0);
-        return merged with { Settings = merged.Settings with { ChangedAt = Math.Max(Settings.ChangedAt, stamp) } };
-    }
-
     public void CopyTo(WebhookRow row)
     {
         Settings.CopyTo(row);
@@ -88,10 +64,13 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
         row.Replaced = string.Join(' ', Replaced);
     }
 
-    private WebhookRecord Merge(WebhookRecord other, WebhookRecord? target, WebhookRecord? secret)
+    public WebhookRecord Merge(WebhookRecord other)
     {
-        target ??= Later(other, static record => (record.TargetAt, Target(record.Settings)));
-        secret ??= Later(other, static record => (record.SecretAt, record.Settings.Secret));
+        // A stamp alone does not decide: a new format, or a migration, also stamps a replaced address or key.
+        var target = Replacing(other, static settings => settings.Url)
+            ?? Later(other, static record => (record.TargetAt, Target(record.Settings)));
+        var secret = Replacing(other, static settings => settings.Secret)
+            ?? Later(other, static record => (record.SecretAt, record.Settings.Secret));
         // An access token that was entered for one server must not follow a concurrent move to another.
         if (target.Settings.Format is WebhookFormat.Ntfy or WebhookFormat.Pagerduty
             && TokenUrl.Parse(secret.Settings.Url)?.Prefix != TokenUrl.Parse(target.Settings.Url)?.Prefix)
@@ -133,9 +112,6 @@ internal sealed record WebhookRecord(SharedWebhook Settings, long TargetAt, long
     {
         Name = Name, NameAt = NameAt, Content = Content, ContentAt = ContentAt,
     };
-
-    private bool MayBeReplaced(string value) =>
-        Replaced.Length >= Fingerprints.Max || Replaced.Contains(Fingerprints.Of(value));
 
     private WebhookRecord Later(WebhookRecord other, Func<WebhookRecord, (long At, string Value)> setting)
     {

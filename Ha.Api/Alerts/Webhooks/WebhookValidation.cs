@@ -47,7 +47,7 @@ internal static class WebhookValidation
             or "events.pagerduty.com" or "events.eu.pagerduty.com" }
             ? "Must use https. With http, the token would cross the internet in clear text." : null;
 
-    // An older node would keep its copy in the old format, and another format would reveal the stored credential.
+    // Another format would reveal the stored credential.
     private static string? CheckFormat(WebhookSettings settings, WebhookRow? stored) =>
         stored is not null && AlertService.Of(stored.Format) != AlertService.Of(settings.Format)
             ? "The format cannot change from or to telegram, discord, ntfy or pagerduty. Send the current format, " +

@@ -91,10 +91,7 @@ internal class WebhookRow
         happened.Severity >= MinimumSeverity && (kinds.IsEmpty || kinds.Contains(happened.Kind));
 }
 
-/// <summary>
-/// A webhook of an <see cref="Services.AlertService"/>. These have their own table, because after a downgrade an older
-/// release would send the signed payload to any format that it does not know.
-/// </summary>
+/// <summary>A webhook of an <see cref="Services.AlertService"/>. These have their own table.</summary>
 internal sealed class ServiceWebhookRow : WebhookRow;
 
 /// <summary>A webhook that was deleted: a node that was away must not bring it back.</summary>

@@ -3,8 +3,8 @@ using Ha.Api.Infrastructure.Storage;
 namespace Ha.Api.Infrastructure.Sharing;
 
 /// <summary>
-/// The credentials that a record has had, as short hashes. They show whether a credential that an older node reports
-/// is new or was replaced. The set is bounded; a full one no longer proves that a credential is new.
+/// The credentials that a record has had, as short hashes. They show whether a credential that another node reports
+/// was replaced. The set is bounded; a full one no longer proves that a credential is new.
 /// </summary>
 internal static class Fingerprints
 {

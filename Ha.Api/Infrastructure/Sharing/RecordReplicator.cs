@@ -25,12 +25,6 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     private long lastRound;
     private volatile bool due;
 
-    /// <summary>
-    /// Makes a node of the release db4ea691 send its list; null when that release has no such list. Such a node
-    /// keeps only the later of two changes. It therefore gets no record before its own changes are merged here.
-    /// </summary>
-    protected virtual PeerMessage? LegacyRequest => null;
-
     protected TimeProvider Clock => clock;
 
     /// <summary>Starts a round because a record has changed.</summary>
@@ -40,21 +34,15 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
         mailbox?.Interrupt();
     }
 
-    public List<PeerMessage> BeginRound()
-    {
-        var digests = Message(null, new() { Digests = OwnBuckets().Digests, Asks = true });
-        return LegacyRequest is { } request ? [digests, request] : [digests];
-    }
+    public List<PeerMessage> BeginRound() => [Message(null, new() { Digests = OwnBuckets().Digests, Asks = true })];
 
     /// <summary>Processes a message from another node and returns the replies.</summary>
     public List<PeerMessage> Receive(PeerMessage message)
     {
         try
         {
-            if (message.Topic == topic.Name && JsonSerializer.Deserialize(message.Text, messageShape) is { } received)
-                return Reply(message.Node, received);
-            return LegacyRequest is { } request && message.Topic == request.Topic && message.Text != request.Text
-                && MergeLegacy(message.Text) is { } corrections ? [message with { Text = corrections }] : [];
+            return message.Topic == topic.Name && JsonSerializer.Deserialize(message.Text, messageShape) is { } received
+                ? Reply(message.Node, received) : [];
         }
         catch (JsonException)
         {
@@ -67,9 +55,6 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     /// <summary>Merges records of another node; true when the local replica has changed.</summary>
     protected abstract bool Merge(Replica<T> theirs);
 
-    /// <summary>Merges the list of an older node; returns the list that corrects it, null when it is right.</summary>
-    protected virtual string? MergeLegacy(string list) => null;
-
     /// <summary>Repeats a write that has failed. It is called every few seconds.</summary>
     protected virtual void RetryWrite()
     {
@@ -80,7 +65,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var listener = mailbox = agent.Listen(eventCapacity: 0, topic.Name, LegacyRequest?.Topic ?? topic.Name);
+        using var listener = mailbox = agent.Listen(eventCapacity: 0, topic.Name);
         while (!stoppingToken.IsCancellationRequested)
         {
             foreach (var message in listener.Take().Messages) await SendAsync(() => Receive(message), stoppingToken);
@@ -144,10 +129,9 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
 
             return true;
         }
-        catch (AgentUnavailableException error)
+        catch (AgentUnavailableException)
         {
-            // An agent of an older version carries no messages: each node keeps its own records then.
-            return error.Fault == AgentFault.Refused;
+            return false;
         }
         catch (Exception error) when (SqliteFault.IsStorageFault(error))
         {

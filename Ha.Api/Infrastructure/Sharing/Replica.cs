@@ -27,6 +27,6 @@ internal sealed record SyncMessage<T> where T : IReplicated
 internal static class ChangeStamp
 {
     /// <summary>The stamp of a local change, in microseconds since 1970.</summary>
-    /// <remarks>The stamp <c>last + 1</c> is left for the correction that an older node receives.</remarks>
+    /// <remarks>The stamp <c>last + 1</c> is left for a derived change, such as a stronger hash.</remarks>
     public static long After(long last, long now) => Math.Max(now, last + 2);
 }

@@ -36,7 +36,6 @@ public sealed class PasswordTests
         Assert.Equal([Right.Read], await s2.RightsAsync(session.Token));
         Assert.DoesNotContain(
             Password, await File.ReadAllTextAsync(s2.StateFile("accounts.json")), StringComparison.Ordinal);
-        Assert.False(File.Exists(s1.StateFile("people.json")));
     }
 
     [Fact]

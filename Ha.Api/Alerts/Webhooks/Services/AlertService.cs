@@ -16,7 +16,7 @@ internal abstract class AlertService
     /// <summary>The form of a valid URL, for error messages.</summary>
     public abstract string UrlForm { get; }
 
-    /// <summary>The service of a format; null for the formats that the release db4ea691 also has.</summary>
+    /// <summary>The service of a format; null for the formats that are signed or mailed.</summary>
     public static AlertService? Of(WebhookFormat? format) => format switch
     {
         WebhookFormat.Telegram => Telegram,
