@@ -109,17 +109,17 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
     public static ClusterCommand TestDeadMansSwitch() =>
         new(HttpMethod.Post, "api/v1/alert-settings/dead-mans-switch/test", null);
 
-    public static ClusterCommand AddUser(PersonSettings user) => new(HttpMethod.Post, "api/v1/people", user);
+    public static ClusterCommand AddUser(PersonSettings user) => new(HttpMethod.Post, "api/v1/users", user);
 
     public static ClusterCommand ChangeUser(string id, PersonSettings user) =>
-        new(HttpMethod.Put, $"api/v1/people/{Uri.EscapeDataString(id)}", user);
+        new(HttpMethod.Put, $"api/v1/users/{Uri.EscapeDataString(id)}", user);
 
     /// <summary>Rotates a user's token.</summary>
     public static ClusterCommand RenewToken(string id) =>
-        new(HttpMethod.Post, $"api/v1/people/{Uri.EscapeDataString(id)}/token", null);
+        new(HttpMethod.Post, $"api/v1/users/{Uri.EscapeDataString(id)}/token", null);
 
     public static ClusterCommand RemoveUser(string id) =>
-        new(HttpMethod.Delete, $"api/v1/people/{Uri.EscapeDataString(id)}", null);
+        new(HttpMethod.Delete, $"api/v1/users/{Uri.EscapeDataString(id)}", null);
 
     public static ClusterCommand AddAccount(NewAccount user) => new(HttpMethod.Post, AccountsPath, user);
 

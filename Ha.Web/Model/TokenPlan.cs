@@ -16,7 +16,7 @@ public static class TokenPlan
     public static readonly ImmutableArray<(int Days, string Text)> Lifetimes =
         [(0, "never"), (1, "in 1 day"), (7, "in 7 days"), (30, "in 30 days"), (90, "in 90 days"), (365, "in 1 year")];
 
-    private const string Path = "api/v1/people";
+    private const string Path = "api/v1/users";
 
     /// <summary>A short list of a user's permissions.</summary>
     public static string TextOf(ImmutableArray<Right> rights) =>

@@ -221,7 +221,7 @@ public sealed class MaskingTests : IAsyncLifetime
         Assert.True(HasCanary((await hub.NextAsync("Snapshot")).ToString()));
 
         using var lowered = await api.Client.PutAsync(
-            $"/api/v1/people/{anna.Id}", CommandTests.Json("""{"name":"anna"}"""));
+            $"/api/v1/users/{anna.Id}", CommandTests.Json("""{"name":"anna"}"""));
         api.Agent.Show(CanaryCluster.Snapshot("s1") with { Version = 3 });
 
         Assert.False(HasCanary((await hub.NextAsync("Snapshot")).ToString()));

@@ -17,7 +17,7 @@ public sealed class ReadSpeedTests(ITestOutputHelper output)
     private const int EachPerSecond = 50; // what one token may ask
 
     private static readonly string[] Paths =
-        ["/api/v1/cluster", "/api/v1/verdict", "/api/v1/groups", "/api/v1/events?limit=20"];
+        ["/api/v1/cluster", "/api/v1/health", "/api/v1/groups", "/api/v1/events?limit=20"];
 
     [Fact]
     public async Task Reads_AreAnsweredAtFiveHundredASecond()
@@ -41,7 +41,7 @@ public sealed class ReadSpeedTests(ITestOutputHelper output)
         var run = Guid.NewGuid().ToString("N")[..8];
         while (users.Count < Askers)
         {
-            using var made = await first.PostAsync("/api/v1/people",
+            using var made = await first.PostAsync("/api/v1/users",
                 CommandTests.Json($$"""{"name":"reader {{run}} {{users.Count}}"}"""));
             made.EnsureSuccessStatusCode();
             users.Add((await made.Content.ReadFromJsonAsync(HaJson.Default.Person))!);
@@ -52,7 +52,7 @@ public sealed class ReadSpeedTests(ITestOutputHelper output)
         await AskAllAsync(span / 2, []);
         await AskAllAsync(span, times);
         output.WriteLine($"after:  {await LatenessAsync(first)}");
-        foreach (var user in users) (await first.DeleteAsync($"/api/v1/people/{user.Id}")).Dispose();
+        foreach (var user in users) (await first.DeleteAsync($"/api/v1/users/{user.Id}")).Dispose();
 
         output.WriteLine($"in {span.TotalSeconds} s: {Report(times)}");
         foreach (var path in times.GroupBy(static one => one.Path).OrderBy(static one => one.Key))

@@ -51,7 +51,7 @@ public sealed class ReleasedStateTests
         using var anna = api.NewClient("ha_Qy-qWqqklpDCwrgI-AKOgjbKdkRanQIAv1-W03px8Ic");
         using var removed = api.NewClient("ha_0WhE4DJ45eDxykJAloo0QdWnwrgobr-0RdvQExaL6zs");
 
-        var users = await api.GetAsync("/api/v1/people", HaJson.Default.PagePerson);
+        var users = await api.GetAsync("/api/v1/users", HaJson.Default.PagePerson);
         Assert.Equal(["anna: Read Operate Configure", "prometheus: Read"],
             users.Items.Select(static user => $"{user.Name}: {string.Join(' ', user.Rights)}"));
         Assert.Equal("anna", (await ReadAsync(anna, "/api/v1/session", HaJson.Default.Caller)).Name);

@@ -71,7 +71,7 @@ public sealed class SnapshotTests(SharedApi shared)
 
         string[] paths =
         [
-            "/api/v1/health", "/api/v1/verdict",
+            "/api/v1/health",
             "/api/v1/cluster", "/api/v1/nodes", "/api/v1/nodes/s1", "/api/v1/groups", GroupPath,
             "/api/v1/vips",
         ];

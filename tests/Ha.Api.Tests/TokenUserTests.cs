@@ -10,7 +10,7 @@ namespace Ha.Api.Tests;
 /// <summary>Tokens with names and rights, and the record of what was done with them.</summary>
 public sealed class TokenUserTests
 {
-    private const string Path = "/api/v1/people";
+    private const string Path = "/api/v1/users";
 
     [Fact]
     public async Task MissingPermission_IsNamedInTheRejection_AndBothRequestsAreAudited()

@@ -35,10 +35,10 @@ public sealed class BackupTests : PackageScenario
         token = S1.Host.Read("/etc/ha-appliance/api-token").Trim();
         AddTlsAndAPassword();
         Eventually(() => Both.All(server => Get(server, "cluster") is not null), () => Journal(S1));
-        var user = (string)Post(S1, "people", """{"name":"user1","rights":["operate"]}""")["token"]!;
+        var user = (string)Post(S1, "users", """{"name":"user1","rights":["operate"]}""")["token"]!;
         Post(S2, "webhooks", """{"url":"http://192.168.1.2/hook/canary-path"}""");
         Post(S2, "accounts", """{"name":"anna","password":"canary of anna","role":"viewer"}""");
-        Eventually(() => Both.All(server => Count(server, "webhooks") == 1 && Count(server, "people") == 1
+        Eventually(() => Both.All(server => Count(server, "webhooks") == 1 && Count(server, "users") == 1
             && Count(server, "accounts") == 1 && Count(server, "events") > 0), () => Journal(S1));
         var oldEvent = (string)Get(S1, "events")!["items"]![0]!["id"]!;
         var haCf = Both.Select(static server => server.Host.Read("/etc/ha.d/ha.cf")).ToList();
@@ -68,7 +68,7 @@ public sealed class BackupTests : PackageScenario
 
         Eventually(() => Both.All(server => Count(server, "audit") == 3), () => Journal(S1));
         Assert.All(Both, server => Assert.Equal(
-            ["POST /api/v1/accounts", "POST /api/v1/webhooks", "POST /api/v1/people"], Audit(server)));
+            ["POST /api/v1/accounts", "POST /api/v1/webhooks", "POST /api/v1/users"], Audit(server)));
         Assert.All(Both, server => Assert.Equal("anna", (string?)Get(server, "session", SignIn(server))?["name"]));
         Assert.Equal(4, S1.Try("ha-agent", "restore", Archive).ExitCode);
 

@@ -205,7 +205,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     {
         var token = S1.Run("cat", "/etc/ha-appliance/api-token").Trim();
         Eventually(() => Call(S1, token, "session").ExitCode == 0, () => Call(S1, token, "session").ToString());
-        var user = (string)JsonNode.Parse(Call(S1, token, "people", "--json", """{"name":"ann"}""").Output)!["token"]!;
+        var user = (string)JsonNode.Parse(Call(S1, token, "users", "--json", """{"name":"ann"}""").Output)!["token"]!;
         Assert.Equal(0, Call(S1, token, "webhooks", "--json", """{"url":"http://192.168.1.2/pager"}""").ExitCode);
         S2.Host.Die();
         S1.Shell($"""

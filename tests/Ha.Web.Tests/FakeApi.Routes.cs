@@ -69,11 +69,11 @@ internal sealed partial class FakeApi
             AlertSettings is null ? HttpResults.StatusCode(500) : HttpResults.Json(AlertSettings, ApiSession.Json));
         app.Map("/api/v1/alert-settings/{setting}/{action?}", (string setting, HttpRequest request) =>
             CommandAsync($"{request.Method} {setting}", request));
-        app.MapGet("/api/v1/people", () => HttpResults.Json(new Page<Person>(People, null), ApiSession.Json));
+        app.MapGet("/api/v1/users", () => HttpResults.Json(new Page<Person>(People, null), ApiSession.Json));
         app.MapGet("/api/v1/accounts", () => HttpResults.Json(new Page<UserAccount>([], null), ApiSession.Json));
         app.MapGet("/api/v1/single-sign-on", () =>
             HttpResults.Json(new SingleSignOnStatus(null, HasClientSecret: false), ApiSession.Json));
-        app.MapPost("/api/v1/people", (HttpRequest request) => CommandAsync("add person", request));
+        app.MapPost("/api/v1/users", (HttpRequest request) => CommandAsync("add person", request));
         app.MapGet("/api/v1/audit", (HttpResponse response, string? order) =>
         {
             if (RejectsAuditOrder && order is not null) return HttpResults.BadRequest();

@@ -41,7 +41,7 @@ internal static class AuditTargets
         var id = Value("id");
         return CollectionOf(context) switch
         {
-            "users" or "people" => User(context.RequestServices.GetRequiredService<UserStore>().All.Records
+            "users" => User(context.RequestServices.GetRequiredService<UserStore>().All.Records
                 .FirstOrDefault(user => user.Id == id)?.Name, id),
             "accounts" => User(context.RequestServices.GetRequiredService<AccountStore>().Find(id ?? "")?.Name, id),
             "sign-outs" or "account" => User(context.User.Identity?.Name, null),

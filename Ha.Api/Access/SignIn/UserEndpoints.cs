@@ -1,7 +1,6 @@
 using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
-using Ha.Api.Rest.Documentation;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
@@ -12,8 +11,6 @@ namespace Ha.Api.Access.SignIn;
 internal static class UserEndpoints
 {
     private const int MaxYears = 10;
-    private const string UsersPath = "/api/v1/users";
-    private const string LegacyPath = "/api/v1/people";
 
     public static void MapTokenUsers(this RouteGroupBuilder api)
     {
@@ -22,33 +19,28 @@ internal static class UserEndpoints
             .WithName("getCaller").WithTags("Users")
             .WithSummary("Get the current user")
             .WithDescription("Returns the name and the permissions of the request's token.");
-        MapUsers(api.MapGroup("/users"), isAlias: false);
-        MapUsers(api.MapGroup("/people").WithMetadata(new DeprecatedAlias(UsersPath)), isAlias: true);
-    }
-
-    private static void MapUsers(RouteGroupBuilder users, bool isAlias)
-    {
+        var users = api.MapGroup("/users");
         users.WithTags("Users").Need(Right.Administer).WithProblems(ProblemType.StorageUnavailable);
         users.MapGet("", static (UserStore store) =>
                 TypedResults.Ok(new Page<Person>([.. store.Users.Select(user => user.Show())], null)))
-            .WithName(isAlias ? "listPeople" : "listUsers").WithSummary("List API tokens")
+            .WithName("listUsers").WithSummary("List API tokens")
             .WithDescription("Returns the named API tokens, without their values. Every node has the same list.");
-        users.MapPost("", Add).WithName(isAlias ? "addPerson" : "createUser").WithSummary("Create an API token")
+        users.MapPost("", Add).WithName("createUser").WithSummary("Create an API token")
             .WithDescription("Only this response contains the token. It is valid on every node.")
             .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
                 ProblemType.Conflict);
-        users.MapPut("/{id}", Change).WithName(isAlias ? "changePerson" : "updateUser")
+        users.MapPut("/{id}", Change).WithName("updateUser")
             .WithSummary("Change an API token's name and permissions")
             .WithMetadata(new AcceptsResponse(typeof(Person)))
             .WithDescription("Replaces both. The token stays valid, and the permissions apply from the next request.")
             .WithProblems(ProblemType.NotFound, ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType,
                 ProblemType.TooLarge, ProblemType.Conflict);
-        users.MapPost("/{id}/token", Renew).WithName(isAlias ? "renewToken" : "replaceUserToken")
+        users.MapPost("/{id}/token", Renew).WithName("replaceUserToken")
             .WithSummary("Replace an API token")
             .WithDescription("Revokes the old token immediately on every node and ends its dashboard sessions. The " +
                 "new token has the same lifetime.")
             .WithProblems(ProblemType.NotFound);
-        users.MapDelete("/{id}", Remove).WithName(isAlias ? "removePerson" : "deleteUser")
+        users.MapDelete("/{id}", Remove).WithName("deleteUser")
             .WithSummary("Delete an API token")
             .WithDescription("Revokes the token immediately on every node and ends its dashboard sessions.")
             .WithProblems(ProblemType.NotFound);
@@ -77,8 +69,7 @@ internal static class UserEndpoints
         if (added is null) return refusal!;
         AuditUsers.RecordChange(context, null, added);
         shared.Announce();
-        var path = context.GetEndpoint()?.Metadata.GetMetadata<DeprecatedAlias>() is null ? UsersPath : LegacyPath;
-        return TypedResults.Created($"{path}/{added.Id}", added.Show(token));
+        return TypedResults.Created($"/api/v1/users/{added.Id}", added.Show(token));
     }
 
     private static Results<Ok<Person>, ProblemResult> Change(

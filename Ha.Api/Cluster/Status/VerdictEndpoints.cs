@@ -1,6 +1,5 @@
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
-using Ha.Api.Rest.Documentation;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
@@ -13,9 +12,17 @@ internal static class VerdictEndpoints
 {
     public static void MapVerdict(this RouteGroupBuilder api)
     {
-        api.MapGet("/health", Verdict).WithName("getHealth").DescribeHealth();
-        api.MapGet("/verdict", Verdict).WithName("getVerdict").DescribeHealth()
-            .WithMetadata(new DeprecatedAlias("/api/v1/health"));
+        api.MapGet("/health", Verdict).WithName("getHealth").WithTags("Cluster")
+            .WithSummary("Get cluster health")
+            .WithDescription(
+                "Returns the overall status with active problems and their remedies, as in 'ha-agent status' and the " +
+                "dashboard. 'level' is 'well' (all services run, and another node could take over), 'warning' " +
+                "(services run, but the next failure would cause an outage, or an operator must act), 'down' " +
+                "(clients are affected) or 'unknown' (query another node). The HTTP status is 200 at every level. A " +
+                "problem keeps its 'id' while it lasts and is removed when it ends. 'since' is its start, and " +
+                "'incident' is the id for /api/v1/incidents/{id}; both can be missing for a new problem. 'isPlanned' " +
+                "marks planned work, which needs no alert. 'node' and 'group' name what is affected.")
+            .WithProblems(ProblemType.NoState);
         api.MapPut("/maintenance", SetMaintenance).WithName("setMaintenance").WithTags("Cluster")
             .WithSummary("Enable or disable maintenance mode")
             .WithDescription(
@@ -24,18 +31,6 @@ internal static class VerdictEndpoints
             .WithMetadata(TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems).WithProblems(ProblemType.KeyReused);
     }
-
-    private static RouteHandlerBuilder DescribeHealth(this RouteHandlerBuilder endpoint) => endpoint.WithTags("Cluster")
-        .WithSummary("Get cluster health")
-        .WithDescription(
-            "Returns the overall status with active problems and their remedies, as in 'ha-agent status' and the " +
-            "dashboard. 'level' is 'well' (all services run, and another node could take over), 'warning' (services " +
-            "run, but the next failure would cause an outage, or an operator must act), 'down' (clients are " +
-            "affected) or 'unknown' (query another node). The HTTP status is 200 at every level. A problem keeps its " +
-            "'id' while it lasts and is removed when it ends. 'since' is its start, and 'incident' is the id for " +
-            "/api/v1/incidents/{id}; both can be missing for a new problem. 'isPlanned' marks planned work, which " +
-            "needs no alert. 'node' and 'group' name what is affected.")
-        .WithProblems(ProblemType.NoState);
 
     private static Results<Ok<ClusterVerdict>, ProblemResult> Verdict(AgentClient agent, TimeProvider clock) =>
         Of(agent.State, clock) is { } verdict ? TypedResults.Ok(verdict) : StateReading.NoState;

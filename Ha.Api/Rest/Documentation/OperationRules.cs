@@ -16,11 +16,6 @@ internal sealed class OperationRules : IOperationFilter
     public void Apply(OpenApiOperation operation, OperationFilterContext context)
     {
         var metadata = context.ApiDescription.ActionDescriptor.EndpointMetadata;
-        if (metadata.OfType<DeprecatedAlias>().FirstOrDefault() is { } alias)
-        {
-            operation.Deprecated = true;
-            operation.Description = $"Deprecated: use {alias.Successor} instead. {operation.Description}";
-        }
         AddProblems(
             operation, context, metadata.OfType<PossibleProblems>().SelectMany(response => response.Types).Distinct());
         foreach (var known in metadata.OfType<KnownQuery>().SelectMany(query => query.Parameters))

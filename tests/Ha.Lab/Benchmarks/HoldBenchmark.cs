@@ -127,7 +127,7 @@ internal static class HoldBenchmark
         var responses = 0;
         var callers = Enumerable.Range(0, Callers).Select(number =>
         {
-            var made = first.Post("/api/v1/people", $$"""{ "name": "caller{{number}}" }""");
+            var made = first.Post("/api/v1/users", $$"""{ "name": "caller{{number}}" }""");
             var token = made.As(HaJson.Default.Person).Token!;
             return new Thread(() =>
             {
