@@ -11,8 +11,7 @@ internal sealed partial record ApiSession(string Token)
     /// <summary>The <see cref="HaJson"/> options, extended to types outside that context.</summary>
     public static JsonSerializerOptions Json { get; } = new(HaJson.Default.Options)
     {
-        TypeInfoResolver = JsonTypeInfoResolver.Combine(HaJson.Default, new DefaultJsonTypeInfoResolver())
-            .WithAddedModifier(OmitEmptyNewLists),
+        TypeInfoResolver = JsonTypeInfoResolver.Combine(HaJson.Default, new DefaultJsonTypeInfoResolver()),
     };
 
     /// <summary>Returns null if the API accepts the token.</summary>
@@ -158,11 +157,4 @@ internal sealed partial record ApiSession(string Token)
 
     /// <summary>Keeps the token out of logs and other output.</summary>
     public override string ToString() => nameof(ApiSession);
-
-    // The API of release 0.3.0 rejects these fields of a service.
-    private static void OmitEmptyNewLists(JsonTypeInfo type)
-    {
-        foreach (var list in type.Properties.Where(static property => property.Name is "pathRules" or "errorPages"))
-            list.ShouldSerialize = static (_, value) => value is System.Collections.ICollection { Count: > 0 };
-    }
 }

@@ -46,13 +46,10 @@ public sealed record FencingPlan(ClusterSnapshot Cluster, NodeSnapshot Node, str
 
     public CommandPlan? StartAlone()
     {
-        var isHeld = Standstill.EndsWithStartAlone(Cluster);
-
-        // An older agent names no obstacle, and accepts the command only for peers that it has never seen.
-        var missing = string.Join(" and ", Cluster.Nodes.Where(other => !other.IsLocal && !NodeStates.IsFenced(other)
-            && (isHeld ? other.State != NodeState.Online : other.Generation == 0)).Select(other => other.Name));
-        var isIdle = isHeld || (!Cluster.Groups.IsEmpty && Cluster.Groups.All(group => group.ActiveOn.IsEmpty));
-        return !Node.IsLocal || missing.Length == 0 || !isIdle ? null : new CommandPlan(
+        var missing = string.Join(" and ", Cluster.Nodes
+            .Where(static other => !other.IsLocal && !NodeStates.IsFenced(other) && other.State != NodeState.Online)
+            .Select(static other => other.Name));
+        return !Node.IsLocal || missing.Length == 0 || !Standstill.EndsWithStartAlone(Cluster) ? null : new CommandPlan(
             $"Start {Node.Name} without {missing}?", $"Start {Node.Name} alone",
             [
                 $"{Node.Name} stops waiting for {missing}, and starts the resources.",

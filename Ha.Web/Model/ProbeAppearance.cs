@@ -12,8 +12,8 @@ public static class ProbeAppearance
         _ => new(Tone.Bad, Shape.Cross, "Failing", "Clients get errors or no response."),
     };
 
-    /// <summary>The address, port and protocol. An older agent reports none of them.</summary>
-    public static string Target(ServiceProbe probe) => probe.Port == 0 ? "Virtual IP"
-        : $"{(probe.Address.Contains(':', StringComparison.Ordinal) ? $"[{probe.Address}]" : probe.Address)}"
+    /// <summary>The address, port and protocol.</summary>
+    public static string Target(ServiceProbe probe) =>
+        $"{(probe.Address.Contains(':', StringComparison.Ordinal) ? $"[{probe.Address}]" : probe.Address)}"
             + $":{probe.Port} {probe.Protocol.ToUpperInvariant()}";
 }

@@ -34,9 +34,9 @@ public static class ReceiverAppearance
     {
         { Reach: OutboxReach.Unreachable } => $"{node.Node} is unreachable. Its messages are not counted.",
         { Reach: OutboxReach.NoResponse, IsSender: true } =>
-            $"The sending node {node.Node} did not report, so alerts may not be sent. Start or upgrade its ha-api.",
+            $"The sending node {node.Node} did not report, so alerts may not be sent. Start its ha-api.",
         { Reach: OutboxReach.NoResponse } =>
-            $"{node.Node} did not report. Its messages are not counted. Start or upgrade its ha-api.",
+            $"{node.Node} did not report. Its messages are not counted. Start its ha-api.",
         { Error: { } error } => $"Delivery from {node.Node} is failing. {error}",
         _ => null,
     };

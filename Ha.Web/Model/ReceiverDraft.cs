@@ -68,7 +68,7 @@ public sealed class ReceiverDraft
         else if (PagerdutyRegions.Any(region => region.Url == Address)) Address = "";
     }
 
-    /// <summary>The request body. It omits an unchanged name or content, because an older API rejects both.</summary>
+    /// <summary>The request body. An unchanged name or content is omitted, which keeps the stored one.</summary>
     public WebhookSettings ToSettings() => new()
     {
         Url = Url,

@@ -66,7 +66,7 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
         {
             var response = await session.SendAsync<T>(
                 api, request with { For = AddressOf(context) }, context.RequestAborted);
-            // An older release rejects the routes that it lacks with 401.
+            // A node that has not replicated the user yet rejects the session with 401.
             if (response.Fault is not
                 { Status: null or HttpStatusCode.Unauthorized or HttpStatusCode.ServiceUnavailable }) return response;
             failures.Add(response);

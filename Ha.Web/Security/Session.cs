@@ -69,7 +69,7 @@ internal static class Session
             await context.RequestServices.GetRequiredService<ClusterSignOuts>().CheckAsync(user);
         }
 
-        if (!SessionKey.Exists(user) || HasEnded(user, time.GetUtcNow()))
+        if (HasEnded(user, time.GetUtcNow()))
         {
             cookie.RejectPrincipal();
             await context.SignOutAsync();

@@ -28,9 +28,6 @@ internal static class SessionKey
         return $"{Session.LocalUrl(page).Split('#')[0]}#{Name}={key}";
     }
 
-    /// <summary>Whether a session has a key. Those of release 0ed38202 and earlier have none.</summary>
-    public static bool Exists(ClaimsPrincipal user) => user.FindFirst(HashClaim) is not null;
-
     /// <summary>Whether a request carries the key of a session.</summary>
     public static async Task<bool> IsPresentedAsync(HttpRequest request, ClaimsPrincipal user) =>
         await ReadAsync(request) is { Length: Length } key && Hash(key) == user.FindFirstValue(HashClaim);

@@ -16,11 +16,9 @@ groups:
           (group by (job, cluster) (ha_agent_up) or group by (job, cluster) (last_over_time(job:ha_cluster:info[1d])))
           and on (job, cluster) up
 
-      # Planned work raises no alert. Nodes of version 0.1.0 cannot tell it apart, so ha_verdict stands in for them.
+      # Planned work raises no alert.
       - alert: HaServiceDown
-        expr: >
-          max by (job, cluster)
-          (ha_unplanned_problems{level="down"} or on (job, cluster, instance) ha_verdict{state="down"}) > 0
+        expr: max by (job, cluster) (ha_unplanned_problems{level="down"}) > 0
         for: 10s
         labels: { severity: critical }
         annotations:
@@ -45,9 +43,7 @@ groups:
           description: The likely cause is a network partition. Restore the heartbeat links, or stop one of the nodes.
 
       - alert: HaNotRedundant
-        expr: >
-          max by (job, cluster)
-          (ha_unplanned_problems{level="warning"} or on (job, cluster, instance) ha_verdict{state="warning"}) > 0
+        expr: max by (job, cluster) (ha_unplanned_problems{level="warning"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:

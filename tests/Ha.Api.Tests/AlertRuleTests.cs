@@ -208,7 +208,7 @@ public sealed class AlertRuleTests
     [InlineData("s2:failing s1:failing", null, "s1", "s1")]
     [InlineData("s1 s2", "s2", "s2", "s1")]
     [InlineData("s1 s2:failing", "s2", "s1", "s1")]
-    [InlineData("s2", null, "s2", "s1")]
+    [InlineData("s2", null, "s2", "s2")]
     [InlineData("s1:stopped s3", null, "s1", "s1")]
     public void Sender_IsARunningMember_PreferablyNotFailing_ThenTheSubstitute_ThenTheCoordinator(
         string senders, string? substitute, string ofIncidents, string ofEvents)
@@ -223,7 +223,7 @@ public sealed class AlertRuleTests
         };
 
         Assert.Equal((ofIncidents, ofEvents),
-            (SenderElection.ForIncidents(cluster, "chat", substitute), SenderElection.ForEvents(cluster)));
+            (SenderElection.ForIncidents(cluster, "chat", substitute), SenderElection.Default(cluster)));
     }
 
     [Fact]

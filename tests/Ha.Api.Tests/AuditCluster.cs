@@ -1,6 +1,5 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Infrastructure.Storage;
-using Microsoft.EntityFrameworkCore;
 
 namespace Ha.Api.Tests;
 
@@ -104,13 +103,6 @@ internal sealed class AuditCluster : TimeProvider, IDisposable
             Store.Merge(rows);
             rows.ForEach(Exchange.Publish);
         }
-
-        /// <summary>Writes an entry as version 0.1.0 does after a downgrade.</summary>
-        public void LogAsOlderRelease(long at) => file.Use(audit => audit.Database.ExecuteSql(
-            $"""
-            INSERT INTO "Entries" ("AtMicroseconds", "Actor", "From", "What", "Request", "Status")
-            VALUES ({at}, 'anna', '10.0.0.9', 'old', 'POST /api/v1/people', 201)
-            """));
 
         public byte[] BackUp()
         {

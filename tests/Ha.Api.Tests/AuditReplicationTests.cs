@@ -103,20 +103,16 @@ public sealed class AuditReplicationTests : IDisposable
     [Fact]
     public void EntriesOfTheOlderRelease_AreReplicatedOnce_EvenIfItsBackupIsRestoredAgain()
     {
-        var (s1, s2) = (cluster.Add("s1"), cluster.Add("s2", days: 36_500));
-        var s3 = cluster.Add("s3", days: 36_500);
+        var (s2, s3) = (cluster.Add("s2", days: 36_500), cluster.Add("s3", days: 36_500));
         var released = File.ReadAllBytes(
             Path.Combine(AppContext.BaseDirectory, "releases/db4ea691/var/lib/ha-api/api/audit.db"));
         s2.Restore(released);
         cluster.Run(5);
         s2.Restore(released);
-        var at = cluster.GetUtcNow().ToMicroseconds();
-        s1.LogAsOlderRelease(at);
-        s1.LogAsOlderRelease(at);
         cluster.Run(40);
 
-        AssertSame(12, s2, s3);
-        Assert.Equal([("s1", 2), ("s2", 10)], s3.Entries.CountBy(static entry => entry.Node!)
+        AssertSame(10, s2, s3);
+        Assert.Equal([("s2", 10)], s3.Entries.CountBy(static entry => entry.Node!)
             .Select(static group => (group.Key, group.Value)).Order());
     }
 

@@ -30,14 +30,14 @@ public sealed class AuditPageTests(Browser browser, DashboardSite site) : Dashbo
     }
 
     [Fact]
-    public async Task EntriesDatedInTheFuture_DoNotHideACurrentOne_EvenOfAnOlderNode()
+    public async Task EntriesDatedInTheFuture_DoNotHideACurrentOne()
     {
         var current = new AuditEntry
         {
             Id = 1, At = DateTimeOffset.UtcNow, Actor = "anna", From = "10.0.0.9", What = "Create a user",
             Request = "POST /api/v1/users", Status = 201,
         };
-        (First.Audit, First.RejectsAuditOrder) = ([current], true);
+        First.Audit = [current];
         var future = current with { At = current.At.AddYears(1), Actor = "bert" };
         Second.Audit = [.. Enumerable.Range(1, 50).Select(id => future with { Id = id })];
 

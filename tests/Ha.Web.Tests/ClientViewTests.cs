@@ -78,18 +78,6 @@ public sealed class ClientViewTests
                 Count(html, "detail\">connection refused")));
     }
 
-    [Fact]
-    public async Task NodesPage_ShowsTheSingleProbeOfAnOlderAgentWithoutPortOrTime()
-    {
-        var cluster = Cluster with { ClientLooks = [new("s2", SampleIncidents.Group, "s1", "HTTP 503")] };
-
-        var html = await OfAsync<NodesView>(Live(cluster));
-
-        Assert.Contains("detail\">HTTP 503", html, StringComparison.Ordinal);
-        Assert.Contains(">probed from s2<", html, StringComparison.Ordinal);
-        Assert.DoesNotContain(":0 TCP", html, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData(null, false, false, Tone.Good)]
     [InlineData("refused", false, false, Tone.Bad)]

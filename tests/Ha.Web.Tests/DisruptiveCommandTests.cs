@@ -46,10 +46,13 @@ public sealed class DisruptiveCommandTests
     }
 
     [Fact]
-    public void StartAlone_IsOfferedOnlyWhileNothingRunsAndAPeerWasNeverSeen()
+    public void StartAlone_IsOfferedOnlyWhileTheLocalNodeWaitsForItsPeer()
     {
         var alone = Change(Fenceable, "s2", node => Unreachable(node) with { Generation = 0 });
-        var waiting = alone with { Groups = [.. alone.Groups.Select(group => group with { ActiveOn = [] })] };
+        var waiting = alone with
+        {
+            View = alone.View! with { Authority = new() { Obstacle = AuthorityObstacle.WaitsForAll } },
+        };
 
         Assert.Equal(Api, Plan(waiting, "s1").StartAlone()!.Request("destroyed", null).Api);
         Assert.Null(Plan(waiting, "s2").StartAlone());

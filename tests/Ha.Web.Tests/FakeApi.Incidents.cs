@@ -14,9 +14,6 @@ internal sealed partial class FakeApi
 
     public Availability Availability { get; set; } = new(SampleCluster.Then, []);
 
-    /// <summary>False: the routes respond with 404, as in the released versions.</summary>
-    public bool HasIncidentRoutes { get; set; } = true;
-
     public ImmutableArray<Silence> Silences { get; set; } = [];
 
     private void MapIncidents()
@@ -36,8 +33,7 @@ internal sealed partial class FakeApi
     }
 
     private IResult Archived(object? value) => HistoryFailure?.Invoke()
-        ?? (HasIncidentRoutes && value is not null
-            ? HttpResults.Json(value, ApiSession.Json) : Problem(404, "Not found", ""));
+        ?? (value is not null ? HttpResults.Json(value, ApiSession.Json) : Problem(404, "Not found", ""));
 
     private Page<Incident> IncidentsOf(IQueryCollection query)
     {

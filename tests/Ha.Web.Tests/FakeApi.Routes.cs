@@ -74,9 +74,8 @@ internal sealed partial class FakeApi
         app.MapGet("/api/v1/single-sign-on", () =>
             HttpResults.Json(new SingleSignOnStatus(null, HasClientSecret: false), ApiSession.Json));
         app.MapPost("/api/v1/users", (HttpRequest request) => CommandAsync("add person", request));
-        app.MapGet("/api/v1/audit", (HttpResponse response, string? order) =>
+        app.MapGet("/api/v1/audit", (HttpResponse response) =>
         {
-            if (RejectsAuditOrder && order is not null) return HttpResults.BadRequest();
             response.Headers["X-Served-By"] = snapshot.Node;
             return HttpResults.Json(new Page<AuditEntry>(Audit, null), ApiSession.Json);
         });

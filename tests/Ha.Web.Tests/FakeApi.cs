@@ -75,9 +75,6 @@ internal sealed partial class FakeApi : IAsyncDisposable
     /// <summary>What was done over it.</summary>
     public ImmutableArray<AuditEntry> Audit { get; set; } = [];
 
-    /// <summary>Rejects the audit log's parameter "order", as version 0.1.0 does.</summary>
-    public bool RejectsAuditOrder { get; set; }
-
     /// <summary>What the token may do; null: it does not tell.</summary>
     public Caller? Caller { get; set; }
 

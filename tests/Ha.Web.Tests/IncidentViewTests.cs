@@ -126,28 +126,16 @@ public sealed class IncidentViewTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
-    [InlineData("absorbed", true, "hint merged")]
-    [InlineData("missing", true, "unknown-incident")]
-    [InlineData("../cluster?x", true, "unknown-incident")]
-    [InlineData("failover", false, "older-api")]
-    public async Task IdWithoutItsOwnIncident_IsExplained(string id, bool hasRoutes, string expected)
+    [InlineData("absorbed", "hint merged")]
+    [InlineData("missing", "unknown-incident")]
+    [InlineData("../cluster?x", "unknown-incident")]
+    public async Task IdWithoutItsOwnIncident_IsExplained(string id, string expected)
     {
         api.Incidents = [Failover(Then) with { MergedIds = ["absorbed"] }];
-        api.HasIncidentRoutes = hasRoutes;
 
         var html = await PageAsync(id);
 
-        Assert.Equal([expected], new[] { "hint merged", "unknown-incident", "older-api" }.Where(html.Contains));
-    }
-
-    [Fact]
-    public async Task OlderApi_IsNotReportedAsAFailure()
-    {
-        api.HasIncidentRoutes = false;
-
-        var html = await RenderAsync<ClusterOverview>() + await RenderAsync<AvailabilityView>();
-
-        Assert.Equal((2, 0), (Count(html, "older-api"), Count(html, "class=\"notice")));
+        Assert.Equal([expected], new[] { "hint merged", "unknown-incident" }.Where(html.Contains));
     }
 
     [Fact]

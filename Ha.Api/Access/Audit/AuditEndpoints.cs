@@ -26,8 +26,8 @@ internal static class AuditEndpoints
                 "Returns the requests to all nodes that changed something or were rejected, with user, source " +
                 "address, target, changes and reason, by descending 'id': the entry that this node stored last is " +
                 "first. The nodes replicate their entries, so an old one can arrive late. Identify entries by " +
-                "'uid'. A node of version 0.1.0 shares its entries after its upgrade. The last 100,000 accepted " +
-                "changes are retained, and separately the last 10,000 rejected requests and sign-outs.")
+                "'uid'. The last 100,000 accepted changes are retained, and separately the last 10,000 " +
+                "rejected requests and sign-outs.")
             .WithMetadata(new KnownQuery([
                 new("actor", "Return only this user's entries."),
                 new("node", "Return only the requests that this node received."),

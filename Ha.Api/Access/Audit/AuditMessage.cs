@@ -3,7 +3,7 @@ using Ha.Core.Primitives;
 
 namespace Ha.Api.Access.Audit;
 
-/// <summary>A message between the APIs about the audit log. Version 0.1.0 ignores its topic.</summary>
+/// <summary>A message between the APIs about the audit log.</summary>
 internal sealed record AuditMessage
 {
     /// <summary>The size of the entries in one message. A single larger entry is sent alone.</summary>

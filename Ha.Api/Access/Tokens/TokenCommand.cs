@@ -46,7 +46,7 @@ internal static class TokenCommand
         {
             var nodes = await RenewalRollout.RunAsync(options, renewal);
             List<string> report = [.. nodes.Select(result => $"{result.Node.Name}: " + (result.Confirmed
-                ? "accepts the new token and rejects the old one" : $"NOT CONFIRMED. {Cause(result.Node, file)}"))];
+                ? "accepts the new token and rejects the old one" : $"NOT CONFIRMED. {Cause(result.Node)}"))];
             if (file is not null)
                 report.Add($"The token is in {file} on this node only. The other nodes store its hash.");
             var confirmed = nodes.Count(static result => result.Confirmed);
@@ -62,10 +62,9 @@ internal static class TokenCommand
         }
     }
 
-    private static string Cause(NodeSnapshot node, string? file) =>
+    private static string Cause(NodeSnapshot node) =>
         node.IsLocal ? "Its ha-api is stopped, or uses another --state-dir. Run 'systemctl restart ha-api'."
         : !RenewalRollout.IsReachable(node)
             ? "The node is down or unreachable. It accepts the old token until it has contact again."
-            : "Its ha-api is stopped, or is an older release that still accepts the old token. Start or upgrade it"
-                + (file is null ? "." : $", or copy {file} to it.");
+            : "Its ha-api is stopped. Run 'systemctl restart ha-api' there.";
 }

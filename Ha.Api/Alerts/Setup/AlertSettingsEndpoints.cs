@@ -19,7 +19,7 @@ internal static class AlertSettingsEndpoints
             .WithName("getAlertSettings").WithSummary("Get the alert settings")
             .WithDescription(
                 "Returns the mail server and the dashboard URL with their sources, and the dead man's switch with " +
-                "the last call of any node. Nodes of version 0.1.0 ignore these settings.");
+                "the last call of any node.");
 
         var changes = settings.MapGroup("").WithProblems(ProblemType.StorageUnavailable);
         changes.MapPut("/mail-server", SetMailServer).WithBodyProblems()

@@ -47,7 +47,7 @@ internal sealed class DueAlerts(
     /// <summary>The node that sends to a receiver; null if that is unknown.</summary>
     public string? SenderOf(WebhookRow receiver, string label) =>
         agent.State is not { Connected: true, Snapshot: { } cluster } ? null
-        : receiver.Content == WebhookContent.Events ? SenderElection.ForEvents(cluster)
+        : receiver.Content == WebhookContent.Events ? SenderElection.Default(cluster)
         : SenderElection.ForIncidents(cluster, label, LastSuccess(receiver.Id)?.Substitute);
 
     /// <summary>Whether this node sends. If all nodes are failing, all retry, because any may recover first.</summary>

@@ -82,7 +82,8 @@ internal sealed class Outbox(
             && (notBefore is null || held.Event.At >= notBefore)).ToList();
         if (recent.Count == 0) return;
         var ids = recent.Select(held => held.Event.Id).ToArray();
-        foreach (var webhook in outbox.Webhooks.Where(row => row.Enabled).ToList().Where(GetsEvents))
+        foreach (var webhook in outbox.Webhooks.Where(row => row.Enabled).ToList()
+            .Where(static row => row.Content == WebhookContent.Events))
         {
             var kinds = webhook.KindsOrAll();
             var since = Math.Max(webhook.CreatedAtMicroseconds, webhook.ContentAt);
@@ -96,11 +97,6 @@ internal sealed class Outbox(
             DeliveryLog.RemoveOld(outbox, webhook.Id);
         }
     }
-
-    // An agent of an older release has no incidents, so the default is still events until it is upgraded.
-    private bool GetsEvents(WebhookRow webhook) => webhook.Content == WebhookContent.Events
-        || (webhook is { ChosenContent: null, Format: not WebhookFormat.Pagerduty }
-            && agent.State.Snapshot is { IncidentsVersion: 0 });
 
     private DeliveryRow Message(WebhookRow webhook, ClusterEvent happened, DateTimeOffset now, bool fits)
     {

@@ -9,14 +9,8 @@ internal static class SenderElection
     /// <summary>The coordinator, unless its ha-api is not running and another member's is.</summary>
     public static string? Default(ClusterSnapshot cluster) => ForIncidents(cluster, receiver: null, substitute: null);
 
-    /// <summary>The node that queues events; null if there is no membership.</summary>
-    /// <remarks>A coordinator that has never reported may be an older release, which sends in any case.</remarks>
-    public static string? ForEvents(ClusterSnapshot cluster) =>
-        cluster.AlertSenders.Any(sender => sender.Node == cluster.View?.Coordinator)
-            ? Default(cluster) : cluster.View?.Coordinator;
-
     public static bool SendsEvents(AgentState agent) =>
-        agent is { Connected: true, Snapshot: { } cluster } && ForEvents(cluster) == cluster.Node;
+        agent is { Connected: true, Snapshot: { } cluster } && Default(cluster) == cluster.Node;
 
     /// <summary>The node that sends incident alerts to a receiver; null if there is no membership.</summary>
     /// <param name="receiver">The receiver's <see cref="LabelOf">label</see>.</param>

@@ -32,7 +32,7 @@ internal sealed class SenderReporter(
             }
             catch (AgentUnavailableException)
             {
-                // The agent is down, or is an older one that rejects the method.
+                // The agent is down.
             }
 
             var pause = report is null ? StartPoll : Polling.UntilNext(AlertSender.ReportInterval);

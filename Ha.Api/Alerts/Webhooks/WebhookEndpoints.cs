@@ -29,8 +29,7 @@ internal static class WebhookEndpoints
             .WithDescription(
                 "Sends incidents or events to a URL, signed according to Standard Webhooks. If 'secret' is omitted, " +
                 "one is generated and returned only in this response. Messages to Telegram, Discord, ntfy and " +
-                "PagerDuty are not signed. Nodes of version 0.1.0 neither list these four formats nor send to them, " +
-                "and send events whatever 'content' is.")
+                "PagerDuty are not signed.")
             .WithMetadata(TakesIdempotencyKey.Yes)
             .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
                 ProblemType.Conflict, ProblemType.KeyReused);

@@ -41,12 +41,6 @@ internal static class EventEndpoints
             var epoch = history.Marks.AsNoTracking().SingleOrDefault()?.Epoch;
             if (query.Cursor is { } cursor && cursor.Epoch != epoch)
                 return new ProblemResult(ProblemType.CursorExpired, ProblemType.CursorExpired.Help);
-            if (query.Cursor is { At: null } old)
-            {
-                if (history.Events.AsNoTracking().SingleOrDefault(row => row.RowId == old.RowId) is not { } edge)
-                    return new ProblemResult(ProblemType.CursorExpired, ProblemType.CursorExpired.Help);
-                query = query with { Cursor = old with { At = edge.AtMicroseconds } };
-            }
             if (QueryLimit.Run(history, TimeSpan.FromSeconds(options.SearchSeconds),
                 () => Read(query, history, mask))
                 is not { } rows)

@@ -112,15 +112,12 @@ internal sealed record EventQuery
 
 /// <summary>The last row of a page of events.</summary>
 /// <param name="Epoch">Identifies the database instance in which the row id is valid.</param>
-/// <param name="At">Its time; null in a cursor of an earlier version, which ordered by rows.</param>
-internal sealed record EventCursor(string Epoch, long RowId, long? At)
+/// <param name="At">Its time.</param>
+internal sealed record EventCursor(string Epoch, long RowId, long At)
 {
     public static EventCursor? Parse(string? text, ImmutableArray<ProblemError>.Builder errors)
     {
         if (text is null) return null;
-        if (text.Split('-') is [{ Length: 8 } epoch, var row]
-            && Unsigned.TryParse(row, out long rowId))
-            return new(epoch, rowId, null);
         if (text.Split('-') is [{ Length: 8 } historyId, var number, var time]
             && Unsigned.TryParse(number, out long id)
             && Unsigned.TryParse(time, out long at))

@@ -5,7 +5,7 @@ namespace Ha.Api.Infrastructure.Storage;
 /// <summary>One step of a database's schema.</summary>
 internal sealed record Migration(string Id, string Sql)
 {
-    // EF Core's table, because older releases read it after a downgrade.
+    // EF Core's table, because existing databases record their steps in it.
     private const string CreateHistory =
         """
         CREATE TABLE IF NOT EXISTS "__EFMigrationsHistory" (

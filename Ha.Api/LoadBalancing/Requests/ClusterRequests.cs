@@ -63,13 +63,7 @@ internal sealed class ClusterRequests(AgentClient agent, RequestStore store, Req
             // The copy needs no agent.
         }
 
-        // A node of 0.3 finds nothing unless the query names a service.
-        if (responses.Received.TryGetValue(peer.Name, out var page))
-        {
-            return query.Service == RequestLogQuery.AnyService
-                && page is { Items.IsEmpty: true, Warnings.IsEmpty: true, HasMore: false }
-                ? await SearchFilesAsync(query, node, peer.Name, cancel) : page;
-        }
+        if (responses.Received.TryGetValue(peer.Name, out var page)) return page;
         var copy = await SearchFilesAsync(query, node, peer.Name, cancel);
         return copy with { Warnings = copy.Warnings.Add(RequestLogMessages.RequestLogNodeSilent(peer.Name).Text) };
     }

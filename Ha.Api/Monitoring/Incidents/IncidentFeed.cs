@@ -22,7 +22,7 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
     /// <summary>The unmasked incidents, at least as new as the given snapshot.</summary>
     /// <exception cref="AgentUnavailableException">The agent was queried and did not respond.</exception>
     public async Task<RecentIncidents> ReadAsync(ClusterSnapshot snapshot, CancellationToken cancel) =>
-        last is { } fetched && fetched.Covers(snapshot) ? fetched.Incidents : await FetchAsync(snapshot, cancel);
+        last is { } fetched && fetched.Covers(snapshot) ? fetched.Incidents : await FetchAsync(cancel);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -43,7 +43,7 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
         {
             if (agent.State is not { Connected: true, Snapshot: { } snapshot }) Publish(null);
             else if (last?.Covers(snapshot) != true)
-                Publish(new(snapshot.Generation, snapshot.IncidentsVersion, await FetchAsync(snapshot, cancel)));
+                Publish(new(snapshot.Generation, snapshot.IncidentsVersion, await FetchAsync(cancel)));
             return true;
         }
         catch (AgentUnavailableException)
@@ -52,19 +52,8 @@ internal sealed class IncidentFeed(AgentClient agent, TimeProvider clock) : Back
         }
     }
 
-    private async Task<RecentIncidents> FetchAsync(ClusterSnapshot snapshot, CancellationToken cancel)
-    {
-        try
-        {
-            var reply = await agent.RequestAsync(new(ControlMethod.Incidents), cancel);
-            return reply.Incidents ?? None;
-        }
-        catch (AgentUnavailableException error) when (error.Fault == AgentFault.Refused
-            && snapshot.IncidentsVersion == 0)
-        {
-            return None; // an older agent does not know the method
-        }
-    }
+    private async Task<RecentIncidents> FetchAsync(CancellationToken cancel) =>
+        (await agent.RequestAsync(new(ControlMethod.Incidents), cancel)).Incidents ?? None;
 
     private void Publish(Fetched? next)
     {

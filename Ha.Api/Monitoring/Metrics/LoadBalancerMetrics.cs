@@ -48,7 +48,7 @@ internal sealed class LoadBalancerMetrics(AgentQueues agent, TimeProvider clock)
         }
         catch (AgentUnavailableException)
         {
-            // An older or stopped agent: the families are omitted.
+            // A stopped agent: the families are omitted.
         }
 
         latest = text.ToString();

@@ -29,8 +29,7 @@ internal static class MetricsEndpoint
             "node counts the moves, fencing, failures and outages of the whole cluster, so aggregate them with " +
             "max, not sum. A move counts when it starts, and not again when it is replanned; a failure that " +
             "interrupts a switchover or failback also counts as a failover. Events that a node missed count if it " +
-            "receives them within 15 minutes. Nodes of version 0.1.0 report no kind of move and no fencing result " +
-            "but success.")
+            "receives them within 15 minutes.")
         .Produces<string>(StatusCodes.Status200OK, "text/plain")
         .WithProblems(ProblemType.Unauthorized, ProblemType.TooManyRequests);
 

@@ -14,7 +14,7 @@ internal sealed class StatisticsRecorder(
     private bool hasFailed;
     private volatile bool isRecording;
 
-    /// <summary>Whether the agent has supplied counters. An older agent does not.</summary>
+    /// <summary>Whether the agent has supplied counters.</summary>
     public bool IsRecording => isRecording;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -87,8 +87,6 @@ public sealed partial class SignIn
     private static SignInRefusal Explain(ApiFault fault) => fault.Status switch
     {
         null when fault.Kind != ApiFaultKind.RateLimited => new("Cannot connect to any node's API.", [fault.Message]),
-        HttpStatusCode.Unauthorized or HttpStatusCode.NotFound => new(
-            "The available nodes do not support passwords.", ["Upgrade them, or sign in with a token."]),
         HttpStatusCode.Forbidden => new(fault.Detail, []),
         HttpStatusCode.BadRequest => new("The sign-in has expired. Sign in again.", []),
         _ => new(fault.Title, [fault.Detail]),

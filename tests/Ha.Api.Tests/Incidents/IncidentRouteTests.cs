@@ -118,11 +118,10 @@ public sealed class IncidentRouteTests
     }
 
     [Fact]
-    public async Task OlderAgent_HasNoIncidents_ButTheRefusalOfANewerOneIsAnError()
+    public async Task RefusalOfTheAgent_IsAnError_AndTheFeedRetries()
     {
         await using var api = await ApiApplication.StartAsync(
-            before: static application => application.Agent.IncidentsRefusal = "unknown method");
-        Assert.Empty(await IdsAsync(api, ""));
+            before: static application => application.Agent.IncidentsRefusal = "busy");
 
         api.Agent.Incidents = [Failure("a", start, 5)];
         await Until.TrueAsync(async () => (await api.Client.GetAsync(List)).StatusCode == HttpStatusCode.BadGateway,

@@ -64,12 +64,12 @@ tests:
     input_series:
       - { series: 'up{job="a", cluster="web", instance="w1"}', values: 1x250 }
       - { series: 'ha_agent_up{job="a", cluster="web", instance="w1"}', values: 1x250 }
-      - { series: 'ha_verdict{job="a", cluster="web", instance="w1", state="down"}', values: 0 1x2 0x9 }
-      - { series: 'ha_verdict{job="a", cluster="web", instance="w2", state="down"}', values: 0x12 }
-      - { series: 'ha_verdict{job="a", cluster="mail", instance="m1", state="down"}', values: 0x12 }
-      - { series: 'ha_verdict{job="a", cluster="web", instance="w1", state="warning"}', values: 0x12 }
-      - { series: 'ha_verdict{job="a", cluster="mail", instance="m1", state="warning"}', values: 1x8 0x3 }
-      - { series: 'ha_verdict{job="b", instance="b1", state="warning"}', values: 1x3 0x8 }
+      - { series: 'ha_unplanned_problems{job="a", cluster="web", instance="w1", level="down"}', values: 0 1x2 0x9 }
+      - { series: 'ha_unplanned_problems{job="a", cluster="web", instance="w2", level="down"}', values: 0x12 }
+      - { series: 'ha_unplanned_problems{job="a", cluster="mail", instance="m1", level="down"}', values: 0x12 }
+      - { series: 'ha_unplanned_problems{job="a", cluster="web", instance="w1", level="warning"}', values: 0x12 }
+      - { series: 'ha_unplanned_problems{job="a", cluster="mail", instance="m1", level="warning"}', values: 1x8 0x3 }
+      - { series: 'ha_unplanned_problems{job="b", instance="b1", level="warning"}', values: 1x3 0x8 }
       - { series: 'ha_maintenance{job="a", cluster="web", instance="w1"}', values: 1x130 0x119 }
       - { series: 'ha_maintenance{job="a", cluster="mail", instance="m1"}', values: 0x120 1x129 }
       - { series: 'ha_maintenance{job="b", instance="b1"}', values: 1x250 }
@@ -188,7 +188,7 @@ tests:
             value: 1
       - { expr: *alerts, eval_time: 40m, exp_samples: [] }
 
-  - name: planned work raises no alert, but a failure during it and a failure that an older node reports do
+  - name: planned work raises no alert, but a failure during it does
     interval: 1m
     input_series:
       - { series: 'up{job="a", cluster="web", instance="w1"}', values: 1x20 }
@@ -197,8 +197,6 @@ tests:
       - { series: 'ha_unplanned_problems{job="a", cluster="web", instance="w1", level="down"}', values: 0x9 2x10 }
       - { series: 'ha_verdict{job="a", cluster="mail", instance="m1", state="warning"}', values: 1x20 }
       - { series: 'ha_unplanned_problems{job="a", cluster="mail", instance="m1", level="warning"}', values: 0x9 1x10 }
-      - { series: 'ha_unplanned_problems{job="b", instance="new", level="down"}', values: 0x20 }
-      - { series: 'ha_verdict{job="b", instance="old", state="down"}', values: 0x9 1x10 }
     promql_expr_test:
       - { expr: ALERTS, eval_time: 9m, exp_samples: [] }
       - expr: *alerts
@@ -206,7 +204,6 @@ tests:
         exp_samples:
           - { labels: '{alertname="HaServiceDown", severity="critical", job="a", cluster="web"}', value: 1 }
           - { labels: '{alertname="HaNotRedundant", severity="warning", job="a", cluster="mail"}', value: 1 }
-          - { labels: '{alertname="HaServiceDown", severity="critical", job="b"}', value: 1 }
 
   - name: an unplanned outage raises an alert; a planned one, or a restart of ha-api, does not
     interval: 1m
