@@ -1,5 +1,4 @@
 using Ha.Api.Access.Audit;
-using Ha.Api.Infrastructure.Storage;
 
 namespace Ha.Api.Tests;
 

@@ -80,6 +80,8 @@ internal sealed record SharedWebhook(string Id, string Url, string Secret, bool 
         Format = row.Format == WebhookFormat.Signed ? null : row.Format,
     };
 
+    public bool Differs(SharedWebhook other) => this != other with { ChangedAt = ChangedAt };
+
     public WebhookRow ToRow()
     {
         var row = AlertService.Of(Format) is null
