@@ -12,7 +12,6 @@ using Ha.Agent.Safety.Arbiter;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -57,7 +56,8 @@ internal sealed class ConfigurationFeature : Feature
     public override void Register(FeatureRoutes routes)
     {
         routes.OnRequestAsync(ControlMethod.Command, call =>
-            (ServerGuard.Refuse(call.Request.Command, agent.Cluster, FindService)
+            (ServerGuard.Refuse(call.Request.Command, agent.Cluster, balancer.FindService)
+                ?? PendingMigration.RejectRollback(call.Request.Command, agent.Store.Current)
                 ?? UnfitTargets.Refuse(call.Request.Command, agent.Cluster)) is { } outage
                 ? Task.FromResult(call.Refuse(outage)) : commands.RespondAsync(call));
         routes.OnRequestAsync(ControlMethod.CheckConfiguration,
@@ -113,10 +113,6 @@ internal sealed class ConfigurationFeature : Feature
     private bool RunsHere(string id) => (agent.Cluster?.Groups ?? []).Any(group =>
         group.Resources.Any(resource => (resource.Id == id || group.Id == id)
             && (resource.Vip is null ? group.ActiveOn.Contains(agent.Node) : !group.ActiveOn.IsEmpty)));
-
-    private ServiceDefinition? FindService(string id) =>
-        Current() is { } document && document.Services.FirstOrDefault(service => service.Id == id) is { } found
-            ? EarlierDefaults.Apply([found], balancer.Generator.WithEarlierDefaults(document))[0] : null;
 
     private async Task<ControlReply> DescribeAsync(ControlCall call)
     {

@@ -38,8 +38,6 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 
     public int Remove(string id) => Change(new() { Action = ServiceAction.Remove, Id = id });
 
-    public int Upgrade(string? id) => Change(new() { Action = ServiceAction.Upgrade, Id = id });
-
     /// <summary>Changes a part of a service. If another change comes first, it is applied to that one's result.
     /// </summary>
     public int Update(string id, Func<ServiceStatus, ServiceDefinition> change) => Retry(() =>
@@ -142,8 +140,6 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
                 services.Select(static status => Row(status.Service, status.Health)))
             .AppendSection("Problems", [.. services.Select(static status => status.Health?.Cause).OfType<string>()
                 .Distinct()])
-            .AppendSection("With the defaults of an earlier release; see 'ha-agent service upgrade --dry-run'",
-                [.. from status in services where status.HasEarlierDefaults == true select status.Service.Id])
             .AppendSection("Warnings", [.. services.SelectMany(static status => status.Warnings,
                 static (status, warning) => $"{status.Service.Id}: {warning}")]).ToString();
 

@@ -158,7 +158,7 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
 
     private void AddDefaultSwitch(
         string name, string description, Func<ServiceDefinition, bool?, ServiceDefinition> set) =>
-        AddValue(name, "on|off", $"{description}. Default for new services: on",
+        AddValue(name, "on|off", $"{description}. Default: on",
             (service, word) => set(service, word is null ? null : word == "on")).AcceptOnlyFromAmong("on", "off");
 
     private void AddCheckDetail(string name, string value, string description,

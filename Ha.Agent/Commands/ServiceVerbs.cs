@@ -76,10 +76,6 @@ internal static class ServiceVerbs
                     CloseOld = line.GetValue(closeOld),
                 },
             }), [closeOld, DryRun, .. RolloutOptions, from, to]);
-
-        var only = Valued("--service", "NAME", "Upgrade only this service. Default: all");
-        yield return ServiceVerb("upgrade", "Apply the current defaults to the services of an earlier release",
-            (services, line) => services.Upgrade(line.GetValue(only)), [only, DryRun, .. RolloutOptions]);
     }
 
     private static IEnumerable<Command> PathRules(Argument<string> name)

@@ -7,7 +7,7 @@ using Ha.Core.Model;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>Follows the services of a configuration that was adopted without a trial, as earlier releases do.</summary>
+/// <summary>Follows the services that were adopted without a trial, such as those of a new HAProxy.</summary>
 internal static class ServicesRollout
 {
     /// <summary>Waits for the rollouts of the version after <paramref name="before"/>; returns the exit code.</summary>

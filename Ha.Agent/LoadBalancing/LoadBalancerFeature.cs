@@ -10,7 +10,6 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
-using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -34,6 +33,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly ConfigurationEditor editor;
     private readonly PeerWatch peerWatch;
     private readonly TicketKeys tickets;
+    private readonly PendingMigration migration;
     private readonly ServicePlanner planner;
     private readonly GeneratedFiles generated;
     private readonly OnDemandThread merges;
@@ -54,7 +54,7 @@ internal sealed class LoadBalancerFeature : Feature
             Committed = () => Files.Local.ImplicitSets() is [var first, ..] ? Files.Committed(first.Name) : null,
             LayoutOf = Files.Local.LayoutOf, Submit = Files.Submit, Find = Files.Find, IsLeader = () => Files.IsLeader,
             IsCoordinator = () => Files.Overview.Cluster.Coordinator == agent.Node,
-            Services = () => AsRendered(editor.InUse).Services
+            Services = () => Migrated(editor.InUse).Services
                 .UnionBy(editor.Current.Services, static service => service.Id),
             UnusedServices = () => OpenConflicts.Services(editor.Current),
             Warn = agent.Reports.Warn, Scripts = agent.Scripts,
@@ -65,7 +65,7 @@ internal sealed class LoadBalancerFeature : Feature
             Node = agent.Node, Blobs = blobs, Haproxy = FindHaproxy, Committed = Files.Committed,
             Validate = proposed => Files.Local.Validate(Files.Committed(proposed.Name), proposed),
             Unavailable = Files.Unavailable, RolloutOf = Files.OfConfiguration, Listeners = ReadListeners,
-            FindRollout = Files.Find, Submit = Files.Submit, CheckFiles = Files.Check,
+            FindRollout = Files.Find, Submit = Files.Submit, Configurations = () => store.State,
             Check = (active, proposed) => Files.Check(active, proposed, staged: null),
             CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
             States = () => local.Cluster() is { } cluster ? ServiceStates.Of(cluster) : [],
@@ -84,6 +84,7 @@ internal sealed class LoadBalancerFeature : Feature
             set => Files.Submit(new(set, "ha-agent", "the nodes or their addresses have changed", [])),
             TimeProvider.System);
         tickets = new(host, TimeProvider.System);
+        migration = new(host, Generator, editor, facts, agent.Reports.Warn);
         Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files);
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         Files.Changed += Certificates.Wake;
@@ -126,14 +127,19 @@ internal sealed class LoadBalancerFeature : Feature
     public override IEnumerable<ServiceFinding> FindProblems()
     {
         if (Files.IsLeader) FileErrors.Ignore(() => tickets.Rotate(Files.Overview.Sets.Keys));
+        FileErrors.Ignore(() => _ = migration.Poll(PendingMigration.CompleteView(Files.Overview)));
         return Files.Findings.Concat(Certificates.Findings)
-            .Concat(FindConflicts()).Concat(FindEarlierDefaults()).Concat(local.Cluster()?.View is { } view
-                ? peerWatch.Poll(AsRendered(editor.Current), view, local.NodesRunning) : []);
+            .Concat(FindConflicts()).Concat(local.Cluster()?.View is { } view
+                ? peerWatch.Poll(Migrated(editor.Current), view, local.NodesRunning) : []);
     }
 
     /// <summary>Has all members validate the services of a configuration.</summary>
     public Task<ImmutableArray<FileError>> CheckAsync(ConfigurationDocument proposed, ControlCall call) =>
         RunAsync((request, _) => Files.Check(editor.Current, proposed, request.Command?.Files), call);
+
+    /// <summary>A service as it is rendered; null if there is none with that id.</summary>
+    public ServiceDefinition? FindService(string id) =>
+        Migrated(editor.Current).Services.FirstOrDefault(service => service.Id == id);
 
     /// <summary>The bridge calls this again if the change fails.</summary>
     public void SwitchOffBridge() => _ = Task.Run(() => editor.ApplyAsync(
@@ -169,19 +175,8 @@ internal sealed class LoadBalancerFeature : Feature
         local.Cluster() is { HasConfigurationConflict: false, View.Coordinator: var leader } && leader == local.Node
             ? ConfigurationMerger.Findings(local.Node, editor.Current) : [];
 
-    private ConfigurationDocument AsRendered(ConfigurationDocument document) =>
-        document with { Services = EarlierDefaults.Apply(document.Services, Generator.WithEarlierDefaults(document)) };
-
-    // Not only on the coordinator, so that the first upgraded node names them.
-    private IEnumerable<ServiceFinding> FindEarlierDefaults()
-    {
-        var ids = Generator.WithEarlierDefaults(editor.InUse)
-            .Where(static entry => entry.Value == EarlierRelease.Version02).Select(static entry => entry.Key).ToList();
-        if (ids.Count == 0) yield break;
-        yield return new(local.Node, "services", ServiceFinding.EarlierDefaults,
-            LoadBalancerMessages.ServicesWithEarlierDefaults(NameList.Of([.. ids.Order(StringComparer.Ordinal)])).Text,
-            LoadBalancerMessages.ServicesWithEarlierDefaultsRemedy().Text);
-    }
+    private ConfigurationDocument Migrated(ConfigurationDocument document) =>
+        FileErrors.OrDefault(() => Generator.Migrated(document)) ?? document;
 
     private LocalHaproxy? FindHaproxy(string resource) =>
         Files.Local.LayoutOf(resource) is { } layout && local.Haproxies.SettingsOf(resource) is { } settings

@@ -13,10 +13,4 @@ public static class LoadBalancerMessages
 
     public static Message ServicesWithoutListenerRemedy() =>
         Message.Of($"Run 'ha-agent files list' for the cause, and correct it or run 'ha-agent config rollback'");
-
-    public static Message ServicesWithEarlierDefaults(Message services) =>
-        Message.Of($"these services keep the defaults of release 0.2.0: {services}");
-
-    public static Message ServicesWithEarlierDefaultsRemedy() =>
-        Message.Of($"When all nodes are upgraded, review 'ha-agent service upgrade --dry-run', and then apply it");
 }

@@ -149,12 +149,6 @@ public sealed record ServiceDefinition
 
     /// <summary>For forward: whether servers see the client's address, and reply through the virtual IP.</summary>
     public bool? PreserveClientAddress { get; init; }
-
-    /// <summary>Set only for rendering, on a service that release 0.2.0 has stored.</summary>
-    internal bool HasEarlierDefaults { get; init; }
-
-    /// <summary>The same for 0.2.0 and 0.3.0, whose users' syslog rules may drop lines of the level debug.</summary>
-    internal bool IsOfOldRelease { get; init; }
 }
 
 /// <summary>The HTTP version between HAProxy and the servers.</summary>

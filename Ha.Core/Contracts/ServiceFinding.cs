@@ -62,9 +62,6 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>The HAProxy that has the clients has not loaded the port or the backend of a service.</summary>
     public const string NoListener = "noListener";
 
-    /// <summary>Services keep the defaults of an earlier release.</summary>
-    public const string EarlierDefaults = "earlierDefaults";
-
     /// <summary>The unit ha-api is enabled, but the API does not report to its agent.</summary>
     public const string ApiDown = "apiDown";
 

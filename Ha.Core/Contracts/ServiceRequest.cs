@@ -6,7 +6,7 @@ public sealed record ServiceRequest
     /// <summary>What is requested.</summary>
     public required ServiceAction Action { get; init; }
 
-    /// <summary>The service or access list to remove, or the service to upgrade.</summary>
+    /// <summary>The service or access list to remove.</summary>
     public string? Id { get; init; }
 
     /// <summary>For add and put. A listen address that is no virtual IP yet becomes one.</summary>
@@ -52,9 +52,6 @@ public enum ServiceAction
 
     /// <summary>Removes a service.</summary>
     Remove = 3,
-
-    /// <summary>Applies the current defaults to one or all services that keep those of an earlier release.</summary>
-    Upgrade = 4,
 
     /// <summary>All access lists.</summary>
     ListAccess = 5,
@@ -111,9 +108,6 @@ public sealed record ServiceStatus
 
     /// <summary>Its state; null from an older node, and until the configuration with the service is in use.</summary>
     public ServiceHealth? Health { get; init; }
-
-    /// <summary>True if it keeps the defaults of an earlier release until it is upgraded; otherwise null.</summary>
-    public bool? HasEarlierDefaults { get; init; }
 
     /// <summary>What needs attention, such as a certificate that clients must reject.</summary>
     public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];

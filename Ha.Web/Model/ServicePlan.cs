@@ -39,13 +39,6 @@ public static class ServicePlan
         Effects = [$"The services {(change.CloseOld ? "stop" : "keep")} listening on {change.From}."],
     };
 
-    public static ChangePlan Upgrade(string id) => new(
-        $"Apply the current defaults to {id}?", "Upgrade service", $"The service {id} has the current defaults",
-        new(HttpMethod.Post, $"{UrlOf(id)}/upgrade"))
-    {
-        Effects = ["The upgrade is rolled back if the service or its health check stops working."],
-    };
-
     /// <summary>Gets the preview of a plan, and lets the user confirm it.</summary>
     public static async Task<ChangeOutcome> ReviewAsync(
         ChangePlan plan, ApiReader reader, Func<ChangePlan, Task<ChangeOutcome>> confirm)

@@ -20,7 +20,7 @@ internal sealed class AppliancePlanner(
 {
     /// <exception cref="RejectedException">This node's state may be incomplete.</exception>
     public ApplianceDocument Export(bool withSecrets) =>
-        DeclaredFiles.Export(DeclaredConfiguration.Export(Settled()), sets, withSecrets) with
+        DeclaredFiles.Export(services.Export(Settled()), sets, withSecrets) with
         {
             Certificates = certificates.Export(withSecrets),
         };

@@ -21,6 +21,10 @@ internal sealed class DeclaredServices(
     /// <summary>Asking the servers of a service can take seconds.</summary>
     private const int MaxReviewed = 10;
 
+    /// <summary>Includes a migration that is not stored yet, so that the document alone defines each service.</summary>
+    public ApplianceDocument Export(ConfigurationDocument present) =>
+        DeclaredConfiguration.Export(generator.Migrated(present));
+
     /// <summary>The present configuration if nothing differs, or if there is an error.</summary>
     public ConfigurationDocument Plan(ApplianceDocument document, ConfigurationDocument present, ApplianceReview review)
     {

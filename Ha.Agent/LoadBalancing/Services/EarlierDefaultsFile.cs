@@ -7,8 +7,8 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.LoadBalancing.Services;
 
 /// <summary>
-/// The list of the services that keep <see cref="EarlierDefaults"/>. It is part of the file set, and not of the
-/// configuration, which earlier releases must still read, and which a script may replace. Thread-safe.
+/// The list of the services whose <see cref="ServiceMigration"/> is not stored yet, as a file of their set. Release
+/// 0.4.0 keeps such services in the same list. Thread-safe.
 /// </summary>
 internal sealed class EarlierDefaultsFile(BlobStore blobs)
 {
@@ -18,16 +18,10 @@ internal sealed class EarlierDefaultsFile(BlobStore blobs)
 
     public static string PathOf(GeneratedLayout layout) => Path.Join(layout.Directory, "earlier-defaults");
 
-    public static byte[] Content(IEnumerable<KeyValuePair<string, EarlierRelease>> releases) =>
-        Encoding.UTF8.GetBytes(string.Concat(releases
+    public static GeneratedFile Write(Dictionary<string, EarlierRelease> releases, GeneratedLayout layout) =>
+        new(PathOf(layout), Encoding.UTF8.GetBytes(string.Concat(releases
             .Select(static entry => entry.Key + (entry.Value == EarlierRelease.Version03 ? Version03 : "") + "\n")
-            .Order(StringComparer.Ordinal)));
-
-    /// <summary>No list is needed if it would be empty, and the generated file shows that.</summary>
-    public static ImmutableArray<GeneratedFile> Write(
-        Dictionary<string, EarlierRelease> releases, RenderedServices rendered, GeneratedLayout layout) =>
-        rendered.Sections.IsEmpty || (releases.Count == 0 && rendered.Sections.Any(static one => IsLater(one.Text)))
-            ? [] : [new(PathOf(layout), Content(releases), IsSecret: false)];
+            .Order(StringComparer.Ordinal))), IsSecret: false);
 
     /// <summary>Without a list, they are those of a file that an earlier release has generated.</summary>
     public Dictionary<string, EarlierRelease> Read(
@@ -48,9 +42,7 @@ internal sealed class EarlierDefaultsFile(BlobStore blobs)
             // Release 0.3.0 leaves no mark if all services switch off the request log, which 0.2.0 does not know.
             if (known.Lines.Contains(service.Id) && (list is not null || service.RequestLog is null))
                 releases[service.Id] = EarlierRelease.Version02;
-            else if (known.Lines.Contains(service.Id + Version03)
-                && EarlierDefaults.ChangesFor(service, EarlierRelease.Version03).Any())
-                releases[service.Id] = EarlierRelease.Version03;
+            else if (known.Lines.Contains(service.Id + Version03)) releases[service.Id] = EarlierRelease.Version03;
         }
 
         return releases;
@@ -59,7 +51,7 @@ internal sealed class EarlierDefaultsFile(BlobStore blobs)
     }
 
     private static IEnumerable<string> ListOf(string[] generated) =>
-        generated.Any(static line => line.EndsWith(EarlierDefaults.CurrentMark, StringComparison.Ordinal)) ? []
+        generated.Any(static line => line.EndsWith(ServiceRenderer.FormatMark, StringComparison.Ordinal)) ? []
         : generated.Any(IsLater) ? IdsIn(generated).Select(static id => id + Version03) : IdsIn(generated);
 
     // The request log, and the removal of the dashboard's cookies.

@@ -35,7 +35,10 @@ internal sealed class ServiceGenerator(
             return new([], []);
         if (host.Haproxy(proposed.Name) is not { } haproxy)
             return new([], [new() { Node = host.Node, Message = UnknownFiles(proposed.Name) }]);
-        var topology = new ServiceTopology(document);
+        var state = host.Configurations();
+        var active = state?.History.Current?.Document ?? document;
+        var earlier = earlierDefaults.Read(active.Services, proposed, haproxy.Layout);
+        var topology = new ServiceTopology(Migrate(document, earlier, proposed, haproxy.Layout));
         var services = topology.ServicesOf(proposed.Name);
         ImmutableArray<FileError> errors = [.. FindConflicts(services, haproxy, proposed).Take(MaxErrors)
             .Select(conflict => new FileError
@@ -45,11 +48,13 @@ internal sealed class ServiceGenerator(
             })];
         if (!errors.IsEmpty) return new([], errors);
         var context = ContextOf(topology, haproxy, proposed);
-        var earlier = earlierDefaults.Read(services, proposed, haproxy.Layout);
-        var rendered = ServiceRenderer.Render(EarlierDefaults.Apply(services, earlier), context);
+        var files = FilesOf(ServiceRenderer.Render(services, context), context, haproxy.Layout, proposed);
+        // The list outlasts the trial of the migrated version, because a crash would bring back the one before it.
+        if (earlier.Count > 0 && (state?.HasWritten(active.Version) == false
+            || !ServiceEquality.AreEqual(Migrate(active, earlier, proposed, haproxy.Layout).Services, active.Services)))
+            files = files.Add(EarlierDefaultsFile.Write(earlier, haproxy.Layout));
         var mode = services.SelectMany(ServiceMasks.Secrets).Any() ? FileModes.Text(FileModes.Private) : null;
-        return new([.. FilesOf(rendered, context, haproxy.Layout, proposed)
-            .AddRange(EarlierDefaultsFile.Write(earlier, rendered, haproxy.Layout))
+        return new([.. files
             .Select(file => file.Path == haproxy.Layout.ServicesFile ? file with { Mode = mode } : file)], []);
     }
 
@@ -107,22 +112,13 @@ internal sealed class ServiceGenerator(
         }
     }
 
-    /// <summary>The services of a set as they are rendered.</summary>
-    public ImmutableArray<ServiceDefinition> ServicesOf(ServiceTopology topology, FileSetContent content) =>
-        EarlierDefaults.Apply(topology.ServicesOf(content.Name), WithEarlierDefaults(topology, content));
+    /// <summary>A configuration as it is rendered while the migration of its services is not stored.</summary>
+    public ConfigurationDocument Migrated(ConfigurationDocument document) => Unmigrated(document)
+        .Aggregate(document, (result, set) => Migrate(result, set.Releases, set.Content, set.Layout));
 
-    /// <summary>The services that keep the defaults of an earlier release, by id.</summary>
-    public Dictionary<string, EarlierRelease> WithEarlierDefaults(ConfigurationDocument document)
-    {
-        if (document.Services.IsEmpty) return [];
-        var topology = new ServiceTopology(document);
-        return topology.Haproxies.Select(host.Committed).OfType<FileSetContent>()
-            .SelectMany(content => WithEarlierDefaults(topology, content)).ToDictionary();
-    }
-
-    public Dictionary<string, EarlierRelease> WithEarlierDefaults(ServiceTopology topology, FileSetContent content) =>
-        host.Haproxy(content.Name) is { } haproxy
-            ? earlierDefaults.Read(topology.ServicesOf(content.Name), content, haproxy.Layout) : [];
+    /// <summary>The committed sets that list a service of the configuration for the migration.</summary>
+    public List<FileSetContent> UnmigratedSets(ConfigurationDocument document) =>
+        [.. Unmigrated(document).Select(static set => set.Content)];
 
     public string UnknownFiles(string resource) =>
         $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";
@@ -140,7 +136,7 @@ internal sealed class ServiceGenerator(
             LimitsOldWorkers = user.LimitsOldWorkers,
             LimitsCheckSpread = user.LimitsCheckSpread,
             BufferSize = user.BufferSize,
-            Peers = ServicesOf(topology, content).Any(ServiceRenderer.HasTable)
+            Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],
             Acme = AcmeOf(topology, haproxy, content, user),
             TranslatedAddresses = topology.TranslatedAddresses,
@@ -161,7 +157,8 @@ internal sealed class ServiceGenerator(
 
     public ServiceWarnings? WarningsOf(ServiceTopology topology, FileSetContent content) =>
         host.Haproxy(content.Name) is { } haproxy
-            ? new(ServicesOf(topology, content), CertificatesOf(content, haproxy.Layout), DateTimeOffset.UtcNow) : null;
+            ? new(topology.ServicesOf(content.Name), CertificatesOf(content, haproxy.Layout), DateTimeOffset.UtcNow)
+            : null;
 
     public ImmutableArray<GeneratedFile> FilesOf(
         RenderedServices rendered, RenderContext context, GeneratedLayout layout, FileSetContent content) =>
@@ -174,6 +171,20 @@ internal sealed class ServiceGenerator(
             .. rendered.Sections.Any(section => section.Text.Contains(layout.TicketKeysFile, StringComparison.Ordinal))
                 ? [TicketKeys.Of(content, layout.TicketKeysFile, host.Blobs)] : ImmutableArray<GeneratedFile>.Empty,
         ];
+
+    private IEnumerable<UnmigratedSet> Unmigrated(ConfigurationDocument document) => document.Services.IsEmpty ? [] :
+        from content in new ServiceTopology(document).Haproxies.Select(host.Committed).OfType<FileSetContent>()
+        let layout = host.Haproxy(content.Name)?.Layout
+        where layout is not null
+        let releases = earlierDefaults.Read(document.Services, content, layout)
+        where releases.Count > 0
+        select new UnmigratedSet(content, layout, releases);
+
+    private ConfigurationDocument Migrate(ConfigurationDocument document, Dictionary<string, EarlierRelease> releases,
+        FileSetContent content, GeneratedLayout layout) => releases.Count == 0 ? document : document with
+    {
+        Services = ServiceMigration.Apply(document.Services, releases, CertificatesOf(content, layout)),
+    };
 
     private IEnumerable<DocumentFinding> FindRenamed(ConfigurationDocument next, ConfigurationDocument earlier)
     {
@@ -305,6 +316,9 @@ internal sealed class ServiceGenerator(
             }
         }
     }
+
+    private sealed record UnmigratedSet(
+        FileSetContent Content, GeneratedLayout Layout, Dictionary<string, EarlierRelease> Releases);
 
     private sealed record Conflict(
         ServiceDefinition Service, string Field, string Problem, string Advice, UserBind? Bind = null);

@@ -1,6 +1,7 @@
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.State;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -21,6 +22,9 @@ internal sealed record ServiceHost
 
     /// <summary>The latest snapshot; null before the first.</summary>
     public Func<ClusterSnapshot?> Cluster { get; init; } = static () => null;
+
+    /// <summary>This node's configurations; null if the given one always counts as active and stored.</summary>
+    public Func<NodeConfigurations?> Configurations { get; init; } = static () => null;
 
     /// <summary>The status of this node's HAProxies. Blocks.</summary>
     public Func<ImmutableArray<HaproxyStatus>> Statuses { get; init; } = static () => [];
@@ -61,9 +65,6 @@ internal sealed record ServiceHost
 
     /// <summary>Has all members validate the services of a configuration that follows another. Blocks.</summary>
     public required Func<ConfigurationDocument, ConfigurationDocument, ImmutableArray<FileError>> Check { get; init; }
-
-    /// <summary>Has all members validate a change of files. Blocks.</summary>
-    public required Func<FileChange, ImmutableArray<FileError>> CheckFiles { get; init; }
 
     /// <summary>An id that is unique in the cluster.</summary>
     public Func<string> NewId { get; init; } = static () => Guid.NewGuid().ToString("N");

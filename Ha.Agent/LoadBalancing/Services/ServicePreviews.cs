@@ -27,11 +27,11 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
     public ServicePreview? Create(
         ServiceDefinition service, ConfigurationDocument before, ConfigurationDocument after, bool isRestricted)
     {
-        var (old, next) = (new ServiceTopology(before), new ServiceTopology(after));
+        var (old, next) = (new ServiceTopology(files.Migrated(before)), new ServiceTopology(files.Migrated(after)));
         var resource = next.HaproxyOf(service)!;
         if (host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return null;
         var (oldContext, context) = (files.ContextOf(old, haproxy, content), files.ContextOf(next, haproxy, content));
-        var rendered = ServiceRenderer.Render(files.ServicesOf(next, content), context);
+        var rendered = ServiceRenderer.Render(next.ServicesOf(resource), context);
         var shown = isRestricted ? ServiceRenderer.Render(Visible(next), context) : rendered;
         var errors = Validate(content, files.FilesOf(rendered, context, haproxy.Layout, content));
         if (errors.IsEmpty) errors = host.Check(before, after);
@@ -41,7 +41,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
                 .Except(next.AddressesOf(resource))
                 .Select(address => $"No group or colocation keeps {address} on a node where {resource} runs."));
         ImmutableArray<HaproxyServer> servers = [];
-        if (files.ServicesOf(next, content).FirstOrDefault(other => other.Id == service.Id) is { } kept)
+        if (next.ServicesOf(resource).FirstOrDefault(other => other.Id == service.Id) is { } kept)
         {
             service = kept;
             warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
@@ -74,9 +74,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         };
 
         ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>
-            EarlierDefaults.Apply(
-                topology.ServicesOf(resource).Select(one => isRestricted ? ServiceMasks.Hide(one) : one),
-                files.WithEarlierDefaults(topology, content));
+            [.. topology.ServicesOf(resource).Select(one => isRestricted ? ServiceMasks.Hide(one) : one)];
     }
 
     private IEnumerable<string> CheckWarning(ImmutableArray<HaproxyServer> servers)

@@ -15,7 +15,6 @@ internal sealed class ServiceRequests(
     private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ServicePreviews previews = new(host, files);
-    private readonly ServiceUpgrades upgrades = new(host, files);
     private readonly ChangeRisks risks = new(host, files);
     private readonly UrlTests urls = new(host, files);
 
@@ -53,11 +52,10 @@ internal sealed class ServiceRequests(
     private ImmutableArray<ServiceStatus> List(ServiceRequest request)
     {
         var document = editor.InUse;
-        var topology = new ServiceTopology(document);
         // A failing disk must not hide the services.
+        var topology = new ServiceTopology(FileErrors.OrDefault(() => files.Migrated(document)) ?? document);
         var warnings = topology.Haproxies.ToDictionary(static resource => resource,
             resource => FileErrors.OrDefault(() => files.WarningsOf(topology, resource)));
-        var earlier = files.WithEarlierDefaults(document);
         var states = host.States().ToLookup(static state => state.Id);
         var review = new AccessReview(topology.Services);
         bool IsWanted(ServiceDefinition service) => (request.Id ?? service.Id) == service.Id;
@@ -65,7 +63,6 @@ internal sealed class ServiceRequests(
         return [.. wanted.Zip(topology.Services.Where(IsWanted), (service, resolved) => new ServiceStatus
         {
             Health = states[service.Id].FirstOrDefault(),
-            HasEarlierDefaults = earlier.ContainsKey(service.Id) ? true : null,
             Service = request.Restricted ? ServiceMasks.Hide(service) : service,
             Tag = ServicePlanner.TagOf(service, document.Version),
             Resource = topology.HaproxyOf(service)!,
@@ -99,7 +96,6 @@ internal sealed class ServiceRequests(
     private async Task<ControlReply> ChangeAsync(ServiceRequest request, string actor, ControlReply reply)
     {
         var document = editor.Current;
-        if (request.Action == ServiceAction.Upgrade) return Reply(upgrades.Submit(request, document, actor), []);
         var topology = new ServiceTopology(document);
         var set = (request.Service ?? Subject(request, document)) is { } service ? topology.HaproxyOf(service)
             : topology.Haproxies.FirstOrDefault();
@@ -113,9 +109,9 @@ internal sealed class ServiceRequests(
         }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request));
         // Servers may respond slowly, so they are asked beside the rollout, unless the change is still queued.
         var warnings = review?.Invoke();
-        return Reply(await applying, warnings ?? review?.Invoke() ?? []);
-
-        ControlReply Reply(ChangeResult change, ImmutableArray<string> found) => reply with
+        var change = await applying;
+        var found = warnings ?? review?.Invoke() ?? [];
+        return reply with
         {
             Rollout = change.Rollout is { } rollout && !found.IsDefaultOrEmpty
                 ? rollout with { Warnings = found } : change.Rollout,
@@ -142,8 +138,6 @@ internal sealed class ServiceRequests(
         try
         {
             var before = editor.Current;
-            if (request.Action == ServiceAction.Upgrade)
-                return reply with { Preview = upgrades.Preview(request, before) };
             var plan = Plan(request, before);
             if (plan.Proposed?.Reading.Document is not { } after) return reply with { Rejection = plan.Rejection };
             var preview = (Subject(request, after) ?? Subject(request, before)) is { } subject

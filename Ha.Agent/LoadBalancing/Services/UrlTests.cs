@@ -21,11 +21,10 @@ internal sealed class UrlTests(ServiceHost host, ServiceGenerator files)
 
     private ImmutableArray<UrlRoute> Routes(TestedRequest request, ConfigurationDocument document)
     {
-        var topology = new ServiceTopology(document);
+        var topology = new ServiceTopology(files.Migrated(document));
         var states = host.States().ToLookup(static state => state.Id);
         var (cluster, local) = (host.Cluster(), host.Statuses());
-        var routing = new UrlRouting(EarlierDefaults.Apply(topology.Services, files.WithEarlierDefaults(document)),
-            files.CertificatesOf(topology), TakesClients);
+        var routing = new UrlRouting(topology.Services, files.CertificatesOf(topology), TakesClients);
         return [.. routing.Test(request).Select(WithHealth)];
 
         bool TakesClients(ServiceBackend backend, ServiceServer server)

@@ -55,12 +55,6 @@ internal static class ServiceEndpoints
         services.MapDelete("/{id}", RemoveAsync).WithName("deleteService").WithSummary("Delete a service")
             .WithDescription("Removes the service from HAProxy on all nodes. Its virtual IPs and certificates remain.")
             .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch);
-        services.MapPost("/{id}/upgrade", UpgradeAsync).WithName("upgradeService")
-            .WithSummary("Apply the current defaults to a service")
-            .WithDescription(
-                "A service with 'hasEarlierDefaults' behaves as in an earlier release until this request. It needs " +
-                "the permission 'configure'.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse);
         api.MapPost("/address-changes", ChangeAddressAsync).WithName("changeAddress").WithTags("Services")
             .Need(Right.Configure).WithSummary("Give the services of a virtual IP another one")
             .WithDescription(
@@ -117,11 +111,6 @@ internal static class ServiceEndpoints
         SendAsync(new() { Action = ServiceAction.Remove, Id = id, Preview = preview == "true" },
             query, agent, changes, context);
 
-    private static Task<IResult> UpgradeAsync(string id, string? preview,
-        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>
-        SendAsync(new() { Action = ServiceAction.Upgrade, Id = id, Preview = preview == "true" },
-            query, agent, changes, context);
-
     private static Task<IResult> ChangeAddressAsync(AddressChange change, string? preview,
         [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context)
     {
@@ -164,7 +153,7 @@ internal static class ServiceEndpoints
     private static async Task<ServiceDefinition?> FindCurrentAsync(
         ServiceRequest change, AgentQueues agent, HttpContext context)
     {
-        if (change.Action is ServiceAction.Add or ServiceAction.AddAccess or ServiceAction.Upgrade) return null;
+        if (change.Action is ServiceAction.Add or ServiceAction.AddAccess) return null;
         var reply = await ReadAsync(agent, context, change.IsOfList() ? ServiceAction.ListAccess : ServiceAction.List);
         var all = change.IsOfList() ? reply.AccessLists?.Select(static status => ServiceMasks.AsService(status.List))
             : reply.Services?.Select(static status => status.Service);

@@ -67,13 +67,12 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
                 + "if { req.hdr(host) -m reg '^[^:[]*[A-Za-z]' }");
         }
 
-        var ids = IsHashed && !service.HasEarlierDefaults ? StableIds() : [];
+        var ids = IsHashed ? StableIds() : [];
         foreach (var server in service.Servers) WriteServer(server, ids);
         if (check.PortCheck() is { } ports) WriteAlone(ports, context, output);
     }
 
-    private bool SendsClientName(ServiceServer server) =>
-        server is { Tls: ServerTls.Unverified, TlsName: null } && !service.HasEarlierDefaults;
+    private static bool SendsClientName(ServiceServer server) => server is { Tls: ServerTls.Unverified, TlsName: null };
 
     // By default a server's id is its position, so removing one server would move the clients of the later ones.
     private Dictionary<string, int> StableIds()
@@ -120,8 +119,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         if (SticksBySource) output.Line("stick on src");
         if (service.RateLimit is not { } limit) return;
         // An IPv6 host can use any address of its /64.
-        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src"
-            + (service.HasEarlierDefaults ? "" : ",ipmask(32,64)")
+        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src,ipmask(32,64)"
             + (backend.Path is null ? "" : $" table {ProxyNames.Backend(backend.Owner)}"));
         output.Mark(RequestRule.RateLimit, service.Mode);
         output.Line($"{AccessLines.Reject(service, 429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
@@ -143,8 +141,6 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         if (service.MaintenancePage is { } page) responses.WritePage(503, page);
         if (service.Maintenance != true) return;
         output.Mark(RequestRule.Maintenance, service.Mode);
-        // The service probes of release 0.2.0 reach the backend, and would report a 503 as an outage.
-        if (IsHttp) output.Line("http-request return status 200 if { req.fhdr(user-agent) -m str ha-agent }");
         // Without a condition, HAProxy warns of every later rule.
         output.Line($"{AccessLines.Reject(service, 503)} if TRUE");
     }
@@ -173,7 +169,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         WriteKerberos();
         WriteHeaders("http-response", service.ResponseHeaders);
         responses.Write();
-        if (context.MaySampleLog && backend.Owner is { RequestLog: not RequestLogMode.Off, IsOfOldRelease: false })
+        if (context.MaySampleLog && backend.Owner.RequestLog != RequestLogMode.Off)
             Array.ForEach(RequestLogFormat.Sampling(context.HasLog), output.Line);
         if (service.Hsts is not { } scope) return;
         // Unlike http-response, this also applies to HAProxy's own responses.
@@ -209,8 +205,8 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         if (ids.TryGetValue(name, out var id)) line.Append($" id {id}");
         if (server.Weight is { } weight) line.Append($" weight {weight}");
         // Persistence would keep clients on a backup server after the others have returned.
-        var persists = server.Backup != true || service.HasEarlierDefaults;
-        if (server.Backup == true) line.Append(SticksBySource && !persists ? " backup non-stick" : " backup");
+        var persists = server.Backup != true;
+        if (!persists) line.Append(SticksBySource ? " backup non-stick" : " backup");
         if (persists && service.Persistence == SessionPersistence.Cookie)
             line.Append($" cookie {ProxyNames.Digest(name)}");
         if (service.SendProxy is { } proxy) line.Append(proxy == ProxyProtocol.V1 ? " send-proxy" : " send-proxy-v2");
@@ -248,13 +244,12 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         if (!isOff) line.Append(sni is null ? " ssl" : $" ssl sni {sni}");
         // HAProxy 2.6 prepends ca-base to @system-ca, and reads only the first certificate of each of its files.
         var authorities = service.ServerAuthorities is { } pem ? Quote(output.AddAuthorities(pem))
-            : service.HasEarlierDefaults ? "@system-ca" : Quote(context.SystemAuthorities ?? "@system-ca");
+            : Quote(context.SystemAuthorities ?? "@system-ca");
         line.Append(server.Tls == ServerTls.Verified
             ? $" verify required ca-file {authorities} verifyhost {name}" : " verify none");
         if (check.UsesTls) line.Append(" check-ssl");
         var host = check.Host?.Split(':')[0];
-        string?[] checkNames = service.HasEarlierDefaults ? [name ?? check.Host]
-            : clientName is null ? [name, host] : [host, name];
+        string?[] checkNames = clientName is null ? [name, host] : [host, name];
         if (Array.Find(checkNames, static text => text is not null && HostPort.IsDnsName(text)) is { } checkName)
             line.Append($" check-sni {checkName}");
     }

@@ -23,14 +23,6 @@ internal sealed class BindCertificates(
 
     private string WriteList(string address)
     {
-        // Without filters, HAProxy chooses among all certificates of the port, and the first is the default.
-        if (verifying.Count == 0 && services.All(static service => service.HasEarlierDefaults))
-        {
-            return output.AddFile($"lists/{frontend}.certificates", string.Concat(services
-                .OrderBy(static service => !service.Hosts.IsEmpty).SelectMany(static service => service.Certificates)
-                .Distinct().Select(certificate => context.CertificatePath(certificate) + "\n")));
-        }
-
         var served = choice.Names.SelectMany(choice.For, static (host, certificate) => (host, certificate)).ToList();
         var exact = served.Where(static entry => entry.host[0] != '*').ToList();
         var exactByWildcard =

@@ -44,10 +44,7 @@ public sealed class CertificateChoice
     /// </summary>
     public List<string> For(string name)
     {
-        var owners = ((string[])[name, WildcardOf(name), ""]).Select(host => servicesByHost[host])
-            .FirstOrDefault(static services => services.Any(), []).ToList();
-        if (owners is [{ HasEarlierDefaults: true }, ..]
-            && Covering(name, certificate => !IsPlaceholder(certificate)) is [_, ..] any) return any;
+        var owners = OwnersOf(name);
         foreach (var owner in owners)
         {
             if (Covering(name, certificate => !IsPlaceholder(certificate) && owner.Certificates.Contains(certificate))
@@ -56,12 +53,21 @@ public sealed class CertificateChoice
 
         var selected = owners.SelectMany(static owner => owner.Certificates)
             .OrderBy(certificate => !Covers(certificate, name)).ThenBy(IsPlaceholder).Take(1).ToList();
-        return selected.TrueForAll(IsPlaceholder)
-            && Covering(name, certificate => !IsPlaceholder(certificate)) is [_, ..] borrowed ? borrowed : selected;
+        return selected.TrueForAll(IsPlaceholder) && Issued(name) is [_, ..] borrowed ? borrowed : selected;
     }
 
     public bool Covers(string certificate, string name) =>
         certificatesByName[name].Contains(certificate) || certificatesByName[WildcardOf(name)].Contains(certificate);
+
+    /// <summary>The services that get the clients of a name or wildcard.</summary>
+    internal List<ServiceDefinition> OwnersOf(string name) =>
+    [
+        .. ((string[])[name, WildcardOf(name), ""]).Select(host => servicesByHost[host])
+            .FirstOrDefault(static services => services.Any(), []),
+    ];
+
+    /// <summary>The port's certificates that match a name best, whichever services select them.</summary>
+    internal List<string> Issued(string name) => Covering(name, certificate => !IsPlaceholder(certificate));
 
     private bool IsPlaceholder(string certificate) =>
         certificates.GetValueOrDefault(certificate) is { IsPlaceholder: true };

@@ -13,8 +13,8 @@ internal sealed class CheckLines(ServiceDefinition service)
 
     /// <summary>The host name that the servers expect; null if the service has none.</summary>
     public string? Host => check.Host
-        ?? service.RequestHeaders.FirstOrDefault(header =>
-            !service.HasEarlierDefaults && header.Name.Equals("Host", StringComparison.OrdinalIgnoreCase))?.Value
+        ?? service.RequestHeaders.FirstOrDefault(static header =>
+            header.Name.Equals("Host", StringComparison.OrdinalIgnoreCase))?.Value
         ?? service.Hosts.FirstOrDefault(static host => host[0] != '*');
 
     private string HostHeader => Host ?? service.Listen[0][..service.Listen[0].LastIndexOf(':')];
@@ -44,7 +44,7 @@ internal sealed class CheckLines(ServiceDefinition service)
         {
             // Few servers accept WebSockets over HTTP/2.
             return (isHttp ? $" alpn h2 check-alpn {(check.Port is null ? "h2" : "http/1.1")}" : " alpn h2")
-                + (service.IsOfOldRelease ? "" : " ws h1");
+                + " ws h1";
         }
 
         return isHttp && (check.Port is not null || UsesTls) ? " proto h2 check-proto h1" : " proto h2";
@@ -55,15 +55,13 @@ internal sealed class CheckLines(ServiceDefinition service)
         // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.
         if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })
             output.Line($"option {(check.Type == ServerCheckType.Mysql ? "mysql" : "pgsql")}-check user {Quote(user)}");
-        else if (check.Type == ServerCheckType.Mysql && service.HasEarlierDefaults) output.Line("option mysql-check");
         if (check.Type == ServerCheckType.Redis) output.Line("option redis-check");
         if (check.Type == ServerCheckType.Http) WriteRequest(output);
 
         var defaults = check.Type == ServerCheckType.None ? ""
             : $" check inter {Duration(check.Interval ?? "2s")} rise {check.Rise ?? 2} fall {check.Fall ?? 3}"
                 + (check.Port is { } port ? $" port {port}" : "");
-        if (ServiceRenderer.UsesOneServer(service)
-            || (service is { Mode: ServiceMode.Tcp, HasEarlierDefaults: false } && defaults.Length > 0))
+        if (ServiceRenderer.UsesOneServer(service) || (service.Mode == ServiceMode.Tcp && defaults.Length > 0))
             defaults += " on-marked-down shutdown-sessions";
         if (defaults.Length > 0) output.Line($"default-server{defaults}");
     }
@@ -73,10 +71,9 @@ internal sealed class CheckLines(ServiceDefinition service)
         output.Line("option httpchk");
         // Patroni logs a stack trace for each check that ends with a reset.
         if (AsksManager) output.Line("http-check connect default linger");
-        var isEarlier = service.HasEarlierDefaults;
         output.Line($"http-check send meth GET uri {Quote(check.Path ?? "/")}"
-            + (isEarlier && Host is null ? "" : $" ver HTTP/1.1 hdr Host {Literal(HostHeader)}"));
-        output.Line($"http-check expect status {check.Status ?? (isEarlier ? "200-399" : "200-399,401,403")}");
-        if (check.Interval is null && !isEarlier) output.Line("timeout check 5s");
+            + $" ver HTTP/1.1 hdr Host {Literal(HostHeader)}");
+        output.Line($"http-check expect status {check.Status ?? "200-399,401,403"}");
+        if (check.Interval is null) output.Line("timeout check 5s");
     }
 }

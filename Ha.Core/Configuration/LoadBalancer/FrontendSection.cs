@@ -31,13 +31,14 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
     public string? DefaultBackend => Routes.Find(static route => route.IsDefault)?.Backend
         ?? (IsHttp ? ProxyNames.NotFound : IsOuter ? Relay : null);
 
+    public bool IsHttp => mode == ServiceMode.Http;
+
     /// <summary>Whether it sends requests to <see cref="ProxyNames.Misdirected"/>.</summary>
     public bool IsInnerHttp => IsInner && IsHttp;
 
     public bool IsOuter => neighbours is [{ IsPassthrough: false }, ..];
 
-    public bool LogsRequests => listeners.Any(static listener => listener.Service.RequestLog != RequestLogMode.Off
-        && (listener.ReachesBackend || !listener.Service.IsOfOldRelease));
+    public bool LogsRequests => listeners.Any(static listener => listener.Service.RequestLog != RequestLogMode.Off);
 
     private List<ServiceRoute> Routes => field ??=
     [
@@ -54,8 +55,6 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
 
     // An abstract socket needs no path in HAProxy's chroot.
     private string RelaySocket => $"abns@{Relay}";
-
-    private bool IsHttp => mode == ServiceMode.Http;
 
     private bool AcceptsProxy => listeners.Any(static listener => listener.Service.AcceptProxy == true);
 
@@ -177,8 +176,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
             output.Line($"http-request set-var({ForwardingLines.ProtocolVariable}) req.hdr(x-forwarded-proto)");
         // An upstream proxy knows better how the client has connected.
         output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}"
-            + (AcceptsProxy && !listeners.Any(static listener => listener.Service.HasEarlierDefaults)
-                ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
+            + (AcceptsProxy ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
         // Browsers send the dashboard's cookies to every port of its address, all in one header.
         output.Line("http-request set-header Cookie "
             + $"'%[req.fhdr(cookie),regsub(\"{DashboardCookie}\",,g),ltrim(\"; \")]' "
@@ -188,7 +186,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
 
     private void WriteGuards()
     {
-        output.Line($"http-request del-header X-Client-Subject {EarlierDefaults.CurrentMark}");
+        output.Line($"http-request del-header X-Client-Subject {ServiceRenderer.FormatMark}");
         if (!listeners.Any(static listener =>
             ServiceZone.Of(listener.Service).Exists(zone => GuardedPaths.IsGuarded(listener.Service, zone)))) return;
         // Of "a:80,b", HAProxy would read b, and nginx a.

@@ -8,6 +8,9 @@ namespace Ha.Core.Configuration.LoadBalancer;
 /// </summary>
 public static class ServiceRenderer
 {
+    /// <summary>Ends a line of each generated file. The services of a file without it need a migration.</summary>
+    public const string FormatMark = "# only HaAppliance sets it";
+
     /// <summary>Below the number of old workers at which the master of HAProxy 2.6 loses the current one.</summary>
     private const int MaxReloads = 150;
 
@@ -22,7 +25,7 @@ public static class ServiceRenderer
     public static bool UsesOneServer(ServiceDefinition service) =>
         service is { Mode: not (null or ServiceMode.Http), Balance: BalanceMethod.First }
         // A backend has one table, and the service's own takes precedence.
-        && !service.HasEarlierDefaults && !service.BackendLines.Any(static line =>
+        && !service.BackendLines.Any(static line =>
             line.TrimStart().StartsWith("stick-table", StringComparison.Ordinal));
 
     /// <summary>The most clients of a port with both passthrough and terminated TLS. Each can count twice.</summary>
@@ -46,6 +49,7 @@ public static class ServiceRenderer
         if (services.Any(HasDnsName)) WriteResolvers(output);
         if (!context.Peers.IsEmpty && services.Any(HasTable)) WritePeers(output, context);
         WriteDefaults(output, context, frontends.Exists(static frontend => frontend.LogsRequests));
+        if (!frontends.Exists(static frontend => frontend.IsHttp)) output.Line($"# format mark {FormatMark}");
         var relays = frontends.Count(static frontend => frontend.IsOuter);
         foreach (var frontend in frontends) frontend.Write(relays);
         if (frontends.Exists(static frontend => frontend.DefaultBackend == ProxyNames.NotFound))
@@ -127,7 +131,7 @@ public static class ServiceRenderer
         var access = services.SelectMany(AccessRules.In).Select(static entry => entry.Access)
             .Where(AccessRules.HasCredentials).ToList();
         var addsMuch = services.Any(AddsLargeHeaders);
-        var checksSoon = !context.LimitsCheckSpread && services.Any(static service => !service.IsOfOldRelease);
+        var checksSoon = !context.LimitsCheckSpread && !services.IsEmpty;
         if (context.LimitsOldWorkers && !forbidsResumption && access.Count == 0 && !addsMuch && !checksSoon) return;
         output.Begin("global");
         // Each reload spreads the first checks over a whole interval, so frequent ones would never check some servers.

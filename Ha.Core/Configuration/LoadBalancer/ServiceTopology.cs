@@ -47,17 +47,8 @@ public sealed class ServiceTopology(ConfigurationDocument document)
                 .SequenceEqual(new ServiceTopology(other).TranslatedAddresses));
     }
 
-    /// <summary>What release 0.3.0 cannot read in a configuration; null if it reads all of it.</summary>
-    public static string? FindLatestSetting(ConfigurationDocument configuration) =>
-        !configuration.AccessLists.IsEmpty ? "access lists"
-        : configuration.Options is { BackupInterval: not null } or { BackupRetention: not null } ? "scheduled backups"
-        : configuration.Services.FirstOrDefault(static service => Redirects.Loops(service, [service]) || service is not
-        {
-            ForwardAuth: null, Satisfy: null, AllowPreflight: null, PathRules.IsEmpty: true, RedirectExact: null,
-            RestorePath: null, ForwardHeaders: null, ServerAuthorities: null, Compression: null,
-            ErrorPages.IsEmpty: true, Mode: not ServiceMode.Forward, Protocol: null,
-            Mirror: null, PreserveClientAddress: null,
-        }) is { } latest ? $"the settings of service {latest.Id}" : null;
+    /// <summary>What release 0.4.0 cannot read in a configuration; null, because no setting is newer.</summary>
+    public static string? FindLatestSetting(ConfigurationDocument configuration) => null;
 
     /// <summary>What release 0.2.0 cannot read in these services; null if it reads them all.</summary>
     public static string? FindLaterSetting(ImmutableArray<ServiceDefinition> services)

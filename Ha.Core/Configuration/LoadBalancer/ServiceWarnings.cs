@@ -15,7 +15,7 @@ public sealed class ServiceWarnings(
         var warnings = ServiceListener.Of(service).Where(static listener => listener.IsTls)
             .SelectMany(listener => OfHosts(service, choices[listener.Address]))
             .Concat(service.Certificates.Select(OfCertificate).OfType<string>());
-        if (service.Check is { Type: ServerCheckType.Mysql, User: null } && !service.HasEarlierDefaults)
+        if (service.Check is { Type: ServerCheckType.Mysql, User: null })
         {
             warnings = warnings.Append("Without a user, the mysql check only opens a TCP connection, because the "
                 + "database would block a node that repeatedly abandons its handshake. Add a user without a password.");

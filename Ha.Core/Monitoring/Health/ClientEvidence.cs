@@ -9,8 +9,7 @@ internal static class ClientEvidence
     [
         ServiceFinding.CertificateExpiry, ServiceFinding.ManagedCertificateExpiry, ServiceFinding.CertificateOrder,
         ServiceFinding.AcmeClientMissing, ServiceFinding.OutdatedProgram, ServiceFinding.DiskFull,
-        ServiceFinding.DiskStalled, ServiceFinding.EarlierDefaults, ServiceFinding.TooManyConnections,
-        ServiceFinding.BackupFailed,
+        ServiceFinding.DiskStalled, ServiceFinding.TooManyConnections, ServiceFinding.BackupFailed,
     ];
 
     /// <summary>Whether another node reaches every virtual IP, and nothing that clients use has a fault.</summary>

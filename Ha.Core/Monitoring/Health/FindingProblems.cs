@@ -5,7 +5,6 @@ internal static class FindingProblems
 {
     /// <summary>One problem for each finding. A second instance comes first, because it takes clients now.</summary>
     public static IEnumerable<VerdictProblem> Of(ClusterSnapshot cluster) => cluster.ServiceFindings
-        .Where(finding => finding.Kind != ServiceFinding.EarlierDefaults || IsFirstOfItsKind(cluster, finding))
         .OrderBy(static finding => finding.Kind != ServiceFinding.SecondInstance)
         .Select(finding => IsOutage(cluster, finding) ? Of(finding) with { Level = VerdictLevel.Down } : Of(finding));
 
@@ -17,10 +16,6 @@ internal static class FindingProblems
 
     public static ServiceFinding? FindFullConntrack(ClusterSnapshot cluster, string node) => cluster.ServiceFindings
         .FirstOrDefault(finding => finding.Kind == ServiceFinding.ConntrackFull && finding.Node == node);
-
-    private static bool IsFirstOfItsKind(ClusterSnapshot cluster, ServiceFinding finding) => finding.Node
-        == cluster.ServiceFindings.Where(other => other.Kind == finding.Kind)
-            .Select(static other => other.Node).Min(StringComparer.Ordinal);
 
     // With a peer, a lost configuration is about to be replaced.
     private static bool IsOutage(ClusterSnapshot cluster, ServiceFinding finding) =>

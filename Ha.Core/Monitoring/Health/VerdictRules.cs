@@ -80,8 +80,6 @@ public static class VerdictRules
         VerdictLevel.Unknown when problem.Group is null => 3,
         VerdictLevel.Down => 2,
         VerdictLevel.Unknown => 1,
-        // This warning can stay for months, and must not hide another.
-        VerdictLevel.Warning when problem.RemedyCode == ServiceFinding.EarlierDefaults => -1,
         VerdictLevel.Warning or VerdictLevel.Well => 0,
     };
 

@@ -81,7 +81,6 @@ public sealed class ForwardedDefinitionTests : IDisposable
         AssertRejected("/listen/0", Forwarded with { Id = "tcp" });
         AssertRejected("/listen/0",
             Forwarded with { Id = "range", Protocol = ForwardedProtocol.Udp, Listen = ["192.0.2.100:50-60"] });
-        Assert.NotNull(ServiceTopology.FindLatestSetting(cluster.Document));
     }
 
     [Fact]

@@ -54,18 +54,13 @@ public sealed class OrdinaryApplicationTests : HaproxyScenario
     }
 
     [Fact]
-    public void ServiceOfRelease03_GetsTheNewDefaultsOnlyByAnUpgrade()
+    public void ServiceOfRelease03_KeepsItsDefaultsBesideANewOne()
     {
         Cluster.Put(Site("app") with { Paths = ["/app"], StripPath = true });
         Cluster.AddFile(Cluster.Layout.ServicesFile, "  log 127.0.0.1:10693 \nbackend ha.app\n", FileOrigin.Services);
         Start(Site("new", 81) with { Paths = ["/app"], StripPath = true });
         Assert.Equal([200, 302, 400], [Status("/app"), Status(":81/app"), Status("/app/../x")]);
         Assert.Null(Haproxy.Get("http://a.test/app/").Header("real"));
-
-        Assert.Null(Cluster.Send(new() { Action = ServiceAction.Upgrade }).Rejection);
-        Haproxy.Reload();
-
-        Assert.Equal(302, Status("/app"));
     }
 
     [Fact]

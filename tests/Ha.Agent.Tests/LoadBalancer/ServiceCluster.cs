@@ -32,7 +32,6 @@ internal sealed class ServiceCluster : IDisposable
           "colocations": [ { "id": "together", "resource": "vip", "with": "haproxies" } ] }
         """;
 
-    private readonly ServiceGenerator generator;
     private readonly ServiceRequests requests;
     private readonly ConfigurationStore store;
 
@@ -51,7 +50,8 @@ internal sealed class ServiceCluster : IDisposable
             Haproxy = _ => new(new() { Config = MainFile, Binary = "haproxy", Socket = "" }, Layout, []),
             Validate = _ => [.. ValidationErrors], Unavailable = static () => null,
             RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
-            FindRollout = static _ => null, Check = static (_, _) => [], CheckFiles = static _ => [], Submit = Commit,
+            FindRollout = static _ => null, Check = static (_, _) => [], Submit = Commit,
+            Configurations = () => store.State,
             CheckNewAddress = static address => address.GetAddressBytes()[0] == 10 ? "outside the subnets" : null,
             CheckServers = (_, service, _) => [.. service.Servers.Select(server => CheckedServer(server.Address))],
             UdpListeners = () => Listeners,
@@ -61,15 +61,15 @@ internal sealed class ServiceCluster : IDisposable
             Cluster = () => ExampleCluster.Pair() with { DownServers = DownServers },
             NodeAddresses = static () => [IPAddress.Parse("192.0.2.202"), IPAddress.Parse("fd00::202")],
         };
-        generator = new(Host,
+        Generator = new(Host,
             static (_, _) => [new("s1", "s1", "127.0.0.1:10694"), new("s2", "s2", "127.0.0.2:10694")]);
-        Planner = new(Host, generator, Facts);
+        Planner = new(Host, Generator, Facts);
         Editor = new(() => store.State, (command, proposed, _) => Task.FromResult(Submit(command, proposed)),
             () => Snapshot, clock ?? TimeProvider.System)
         {
             Timeout = TimeSpan.FromMinutes(2),
         };
-        requests = new(Host, generator, Planner, Editor);
+        requests = new(Host, Generator, Planner, Editor);
     }
 
     public static ClusterFacts Facts { get; } = new(["s1", "s2"], TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(0.5));
@@ -88,6 +88,8 @@ internal sealed class ServiceCluster : IDisposable
 
     public ServiceHost Host { get; }
 
+    public ServiceGenerator Generator { get; }
+
     public ServicePlanner Planner { get; }
 
     public ConfigurationEditor Editor { get; }
@@ -96,9 +98,11 @@ internal sealed class ServiceCluster : IDisposable
 
     public FileSetContent Content { get; private set; } = new(Set, new(), []);
 
-    public RenderContext Context => generator.ContextOf(new(Document), Host.Haproxy(Set)!, Content);
+    public RenderContext Context => Generator.ContextOf(new(Document), Host.Haproxy(Set)!, Content);
 
     public ImmutableArray<DownServer> DownServers { get; set; } = [];
+
+    public List<FileChange> Submitted { get; } = [];
 
     public List<IPEndPoint> Listeners { get; } = [];
 
@@ -148,11 +152,8 @@ internal sealed class ServiceCluster : IDisposable
     public void AddFile(string path, string text, FileOrigin origin = FileOrigin.Certificates)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
-        Content = Content with
-        {
-            Files = Content.Files.RemoveAll(file => file.Path == path)
-                .Add(new() { Path = path, Hash = Host.Blobs.Add(bytes), Size = bytes.Length, Origin = origin }),
-        };
+        Content = FileEdits.Apply(Content,
+            [new(path, new() { Path = path, Hash = Host.Blobs.Add(bytes), Size = bytes.Length, Origin = origin })]);
     }
 
     public void AddCertificate(string name) => AddCertificate(name, [name]);
@@ -180,7 +181,7 @@ internal sealed class ServiceCluster : IDisposable
     /// <summary>Generates the files, and commits them.</summary>
     public Generation Generate()
     {
-        var generation = generator.Generate(Document, Content);
+        var generation = Generator.Generate(Document, Content);
         if (generation.Errors.IsEmpty)
             Content = Content with { Files = Content.Files.RemoveAll(static old => old.Origin == FileOrigin.Services) };
         foreach (var file in generation.Files)
@@ -198,6 +199,7 @@ internal sealed class ServiceCluster : IDisposable
     private ChangeResult Commit(FileChange change)
     {
         Content = FileEdits.Apply(Content, change.Edits);
+        Submitted.Add(change);
         return new(new() { Id = "files", Set = Set, State = RolloutState.Succeeded }, null);
     }
 

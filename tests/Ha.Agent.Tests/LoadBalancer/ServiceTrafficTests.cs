@@ -150,7 +150,8 @@ public sealed class ServiceTrafficTests : IDisposable
         var response = haproxy.Get("http://a/");
         Assert.Equal(503, response.Status);
         Assert.EndsWith(page, response.Text);
-        Assert.Equal(200, haproxy.Get("http://a/", "-A", "ha-agent").Status);
+        Assert.Equal(503, haproxy.Get("http://a/", "-A", "ha-agent").Status);
+        Assert.Equal(200, haproxy.Get("http://a/", "-H", "X-Ha-Probe: 1").Status);
     }
 
     [Fact]

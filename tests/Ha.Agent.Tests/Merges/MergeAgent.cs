@@ -25,6 +25,7 @@ internal sealed class MergeAgent : IDisposable
     private readonly SimulatedEngine engine;
     private readonly RolloutNode rollouts;
     private readonly ConfigurationMerger merger;
+    private readonly PendingMigration migration;
     private readonly Queue<Func<Task>> edits = [];
     private Task editing = Task.CompletedTask;
     private MonotonicTime nextStep = MonotonicTime.Never, busyUntil;
@@ -48,8 +49,9 @@ internal sealed class MergeAgent : IDisposable
             RolloutOf = (_, version) => RolloutOf(version), NodeAddresses = static () => Array.Empty<IPAddress>(),
             CheckNewAddress = static _ => null, States = static () => [],
             Http2Names = static _ => [], NewId = NewId,
-            FindRollout = id => rollouts!.Recent.Find(id), Check = static (_, _) => [], CheckFiles = static _ => [],
-            Submit = static _ => throw new NotSupportedException(),
+            FindRollout = id => rollouts!.Recent.Find(id), Check = static (_, _) => [],
+            Submit = change => new(Submit(change) is { } id ? RecentRollouts.Queued(id, change.Set) : null, null),
+            Configurations = () => engine.Configurations,
         };
         var generator = new ServiceGenerator(services, static (_, known) => known);
         var planner = new ServicePlanner(services, generator, cluster.Facts);
@@ -58,6 +60,7 @@ internal sealed class MergeAgent : IDisposable
             new CertificateMerge(cluster.Certificates.Blobs, static _ => Layout).Resolve);
         rollouts = new(new(host.Name, NewId(), new(host.Machine), host.Machine.Service, effects), Assert.Fail);
         merger = new(Editor, cluster.Facts, () => rollouts.Overview.CanMerge);
+        migration = new(services, generator, Editor, cluster.Facts, cluster.Note);
 
         // New ticket keys are random, and the generator reads them back. A known blob keeps a seed repeatable.
         Generation Generate(ConfigurationDocument document, FileSetContent content)
@@ -175,6 +178,7 @@ internal sealed class MergeAgent : IDisposable
     private void Poll()
     {
         merger.Poll();
+        if (cluster.Migrates) _ = migration.Poll(PendingMigration.CompleteView(rollouts.Overview));
         Later(TimeSpan.FromSeconds(1), Poll);
     }
 

@@ -65,6 +65,9 @@ internal sealed class MergeCluster
 
     public ClusterFacts Facts { get; }
 
+    /// <summary>Whether the agents store a pending migration of the services.</summary>
+    public bool Migrates { get; set; }
+
     public int LossPercent { get; set; }
 
     /// <summary>Whether all hosts run, agree on everything and have nothing left to do.</summary>

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Merges;
 
@@ -49,6 +50,52 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
             var flaw = (WholeChange.Flaw)Math.Max(0, cluster.Random.Next(-2, 5));
             new WholeChange(cluster, flaw).Run(cluster.Random.Chance(1, 3) ? null : host => Inject(cluster, host));
         });
+    }
+
+    [Fact]
+    public void ServiceOfAnEarlierRelease_NeverGetsTheCurrentDefaults_AndEndsMigrated()
+    {
+        var (original, list) = (Started(), EarlierDefaultsFile.PathOf(MergeAgent.Layout));
+        var (first, machine) = (original.Hosts[0].Agent!, original.Hosts[0].Machine);
+        ServiceDefinition service = new()
+        {
+            Id = "app", Listen = [$"{MergeCluster.Vip}:80"], Servers = [new() { Address = "192.0.2.11:80" }],
+        };
+        ServiceRequest request = new() { Action = ServiceAction.Add, Service = service };
+        first.Edit(() => first.Services.RespondAsync(new(ControlMethod.Services) { Services = request }, "anna"));
+        original.Converge();
+        certificates.Blobs.Add([.. "app\n"u8]);
+        first.Submit(new(first.Content.Name, "anna", "",
+            [new(list, machine.Service.Store(list, "app\n") with { Origin = FileOrigin.Services })]));
+        original.Converge();
+
+        ForEachSeed([.. Enumerable.Range(1, 60)], original, (cluster, _) =>
+        {
+            cluster.Migrates = true;
+            cluster.Heal();
+            for (var step = 0; step < 400; step++)
+            {
+                if (cluster.Random.Chance(1, 30)) Inject(cluster, cluster.Hosts[step % cluster.Hosts.Count]);
+                cluster.Run(50);
+                Assert.All(cluster.Hosts, AssertKept);
+            }
+
+            cluster.Heal();
+            cluster.Converge();
+            // The next poll, and then its rollout.
+            for (var round = 0; round < 2; round++)
+            {
+                cluster.Run(2000);
+                cluster.Converge();
+            }
+
+            Assert.All(cluster.Hosts, AssertKept);
+            Assert.All(cluster.Hosts, host => Assert.Equal((false, false), (host.Machine.Exists(list),
+                host.Written.Current!.Document.Services[0].ForwardHeaders ?? true)));
+        });
+
+        static void AssertKept(MergeHost host) => Assert.DoesNotContain("X-Real-IP",
+            host.Machine.Service.Files.GetValueOrDefault(MergeAgent.Layout.ServicesFile, ""));
     }
 
     private MergeCluster Started()

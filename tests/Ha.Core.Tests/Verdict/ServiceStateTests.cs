@@ -87,16 +87,12 @@ public sealed class ServiceStateTests
         }).Level);
 
     [Fact]
-    public void EarlierDefaults_AreOneProblem_AfterAllOthers()
+    public void FindingOfAKindThatOnlyAnotherReleaseReports_IsAWarning()
     {
-        var notice = new ServiceFinding("s1", "services", ServiceFinding.EarlierDefaults, "", "");
-        var problems = Of(Healthy with
-        {
-            ServiceFindings = [notice, notice with { Node = "s2" }],
-            DownServers = [new("s1", "haproxy", "ha.shop", "a")],
-        }).Problems;
+        var problem = Assert.Single(
+            Of(Healthy with { ServiceFindings = [new("s2", "services", "earlierDefaults", "", "")] }).Problems);
 
-        Assert.Equal([false, true], problems.Select(problem => problem.RemedyCode == notice.Kind));
+        Assert.Equal((VerdictLevel.Warning, "earlierDefaults"), (problem.Level, problem.RemedyCode));
     }
 
     [Fact]
