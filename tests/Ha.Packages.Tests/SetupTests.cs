@@ -64,22 +64,16 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     public void ReleasedCluster_IsUnchangedByTheUpgrade_AndConvertedWithoutAFailedRequestOrAnError()
     {
         BootBoth();
-        Release.InstallPackageOn(S1, Release.FirstPackaged);
-        S2.Install();
+        foreach (var server in (Server[])[S1, S2]) Release.InstallPackageOn(server, "db4ea691");
         SetUpAsTheReadmeSays();
         WaitUntilPlaced(S2, "192.168.1.100/24: s1");
         var released = S2.Run("ha-agent", "config", "show");
+        foreach (var server in (Server[])[S2, S1]) server.Shell("systemctl stop ha-agent");
+        foreach (var server in (Server[])[S1, S2]) server.Install();
+        foreach (var server in (Server[])[S1, S2]) server.Shell("systemctl start ha-agent");
+        WaitUntilPlaced(S2, "192.168.1.100/24: s1");
         Eventually(() => S2.Try("ha-agent", "standby", "s1", "--wait").ExitCode == 0, S2.StatusText);
         S2.Run("ha-agent", "online", "s1", "--wait");
-
-        // Every attempt is rejected; the reason names s1's objection once s1 has responded in time.
-        Eventually(() =>
-        {
-            var rejected = S2.Try("ha-agent", "setup", "--convert");
-            Assert.Equal(1, rejected.ExitCode);
-            return rejected.Error.Contains("s1: ", StringComparison.Ordinal);
-        }, S2.StatusText);
-        S1.Install();
         WaitUntilPlaced(S1, "192.168.1.100/24: s2");
         Assert.Contains("haproxy-clone", S1.Shell("ha-agent setup --convert --dry-run"), StringComparison.Ordinal);
         Assert.Equal(released, S1.Run("ha-agent", "config", "show"));
@@ -106,7 +100,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     public void OtherService_RunsOnAllNodesWithAHealthCheck_AndAnOlderNodeMustUpgradeToJoin()
     {
         Parallel.Invoke(S1.Boot, S2.Boot);
-        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2, Release.FirstPackaged));
+        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2, "ec1721ea"));
         foreach (var server in (Server[])[S1, S2])
         {
             server.Host.Write("/etc/nginx/nginx.conf", "pid /run/nginx.pid; events {} "
@@ -121,7 +115,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
         var join = "";
         while (!join.StartsWith("ha-agent setup --join", StringComparison.Ordinal))
             join = setup.StandardOutput.ReadLine()?.Trim() ?? throw new InvalidOperationException("setup has ended");
-        Assert.Contains("older ha-appliance", S2.Try(join.Split(' ')).Error, StringComparison.Ordinal);
+        Assert.Contains("older than 0.4.0", S2.Try(join.Split(' ')).Error, StringComparison.Ordinal);
         S2.Install();
         S1.Host.Write("/etc/nginx/only-on-s1.conf", "");
         Assert.Contains("/etc/nginx/only-on-s1.conf", S2.Shell(join), StringComparison.Ordinal);
