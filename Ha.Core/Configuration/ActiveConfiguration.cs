@@ -66,9 +66,6 @@ public sealed record ActiveConfiguration
     /// <summary>The load-balanced services.</summary>
     public ImmutableArray<ServiceSnapshot> Services { get; init; } = [];
 
-    /// <summary>A setting of the services that release 0.2.0 cannot read; null if there is none.</summary>
-    public string? LaterServiceSetting { get; init; }
-
     /// <summary>A setting that the previous release cannot read; null if there is none.</summary>
     public string? LatestServiceSetting { get; init; }
 

@@ -33,7 +33,6 @@ namespace Ha.Core.Contracts;
         typeof(CamelCaseEnumConverter<DrillStep>), typeof(CamelCaseEnumConverter<IncidentKind>)])]
 [JsonSerializable(typeof(ClusterSnapshot))]
 [JsonSerializable(typeof(ImmutableArray<EmptyBackend>))]
-[JsonSerializable(typeof(ImmutableArray<ClientLook>))]
 [JsonSerializable(typeof(Page<Incident>))]
 [JsonSerializable(typeof(Availability))]
 [JsonSerializable(typeof(StatisticsReport))]

@@ -27,10 +27,9 @@ public enum TopicConfidentiality
 /// <summary>One kind of message between the nodes, outside the engine. <see cref="PeerTopics"/> lists them.</summary>
 /// <param name="Name">Its name on the wire.</param>
 /// <param name="Payload">The type whose JSON is the text, as its owner names it; <c>text</c> for other formats.</param>
-/// <param name="FirstRelease">The first version that sends it. Older nodes ignore it.</param>
 /// <param name="Purpose">Its description in docs/internals/wire-format.md.</param>
 public sealed record PeerTopic(string Name, TopicOwner Owner, string Payload, TopicConfidentiality Confidentiality,
-    string FirstRelease, string Purpose)
+    string Purpose)
 {
     /// <summary>The limit of a topic that sets none, or that this version does not know.</summary>
     public const int DefaultMaxLength = 256 * 1024;

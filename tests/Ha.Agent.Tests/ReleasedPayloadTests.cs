@@ -33,7 +33,6 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.ServicePorts] = ServiceJson.Default.ImmutableArrayServicePorts,
             [PeerTopics.WildcardPorts] = ServiceJson.Default.ImmutableArrayWildcardPort,
             [PeerTopics.ServiceProbes] = ServiceJson.Default.ProbeMessage,
-            [PeerTopics.GroupProbes] = HaJson.Default.ImmutableArrayClientLook,
             [PeerTopics.EmptyBackends] = HaJson.Default.ImmutableArrayEmptyBackend,
             [PeerTopics.DownServers] = ServiceJson.Default.ImmutableArrayDownServer,
             [PeerTopics.ServiceFindings] = HaJson.Default.ImmutableArrayServiceFinding,

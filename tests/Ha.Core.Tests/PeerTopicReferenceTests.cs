@@ -27,7 +27,7 @@ public sealed class PeerTopicReferenceTests
         var released = Repository.Files("tests/releases")
             .Where(static file => file.Contains("/peer-topics/", StringComparison.Ordinal))
             .Select(Path.GetFileNameWithoutExtension)
-            .Except(["people", "webhooks"]).ToList(); // requests that only release 0.1.0 answered
+            .Except(["people", "webhooks", "client-looks"]).ToList(); // only for nodes before 0.4.0
 
         Assert.NotEmpty(released);
         Assert.All(released, static name => Assert.NotNull(PeerTopics.Find(name!)));
@@ -44,11 +44,11 @@ public sealed class PeerTopicReferenceTests
     }
 
     private static string Table(TopicOwner owner, string program) =>
-        $"\n| topic of `{program}` | content | payload | limit | confidentiality | first release |\n"
-        + "|---|---|---|---:|---|---|\n"
+        $"\n| topic of `{program}` | content | payload | limit | confidentiality |\n"
+        + "|---|---|---|---:|---|\n"
         + string.Concat(PeerTopics.All.Where(topic => topic.Owner == owner).Select(static topic =>
             $"| `{topic.Name}` | {topic.Purpose} | `{topic.Payload}` | {topic.MaxLength:N0} "
-            + $"| {Text(topic.Confidentiality)} | {topic.FirstRelease} |\n"));
+            + $"| {Text(topic.Confidentiality)} |\n"));
 
     private static string Text(TopicConfidentiality confidentiality) => confidentiality switch
     {

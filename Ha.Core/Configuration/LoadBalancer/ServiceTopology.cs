@@ -50,21 +50,6 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     /// <summary>What release 0.4.0 cannot read in a configuration; null, because no setting is newer.</summary>
     public static string? FindLatestSetting(ConfigurationDocument configuration) => null;
 
-    /// <summary>What release 0.2.0 cannot read in these services; null if it reads them all.</summary>
-    public static string? FindLaterSetting(ImmutableArray<ServiceDefinition> services)
-    {
-        var listeners = services.SelectMany(ServiceListener.Of).ToList();
-        var passedThrough = listeners.Where(static listener => listener.IsPassthrough)
-            .Select(static listener => listener.Address).ToHashSet();
-        return listeners.Find(listener => listener.IsRange
-            || (listener.IsTls && passedThrough.Contains(listener.Address))
-            || listener.Service is not
-            {
-                RedirectTo: null, StripPath: null, AddPath: null, ServerProtocol: null, BasicAuth: null,
-                ClientAuthorities: null, TrustedProxies: null, Hsts: null, RequestLog: null,
-            }) is { } later ? $"the settings of service {later.Service.Id}" : null;
-    }
-
     /// <summary>The services as the cluster's state lists them.</summary>
     public ImmutableArray<ServiceSnapshot> Summarize() =>
     [

@@ -21,8 +21,7 @@ public static class VerdictRules
         Maintenance(problems, cluster);
         problems.AddRange(ClientProblems.Duplicates(cluster));
         var conditions = cluster.Groups
-            .Where(group => cluster.ServiceProbes.Any(probe => probe.Group == group.Id)
-                || cluster.ClientLooks.Any(look => look.Group == group.Id))
+            .Where(group => cluster.ServiceProbes.Any(probe => probe.Group == group.Id))
             .Select(group => (Group: group, Condition: ServiceCondition.Of(cluster, group))).ToList();
         // A node that drops new connections also finds its healthy servers down.
         var hostFaults = conditions.Where(static of => of.Condition.IsOfHost).Select(static of => of.Condition.Fault!)

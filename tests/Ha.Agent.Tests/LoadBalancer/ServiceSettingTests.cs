@@ -111,19 +111,6 @@ public sealed class ServiceSettingTests : IDisposable
     public void PasswordInTheConfiguration_IsRejected() => Assert.Equal("/basicAuth/users/0/password", Assert.Single(
         ConfigurationReader.CheckService(With("a", "'basicAuth':{'users':[{'name':'a','password':'x'}]}"))).Pointer);
 
-    [Theory]
-    [InlineData("'hosts':['a.test']", false)]
-    [InlineData("'requestLog':'off'", true)]
-    [InlineData("'addPath':'/a'", true)]
-    [InlineData("'mode':'tcp','listen':['127.0.0.100:9000-9010']", true)]
-    [InlineData($"{Passthrough},'hosts':['b.test']", true)]
-    public void SettingThatAnEarlierReleaseCannotRead_IsNamed(string fields, bool isLater)
-    {
-        cluster.Put(With("a", Tls), With("b", fields));
-
-        Assert.Equal(isLater, DocumentCompiler.Compile(cluster.Document, Facts.Nodes).LaterServiceSetting is not null);
-    }
-
     private static ServiceDefinition With(string id, string fields)
     {
         var json = JsonSerializer.SerializeToNode(Site(id), HaJson.Default.ServiceDefinition)!.AsObject();
