@@ -17,7 +17,7 @@ declare -A filters=([gate]='(Category!=Ci&Category!=Extended&Category!=Benchmark
     [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Ci|Category=Property'
     [extended]='(Category=Extended&Category!=Smoke&Category!=Ci&Category!=Benchmark)|Category=Property'
     [whole]='Category!=Benchmark')
-previous_release=ec1721ea
+previous_release=d9006713
 share=1/1
 # A suite that hangs fails after this time.
 declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=40m [end-to-end]=45m

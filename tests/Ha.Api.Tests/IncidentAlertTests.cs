@@ -223,24 +223,6 @@ public sealed class IncidentAlertTests
     }
 
     [Fact]
-    public async Task ReceiverWithTheDefaultContent_GetsEvents_UntilTheAgentHasIncidents()
-    {
-        await using var pair = await StartAsync();
-        await pair.AddAsync(WebhookFormat.Slack);
-        pair.S1.Agent.Append(Sample.Event(1, EventKind.NodeDead) with { At = DateTimeOffset.UtcNow });
-        await pair.ReceivesAsync(1);
-
-        pair.ShowIncidents(Incident("a"));
-        await pair.ReceivesAsync(2);
-        await pair.AddAsync(new WebhookSettings { Url = $"{pair.Mock.Origin}/signed" });
-        pair.S1.Agent.Append(Sample.Event(2, EventKind.NodeDead) with { At = DateTimeOffset.UtcNow });
-        await pair.ReceivesAsync(3);
-
-        Assert.Equal(["s1/5/1", "a/opened", "s1/5/2"], pair.Ids);
-        Assert.Equal(["/hook", "/hook", "/signed"], pair.Mock.Received.Select(request => request.Target));
-    }
-
-    [Fact]
     public async Task ServerThatEchoesTheRequest_DoesNotPutTheUrlIntoTheLog()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

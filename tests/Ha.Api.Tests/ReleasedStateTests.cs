@@ -1,10 +1,12 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Ha.Api.Alerts.Silences;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.LoadBalancing.Requests;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Api.Tests.Statistics;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Ha.Api.Tests;
 
@@ -129,23 +131,37 @@ public sealed class ReleasedStateTests
         Assert.Equal(2, archive.Starts.Count);
     }
 
-    [Fact]
-    public async Task OfEc1721ea_UsersReceiversAndTheirHistory_AreThere()
+    [Theory]
+    [InlineData("ec1721ea", 188, 17, 11)]
+    [InlineData("d9006713", 309, 23, 13)]
+    public async Task OfLaterReleases_UsersReceiversAndTheirHistory_AreThere(
+        string release, int events, int operations, int audited)
     {
         await using var api = await ApiApplication.StartAsync(
-            ["--Api:HistoryDays=36500"], withAgent: false, before: api => Restore(api, "ec1721ea"));
+            ["--Api:HistoryDays=36500"], withAgent: false, before: api => Restore(api, release));
         using var signIn = await api.Anonymous.PostAsync(
             "/auth/v1/password", CommandTests.Json("""{"name":"anna","password":"correct horse battery"}"""));
         using var anna = api.NewClient((string?)JsonNode.Parse(await signIn.Content.ReadAsStringAsync())!["token"]);
 
         Assert.Equal(["anna", "oscar"], (await ItemsAsync("accounts")).Select(static user => $"{user!["name"]}"));
         Assert.Equal(["chat", "pager"], (await ItemsAsync("webhooks")).Select(static one => $"{one!["name"]}").Order());
-        Assert.Equal(188, (await ItemsAsync("events?limit=500")).Count);
-        Assert.Equal(17, (await ItemsAsync("operations")).Count);
-        Assert.Equal(11, (await ItemsAsync("audit")).Count(static entry => (long)entry!["id"]! <= 11));
+        Assert.Equal(events, (await ItemsAsync("events?limit=500")).Count);
+        Assert.Equal(operations, (await ItemsAsync("operations")).Count);
+        Assert.Equal(audited, (await ItemsAsync("audit")).Count(entry => (long)entry!["id"]! <= audited));
+        Assert.DoesNotContain(api.Logged, line => line.Contains("damaged", StringComparison.Ordinal));
 
         async Task<JsonArray> ItemsAsync(string path) =>
             JsonNode.Parse(await anna.GetStringAsync($"/api/v1/{path}"))!["items"]!.AsArray();
+    }
+
+    // They expire by the clock, so REST would not list them.
+    [Fact]
+    public async Task OfD9006713_Silences_AreThere()
+    {
+        await using var api = await ApiApplication.StartAsync(withAgent: false, before: api => Restore(api, "d9006713"));
+
+        Assert.Equal([(SilenceKind.Node, "s2", "new disk"), (SilenceKind.Service, "shop", "new shop")],
+            api.Parts.GetRequiredService<SilenceStore>().Known.Select(static one => (one.Kind, one.Target, one.Reason)));
     }
 
     [Fact]

@@ -4,28 +4,22 @@ using Ha.Lab.Probing;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>A cluster of a released package and the package of this build.</summary>
+/// <summary>A cluster of the previous release and the package of this build.</summary>
 public sealed class MixedVersionTests : PackageScenario
 {
     private const string Agent = "/usr/lib/ha-appliance/ha-agent";
 
     // s1 creates the cluster, coordinates it and serves first; s2 joins.
     [Theory]
-    [InlineData(Release.FirstPackaged, "s1")]
-    [InlineData(Release.FirstPackaged, "s2")]
-    [InlineData(Release.FirstWithServices, "s1")]
-    [InlineData(Release.FirstWithServices, "s2")]
-    [InlineData(Release.Previous, "s1")]
-    [InlineData(Release.Previous, "s2")]
-    public void EachVersionCommandsReplicatesAndTakesOver_AndTheUpgradeInterruptsNothing(
-        string commit, string released)
+    [InlineData("s1")]
+    [InlineData("s2")]
+    public void EachVersionCommandsReplicatesAndTakesOver_AndTheUpgradeInterruptsNothing(string released)
     {
         var (old, current) = released == "s1" ? (S1, S2) : (S2, S1);
         BootBoth();
-        Parallel.Invoke(() => Release.InstallPackageOn(old, commit), () => current.Install());
+        Parallel.Invoke(() => Release.InstallPackageOn(old, Release.Previous), () => current.Install());
         Assert.NotEqual(current.Run("sha256sum", Agent), old.Run("sha256sum", Agent));
-        if (old == S1 || commit != Release.FirstPackaged) SetUpAsTheReadmeSays();
-        else InviteToReleasedCluster();
+        SetUpAsTheReadmeSays();
         WaitUntilServedBy(S1);
         WaitUntilBothAreOnline();
 
@@ -47,23 +41,6 @@ public sealed class MixedVersionTests : PackageScenario
         WaitUntilBothAreOnline();
         Assert.Empty(probe.Recording.Broken(from));
         Assert.Equal("", Lab.Vip.Ownership.Since(from));
-    }
-
-    // s1 runs the files that the released setup wrote, as after an upgrade.
-    private void InviteToReleasedCluster()
-    {
-        S1.Shell("""
-            set -e
-            cd /run/lab/releases/db4ea691
-            cp -r etc/ha.d etc/ha-appliance /etc; cp -r var/lib/ha-web /var/lib
-            chmod 600 /etc/ha.d/authkeys
-            chown -R root:ha /etc/ha-appliance; chmod -R g=rX,o= /etc/ha-appliance
-            chown -R ha-web:ha-web /var/lib/ha-web; chmod -R go= /var/lib/ha-web
-            systemctl disable --quiet haproxy
-            systemctl enable --now --quiet ha-agent ha-api ha-web
-            """);
-        using var invitation = S1.Start("ha-agent", "setup", "--invite");
-        S2.Join(invitation);
     }
 
     private void SwitchOver(Server from, Server to)
@@ -98,12 +75,12 @@ public sealed class MixedVersionTests : PackageScenario
     {
         var shared = from.Run("cat", "/etc/ha-appliance/api-token").Trim();
         WaitForStatus(from, shared, 200);
-        var user = JsonNode.Parse(Call(from, shared, "people", "--fail-with-body",
+        var user = JsonNode.Parse(Call(from, shared, "users", "--fail-with-body",
             "--json", $$"""{"name":"made on {{from.Host.Name}}"}""").Output)!;
         var token = (string)user["token"]!;
         WaitForStatus(to, token, 200);
 
-        Assert.Equal(0, Call(to, shared, $"people/{user["id"]}", "--fail", "--request", "DELETE").ExitCode);
+        Assert.Equal(0, Call(to, shared, $"users/{user["id"]}", "--fail", "--request", "DELETE").ExitCode);
         WaitForStatus(from, token, 401);
     }
 

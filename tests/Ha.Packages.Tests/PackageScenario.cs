@@ -30,11 +30,10 @@ public abstract class PackageScenario : IDisposable
     {
         var folders = new Dictionary<string, string>(Server.Folders)
         {
-            // What released versions have stored, their programs, and the .NET that these need.
+            // What released versions have stored, and their packages.
             ["releases"] = Path.Combine(AppContext.BaseDirectory, "releases"),
             ["released"] = Directory.CreateDirectory(Path.Combine(Programs.RepositoryRoot, "artifacts", "releases"))
                 .FullName,
-            ["dotnet"] = Command.DotnetRoot,
         };
         // The root directory of another distribution than this machine's.
         if (Environment.GetEnvironmentVariable("HA_LAB_IMAGE") is { Length: > 0 } image) folders["image"] = image;

@@ -61,17 +61,22 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     }
 
     [Fact]
-    public void ReleasedCluster_IsUnchangedByTheUpgrade_AndConvertedWithoutAFailedRequestOrAnError()
+    public void ClusterOfTheFirstSetup_IsConvertedWithoutAFailedRequestOrAnError()
     {
         BootBoth();
-        foreach (var server in (Server[])[S1, S2]) Release.InstallPackageOn(server, "db4ea691");
-        SetUpAsTheReadmeSays();
+        foreach (var (server, peer) in new[] { (S1, S2), (S2, S1) })
+        {
+            server.Install();
+            server.Shell($"""
+                set -e
+                cp -r /run/lab/releases/db4ea691/etc/ha.d /etc; chmod 600 /etc/ha.d/authkeys
+                sed -i 's/^ucast .*/ucast eth0 {peer.Host.Address}/' /etc/ha.d/ha.cf
+                systemctl disable --now --quiet haproxy; systemctl enable --now --quiet ha-agent
+                """);
+        }
+
         WaitUntilPlaced(S2, "192.168.1.100/24: s1");
         var released = S2.Run("ha-agent", "config", "show");
-        foreach (var server in (Server[])[S2, S1]) server.Shell("systemctl stop ha-agent");
-        foreach (var server in (Server[])[S1, S2]) server.Install();
-        foreach (var server in (Server[])[S1, S2]) server.Shell("systemctl start ha-agent");
-        WaitUntilPlaced(S2, "192.168.1.100/24: s1");
         Eventually(() => S2.Try("ha-agent", "standby", "s1", "--wait").ExitCode == 0, S2.StatusText);
         S2.Run("ha-agent", "online", "s1", "--wait");
         WaitUntilPlaced(S1, "192.168.1.100/24: s2");
@@ -100,7 +105,7 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     public void OtherService_RunsOnAllNodesWithAHealthCheck_AndAnOlderNodeMustUpgradeToJoin()
     {
         Parallel.Invoke(S1.Boot, S2.Boot);
-        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2, "ec1721ea"));
+        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2, Release.TooOld));
         foreach (var server in (Server[])[S1, S2])
         {
             server.Host.Write("/etc/nginx/nginx.conf", "pid /run/nginx.pid; events {} "

@@ -13,35 +13,58 @@ public sealed class UpgradeTests : PackageScenario
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void PreviousRelease_IsUpgradedWithoutAFailedRequest_AndKeepsItsServicesCertificatesAndUsers() =>
-        AssertUpgradesFrom(Release.Previous);
+    public void PreviousRelease_IsUpgradedWithoutAFailedRequest_AndKeepsItsServicesCertificatesAndUsers()
+    {
+        SetUpRelease(Release.Previous);
+        S1.Shell($"""
+            set -e
+            ha-agent certificate add shop --self-signed --domain shop.example.test --wait
+            ha-agent service add shop --listen 192.168.1.100:443 --certificate shop --server 192.168.1.2:80 --wait
+            ha-agent service add admin --listen 192.168.1.100:443 --certificate shop --server 192.168.1.2:80 \
+                --path /admin --allow 10.0.0.0/8 --wait
+            ha-api user add anna --role operator --Api:RenewalSeconds=90 <<<'{Password}'
+            """);
+        var (released, fingerprint) = (Version(S1), SiteResponse.Get(Lab, Site, "--insecure").Fingerprint);
+        using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(20));
+        var from = LabClock.Now;
+
+        Upgrade(S2);
+        Assert.NotEqual(released, Version(S2));
+        AddService(S1, 8001);
+        AddService(S2, 8002);
+        Upgrade(S1);
+        Assert.Equal(Version(S2), Version(S1));
+
+        Assert.Empty(probe.Recording.Broken(from));
+        Assert.True(Lab.Vip.Ownership.WithoutOwner(from, LabClock.Now) is [], Lab.Vip.Ownership.Since(from));
+        WaitForDashboards();
+        Assert.All(Both, AssertAnnaSignsIn);
+        SiteResponse.WaitFor(Lab, Site, response => response.Fingerprint == fingerprint, "--insecure");
+        Assert.Equal(403, SiteResponse.Get(Lab, $"{Site}admin", "--insecure").Status);
+    }
 
     [Fact]
-    public async Task EarlierRelease_IsUpgradedInTheSameWay_AndEveryInterfaceAcceptsTheNewDefaults()
+    public void ServicesWithEarlierDefaults_AreMigratedDuringTheUpgrade_WithoutAFailedRequest()
     {
-        AssertUpgradesFrom(Release.FirstWithServices);
-        S2.Run("ha-agent", "service", "remove", "admin", "--wait");
-        Assert.Equal(["p8001", "p8002", "shop"], WithEarlierDefaults());
+        const string List = "/etc/haproxy/ha-appliance/earlier-defaults", Url = "http://192.168.1.100:8001/";
+        SetUpRelease(Release.TooOld);
+        AddService(S1, 8001);
+        foreach (var server in Both) Upgrade(server, () => Release.InstallPackageOn(server, Release.Previous));
+        Eventually(() => S2.Try("grep", "-q", "p8001", List).ExitCode == 0, S2.Diagnostics);
+        using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(20));
+        var from = LabClock.Now;
 
-        S2.Run("ha-agent", "service", "upgrade", "--service", "p8001", "--wait");
-        Assert.Equal(200, S2.Rest("POST", "services/p8002/upgrade?preview=true").Status);
-        Assert.Equal(["p8002", "shop"], WithEarlierDefaults());
-        Assert.Equal(200, S2.Rest("POST", "services/p8002/upgrade?wait=true").Status);
-        await using var browser = await ClientBrowser.StartAsync(Lab);
-        var page = await browser.SignInAsync(S2, S2.Host.Address);
-        await page.GotoAsync($"https://{S2.Host.Address}:8080/services/edit?id=shop");
-        await page.ClickAsync("#service-upgrade");
-        await page.WaitForSelectorAsync("#change-apply");
-        await ClientBrowser.PictureAsync(page, "service-upgrade");
-        await page.ClickAsync("#change-apply");
-        await page.WaitForSelectorAsync("#change-rollout[data-state=succeeded]");
+        foreach (var server in (Server[])[S2, S1])
+        {
+            Upgrade(server);
+            Assert.Equal("hello", SiteResponse.Get(Lab, Url).Body);
+        }
 
-        Assert.Empty(WithEarlierDefaults());
-        Assert.Equal("hello", SiteResponse.Get(Lab, Site, "--insecure").Body);
-
-        IEnumerable<string?> WithEarlierDefaults() => JsonNode.Parse(S2.Run("ha-agent", "service", "list", "--json"))!
-            .AsArray().Where(static status => (bool?)status!["hasEarlierDefaults"] == true)
-            .Select(static status => (string?)status!["service"]!["id"]).Order();
+        Assert.All(Both, static server => Eventually(() => server.Try("test", "-e", List).ExitCode != 0,
+            server.Diagnostics));
+        Assert.False((bool?)JsonNode.Parse(S2.Run("ha-agent", "service", "show", "p8001"))!["forwardHeaders"]);
+        Assert.Equal("hello", SiteResponse.Get(Lab, Url).Body);
+        Assert.Empty(probe.Recording.Broken(from));
     }
 
     [Fact]
@@ -62,47 +85,15 @@ public sealed class UpgradeTests : PackageScenario
         });
     }
 
-    private void AssertUpgradesFrom(string release)
-    {
-        SetUpRelease(release);
-        S1.Shell($"""
-            set -e
-            ha-agent certificate add shop --self-signed --domain shop.example.test --wait
-            ha-agent service add shop --listen 192.168.1.100:443 --certificate shop --server 192.168.1.2:80 --wait
-            ha-agent service add admin --listen 192.168.1.100:443 --certificate shop --server 192.168.1.2:80 \
-                --path /admin --allow 10.0.0.0/8 --wait
-            ha-api user add anna --role operator --Api:RenewalSeconds=90 <<<'{Password}'
-            """);
-        var (released, fingerprint) = (Version(S1), SiteResponse.Get(Lab, Site, "--insecure").Fingerprint);
-        using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(20));
-        var from = LabClock.Now;
-
-        Upgrade(S2);
-        Assert.NotEqual(released, Version(S2));
-        AddService(S1, 8001);
-        AddService(S2, 8002);
-        Assert.NotEqual(0, S2.Try("ha-agent", "service", "set", "shop", "--compression", "on", "--wait").ExitCode);
-        Assert.NotEqual(0, S2.Try("ha-agent", "service", "add", "db", "--mode", "forward",
-            "--listen", "192.168.1.100:5432", "--server", "192.168.1.2:80", "--wait").ExitCode);
-        Upgrade(S1);
-        Assert.Equal(Version(S2), Version(S1));
-
-        Assert.Empty(probe.Recording.Broken(from));
-        Assert.True(Lab.Vip.Ownership.WithoutOwner(from, LabClock.Now) is [], Lab.Vip.Ownership.Since(from));
-        WaitForDashboards();
-        Assert.All(Both, AssertAnnaSignsIn);
-        SiteResponse.WaitFor(Lab, Site, response => response.Fingerprint == fingerprint, "--insecure");
-        // A security fix needs no change of a service.
-        Eventually(() => SiteResponse.Get(Lab, $"{Site}/admin", "--insecure").Status == 400, S1.Diagnostics);
-    }
-
     private static string Version(Server server) => server.Run("ha-agent", "version");
 
-    private void Upgrade(Server server)
+    private void Upgrade(Server server) => Upgrade(server, () => server.Install());
+
+    private void Upgrade(Server server, Action install)
     {
         WaitUntilSettled();
         var generation = server.Snapshot()!.Generation;
-        server.Install();
+        install();
         Eventually(() => server.Snapshot()?.Generation > generation, server.StatusText);
         WaitUntilSettled();
     }

@@ -1,12 +1,12 @@
 namespace Ha.Tests;
 
 /// <summary>
-/// Compares one part of the public interface with what each release offered (tests/releases/README.md). A part is a
-/// list of lines, one for each thing that a client can depend on. Lines may be added, but none may disappear.
+/// Compares one part of the public interface with what the last release offered (tests/releases/README.md). A part is a
+/// list of lines, one for each thing that a client can depend on. A line may disappear only if removed.txt says so.
 /// </summary>
 internal static class ReleasedInterface
 {
-    private static string Releases => Path.Combine(AppContext.BaseDirectory, "releases");
+    public static string Folder => Path.Combine(AppContext.BaseDirectory, "releases", "d9006713");
 
     public static void AssertKept(string part, IEnumerable<string> current)
     {
@@ -15,13 +15,11 @@ internal static class ReleasedInterface
         var today = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "../../../interface"));
         File.WriteAllLines(Path.Combine(today.FullName, $"{part}.txt"), offered);
 
-        var released = Directory.GetDirectories(Releases)
-            .Select(release => (Name: Path.GetFileName(release), List: $"{release}/interface/{part}.txt"))
-            .Where(static release => File.Exists(release.List)).ToList();
-        Assert.True(released.Count > 0, $"No release has the file interface/{part}.txt.");
-        var lost = released.SelectMany(release => File.ReadLines(release.List)
-            .Where(line => !offered.Contains(line)).Select(line => $"{release.Name}: {line}")).ToList();
-        Assert.True(lost.Count == 0, $"This build lacks {lost.Count} items of the released interface '{part}'. "
-            + $"Restore them; a new name needs the old one as an alias.\n{string.Join('\n', lost.Take(40))}");
+        var removed = File.ReadLines($"{Folder}/../removed.txt").Select(static line => line.Split(": ", 2))
+            .Where(entry => entry[0] == part).Select(static entry => entry[1]).ToList();
+        var lost = File.ReadLines($"{Folder}/interface/{part}.txt").Where(line => !offered.Contains(line)
+            && !removed.Exists(text => line.Contains(text, StringComparison.Ordinal))).ToList();
+        Assert.True(lost.Count == 0, $"This build lacks {lost.Count} items of the released interface '{part}'. Restore "
+            + $"them, or list them in removed.txt and the changelog.\n{string.Join('\n', lost.Take(40))}");
     }
 }

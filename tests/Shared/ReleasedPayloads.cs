@@ -28,16 +28,10 @@ public abstract class ReleasedPayloads(TopicOwner owner)
         Assert.Empty(Values(JsonNode.Parse(text)).Except(Values(written)));
     }));
 
-    /// <summary>The messages of a topic that released nodes have sent. A topic of the next release has none.</summary>
-    protected static List<string> Of(PeerTopic topic)
-    {
-        List<string> texts = [.. Directory.GetDirectories(Path.Combine(AppContext.BaseDirectory, "releases"))
-            .Select(release => $"{release}/peer-topics/{topic.Name}.txt").Where(File.Exists)
-            .SelectMany(File.ReadLines)];
-        Assert.True(texts.Count > 0 || topic.FirstRelease == typeof(PeerTopic).Assembly.GetName().Version!.ToString(3),
-            $"No release has a payload of the topic {topic.Name}.");
-        return texts;
-    }
+    /// <summary>The messages of a topic that the last release has sent. A topic of the next release has none.</summary>
+    protected static string[] Of(PeerTopic topic) =>
+        Directory.GetFiles($"{ReleasedInterface.Folder}/peer-topics", $"{topic.Name}.txt") is [var file]
+            ? File.ReadAllLines(file) : [];
 
     /// <summary>The fields of the payloads.</summary>
     protected virtual IEnumerable<string> Shapes() =>

@@ -153,5 +153,5 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
     private static string Cause(NodeSnapshot node) =>
         node.IsLocal ? "Its ha-api is stopped, uses another --state-dir or has a full disk."
         : !RenewalRollout.IsReachable(node) ? "The node is down or unreachable. It applies the change when it returns."
-        : "Its ha-api is stopped, has a full disk, or is an older release without users. Correct that.";
+        : "Its ha-api is stopped or has a full disk. Correct that.";
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ha.Agent.Administration.Backups;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.ManagedFiles.Files;
@@ -111,9 +112,57 @@ public sealed class ReleasedStateTests : IDisposable
     }
 
     [Fact]
-    public void Witness_HasTheKeyOfItsCluster()
+    public void ForwardedServicesAccessListsConflictAndBackupSchedule_AreRead_AndWrittenBackUnchanged()
     {
-        Restore("ec1721ea");
+        Restore("d9006713");
+        var stored = File.ReadAllBytes(ConfigurationFiles.DocumentPath(State));
+
+        var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
+        var document = ConfigurationText.Read(stored);
+
+        Assert.Equal(19, start.History.Records.Select(static one => one.Version).Distinct().Count());
+        Assert.StartsWith("66a267940734", start.Active!.Hash, StringComparison.Ordinal);
+        Assert.Equal(["shop", "closed", "portal", "old", "wiki", "apps", "grpc", "db", "syslog", "vault"],
+            document.Services.Select(static service => service.Id));
+        Assert.Single(start.Active.Forwarded);
+        Assert.Equal(("staff", "services/closed", TimeSpan.FromHours(24)), (Assert.Single(document.AccessLists).Id,
+            Assert.Single(document.Conflicts).Name, document.Options!.BackupInterval));
+        Assert.Equal(stored, ConfigurationText.Write(document));
+    }
+
+    [Theory]
+    [InlineData("0ed38202", "0.2.0")]
+    [InlineData("ec1721ea", "0.3.0")]
+    [InlineData("d9006713", "0.4.0")]
+    public void Backup_RestoresTheConfigurationUsersAndManagedFiles(string release, string version)
+    {
+        var recorded = Path.Combine(AppContext.BaseDirectory, "releases", release);
+        using var staging = new Staging();
+        var manifest = Archive.Load(
+            Assert.Single(Directory.GetFiles($"{recorded}/var/backups", "*", SearchOption.AllDirectories)), staging,
+            static () => throw new InvalidOperationException("the archive is not encrypted"));
+
+        RestorePlan.Check(staging, manifest);
+        var layout = new BackupLayout(new AgentPaths(Configuration, State, node.File("run"), null), node.Path);
+        new FileInstaller(layout, staging, node.File("previous")).Install();
+
+        Assert.Equal(version, manifest.Version);
+        Assert.All(["etc/ha.d/authkeys", "var/lib/ha-appliance/cluster.json", "var/lib/ha-api/api/accounts.json"],
+            path => Assert.Equal(File.ReadAllBytes($"{recorded}/{path}"), File.ReadAllBytes(node.File(path))));
+        Assert.NotEmpty(ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System).Active!.Services);
+        var blobs = new BlobStore(Path.Join(State, StoreDisk.Blobs));
+        var store = new RevisionStore(new StoreDisk(State, blobs));
+        const string Certificate = "/etc/haproxy/ha-appliance/certs/shop.pem";
+        Assert.Equal(File.ReadAllBytes(recorded + Certificate), blobs.Read(store
+            .ReadContent(store.ReadHead("haproxy")!.Manifest).Files.Single(static one => one.Path == Certificate).Hash));
+    }
+
+    [Theory]
+    [InlineData("ec1721ea")]
+    [InlineData("d9006713")]
+    public void Witness_HasTheKeyOfItsCluster(string release)
+    {
+        Restore(release);
         var witness = new WitnessDirectory(node.File("var/lib/ha-witness"));
         var configured = JsonNode.Parse(File.ReadAllText(ConfigurationFiles.DocumentPath(State)))!["fencing"]!;
 
@@ -123,10 +172,12 @@ public sealed class ReleasedStateTests : IDisposable
             (credential.Name, Convert.ToHexStringLower(credential.Key!)));
     }
 
-    [Fact]
-    public void FilesAndIncidents_OfTheReleaseWithAWitness_AreRead()
+    [Theory]
+    [InlineData("ec1721ea", "Switchover 1, Failure 1, Drill 2, Failure 1, Drill 0, Failure 1, Failure 2")]
+    [InlineData("d9006713", "Switchover 1, Failure 1, Drill 3, Drill 1, Failure 3")]
+    public void FilesAndIncidents_OfTheReleasesWithAWitness_AreRead(string release, string outages)
     {
-        Restore("ec1721ea");
+        Restore(release);
         var blobs = new BlobStore(Path.Join(State, StoreDisk.Blobs));
         var store = new RevisionStore(new StoreDisk(State, blobs));
         using var incidents = new IncidentFile(State, node.File("run"));
@@ -135,8 +186,8 @@ public sealed class ReleasedStateTests : IDisposable
 
         Assert.Contains(files, static file => file.Path == "/etc/haproxy/ha-appliance/certs/portal.pem");
         Assert.All(files, file => Assert.Equal(file.Hash, BlobStore.HashOf(blobs.Read(file.Hash))));
-        Assert.Equal([(Switchover, 1), (Failure, 1), (Drill, 2), (Failure, 1), (Drill, 0), (Failure, 1), (Failure, 2)],
-            incidents.Read()!.Value.Stored.State.Incidents.Select(static one => (one.Kind, one.Outages.Length)));
+        Assert.Equal(outages, string.Join(", ",
+            incidents.Read()!.Value.Stored.State.Incidents.Select(static one => $"{one.Kind} {one.Outages.Length}")));
     }
 
     [Fact]
@@ -188,6 +239,7 @@ public sealed class ReleasedStateTests : IDisposable
     [InlineData("db4ea691", 1798279193)]
     [InlineData("0ed38202", 1798553215)]
     [InlineData("ec1721ea", 1798709821)]
+    [InlineData("d9006713", 1799151963)]
     public void Node_IsTheSame_InALaterGeneration(string release, uint generation)
     {
         Restore(release);
@@ -205,6 +257,8 @@ public sealed class ReleasedStateTests : IDisposable
     [InlineData("0ed38202", 138, "Monitor of haproxy on s2 succeeded.")]
     [InlineData("ec1721ea", 188,
         "Node s2 applied version 12.0 of the cluster configuration (previously 11.0), created by root (cli).")]
+    [InlineData("d9006713", 309,
+        "Node s2 applied version 19.0 of the cluster configuration (previously 18.0), created by root (cli).")]
     public void Journal_IsReadToItsEnd_AndGoesOnThere(string release, int count, string last)
     {
         Restore(release);
