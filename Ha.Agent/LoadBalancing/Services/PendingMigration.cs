@@ -1,4 +1,3 @@
-using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
@@ -20,8 +19,11 @@ internal sealed class PendingMigration(
 
     private const string Reason = "Write the defaults of an earlier release into the services";
 
+    /// <summary>Each failure is an event, and no client waits for the result.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(5);
+
     private Task storing = Task.CompletedTask;
-    private string? attempted;
+    private (string View, ConfigurationVersion Version, long At)? attempt;
 
     /// <summary>Rejects an unforced rollback to services that lack what the migration has set; otherwise null.
     /// </summary>
@@ -40,23 +42,20 @@ internal sealed class PendingMigration(
         overview is { IsLeader: true, Cluster: var cluster } && cluster.Members.Length == cluster.Nodes.Length
             ? cluster.View : null;
 
-    /// <summary>Takes the next step, unless it has been tried in the same state of the cluster.</summary>
+    /// <summary>Takes the next step, unless it has recently failed with the same members and configuration.</summary>
     /// <param name="view">The result of <see cref="CompleteView"/>.</param>
     public Task Poll(string? view)
     {
-        if (!storing.IsCompleted) return storing;
         var present = editor.Current;
-        List<FileSetContent> sets = view is null || host.Configurations()?.HasWritten(present.Version) == false
-            ? [] : files.UnmigratedSets(present);
-        var state = $"{view} {present.Version} "
-            + string.Concat(sets.SelectMany(static set => set.Files, static (_, file) => file.Hash));
-        if (state == attempted) return storing;
-        attempted = state;
-        if (sets.Count == 0) return storing;
+        if (view is null || !storing.IsCompleted || host.Configurations()?.HasWritten(present.Version) == false
+            || (attempt is { } last && (last.View, last.Version) == (view, present.Version)
+                && editor.Clock.GetElapsedTime(last.At) < RetryInterval)
+            || files.UnmigratedSets(present) is not [_, ..] sets) return storing;
+        attempt = (view, present.Version, editor.Clock.GetTimestamp());
         if (!ServiceEquality.AreEqual(files.Migrated(present).Services, present.Services))
             return storing = StoreAsync();
         // The rollout of the migrated version has kept the list if it was faster than the disk.
-        foreach (var set in sets) host.Submit(new(set.Name, Revision.ClusterAuthor, Reason, []));
+        foreach (var set in sets) host.Submit(new(set, Revision.ClusterAuthor, Reason, []));
         return storing;
     }
 
@@ -65,8 +64,8 @@ internal sealed class PendingMigration(
         var result = await editor.ApplyAsync(Plan, Actor, Reason, host.NewId());
         if (result.Rejection is { } rejection)
         {
-            warn($"The migration of the services was not stored: {rejection.Detail}. They work as before, and the "
-                + "migration is repeated after the next change.");
+            warn($"The migration of the services was not stored: {rejection.Detail}. They work as before; "
+                + "correct the cause, and the cluster stores it within minutes.");
         }
     }
 

@@ -117,8 +117,8 @@ internal sealed class ServiceGenerator(
         .Aggregate(document, (result, set) => Migrate(result, set.Releases, set.Content, set.Layout));
 
     /// <summary>The committed sets that list a service of the configuration for the migration.</summary>
-    public List<FileSetContent> UnmigratedSets(ConfigurationDocument document) =>
-        [.. Unmigrated(document).Select(static set => set.Content)];
+    public List<string> UnmigratedSets(ConfigurationDocument document) =>
+        [.. Unmigrated(document).Select(static set => set.Content.Name)];
 
     public string UnknownFiles(string resource) =>
         $"{host.Node} has not found the files of {resource} yet; check that HAProxy is installed there, and retry";

@@ -69,7 +69,8 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
             [new(list, machine.Service.Store(list, "app\n") with { Origin = FileOrigin.Services })]));
         original.Converge();
 
-        ForEachSeed([.. Enumerable.Range(1, 60)], original, (cluster, _) =>
+        // In the first three, a full disk rejects a step.
+        ForEachSeed([153, 198, 203, .. Enumerable.Range(1, 25)], original, (cluster, _) =>
         {
             cluster.Migrates = true;
             cluster.Heal();
@@ -81,14 +82,9 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
             }
 
             cluster.Heal();
+            for (var second = 0; second < 400 && cluster.Hosts.Exists(host => host.Machine.Exists(list)); second++)
+                cluster.Run(1000);
             cluster.Converge();
-            // The next poll, and then its rollout.
-            for (var round = 0; round < 2; round++)
-            {
-                cluster.Run(2000);
-                cluster.Converge();
-            }
-
             Assert.All(cluster.Hosts, AssertKept);
             Assert.All(cluster.Hosts, host => Assert.Equal((false, false), (host.Machine.Exists(list),
                 host.Written.Current!.Document.Services[0].ForwardHeaders ?? true)));
