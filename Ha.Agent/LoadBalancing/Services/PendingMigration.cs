@@ -54,7 +54,7 @@ internal sealed class PendingMigration(
         attempt = (view, present.Version, editor.Clock.GetTimestamp());
         if (!ServiceEquality.AreEqual(files.Migrated(present).Services, present.Services))
             return storing = StoreAsync();
-        // The rollout of the migrated version has kept the list if it was faster than the disk.
+        // The rollout of the migrated version has kept the list if a node may not have stored that version.
         foreach (var set in sets) host.Submit(new(set, Revision.ClusterAuthor, Reason, []));
         return storing;
     }

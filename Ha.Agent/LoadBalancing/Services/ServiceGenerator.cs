@@ -50,7 +50,7 @@ internal sealed class ServiceGenerator(
         var context = ContextOf(topology, haproxy, proposed);
         var files = FilesOf(ServiceRenderer.Render(services, context), context, haproxy.Layout, proposed);
         // The list outlasts the trial of the migrated version, because a crash would bring back the one before it.
-        if (earlier.Count > 0 && (state?.HasWritten(active.Version) == false
+        if (earlier.Count > 0 && (state?.HasWritten(active.Version) == false || MayLackConfiguration(host.Cluster())
             || !ServiceEquality.AreEqual(Migrate(active, earlier, proposed, haproxy.Layout).Services, active.Services)))
             files = files.Add(EarlierDefaultsFile.Write(earlier, haproxy.Layout));
         var mode = services.SelectMany(ServiceMasks.Secrets).Any() ? FileModes.Text(FileModes.Private) : null;
@@ -171,6 +171,11 @@ internal sealed class ServiceGenerator(
             .. rendered.Sections.Any(section => section.Text.Contains(layout.TicketKeysFile, StringComparison.Ordinal))
                 ? [TicketKeys.Of(content, layout.TicketKeysFile, host.Blobs)] : ImmutableArray<GeneratedFile>.Empty,
         ];
+
+    // Such a node could get the files, restart alone, and generate them from its earlier version.
+    private static bool MayLackConfiguration(ClusterSnapshot? cluster) => cluster is not null
+        && (cluster.View?.Members.Length != cluster.Nodes.Length
+            || cluster.ServiceFindings.Any(static finding => finding.Kind == ServiceFinding.ConfigurationUnsaved));
 
     private IEnumerable<UnmigratedSet> Unmigrated(ConfigurationDocument document) => document.Services.IsEmpty ? [] :
         from content in new ServiceTopology(document).Haproxies.Select(host.Committed).OfType<FileSetContent>()

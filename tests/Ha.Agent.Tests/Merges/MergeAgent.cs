@@ -51,7 +51,7 @@ internal sealed class MergeAgent : IDisposable
             Http2Names = static _ => [], NewId = NewId,
             FindRollout = id => rollouts!.Recent.Find(id), Check = static (_, _) => [],
             Submit = change => new(Submit(change) is { } id ? RecentRollouts.Queued(id, change.Set) : null, null),
-            Configurations = () => engine.Configurations,
+            Configurations = () => engine.Configurations, Cluster = () => engine.Snapshot,
         };
         var generator = new ServiceGenerator(services, static (_, known) => known);
         var planner = new ServicePlanner(services, generator, cluster.Facts);

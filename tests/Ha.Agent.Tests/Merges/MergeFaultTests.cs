@@ -69,8 +69,8 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
             [new(list, machine.Service.Store(list, "app\n") with { Origin = FileOrigin.Services })]));
         original.Converge();
 
-        // In the first three, a full disk rejects a step.
-        ForEachSeed([153, 198, 203, .. Enumerable.Range(1, 25)], original, (cluster, _) =>
+        // In the first three, a full disk rejects a step. In the fourth, a node restarts without the version.
+        ForEachSeed([153, 198, 203, 447, .. Enumerable.Range(1, 25)], original, (cluster, _) =>
         {
             cluster.Migrates = true;
             cluster.Heal();
