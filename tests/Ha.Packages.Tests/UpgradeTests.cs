@@ -64,6 +64,7 @@ public sealed class UpgradeTests : PackageScenario
             server.Diagnostics));
         Assert.False((bool?)JsonNode.Parse(S2.Run("ha-agent", "service", "show", "p8001"))!["forwardHeaders"]);
         Assert.Equal("hello", SiteResponse.Get(Lab, Url).Body);
+        Assert.Equal(4, S2.Try("ha-agent", "config", "rollback", "2.0", "--wait").ExitCode);
         Assert.Empty(probe.Recording.Broken(from));
     }
 
