@@ -46,9 +46,11 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.Settings] = SettingsJson.Default.SettingsMessage,
         };
 
+    // The topic also carries the summaries of a series.
     [Fact]
-    public void ReleasedConnectionUpdates_AreReadWithoutLoss() =>
-        Assert.All(Of(PeerTopics.Clients), static text => Assert.Equal(text, ConnectionUpdate.Read(text)?.ToText()));
+    public void ReleasedConnectionUpdates_AreReadWithoutLoss() => Assert.All(
+        Of(PeerTopics.Clients).Where(static text => !text.StartsWith("sent ", StringComparison.Ordinal)),
+        static text => Assert.Equal(text, ConnectionUpdate.Read(text)?.ToText()));
 
     [Fact]
     public void ReleasedValidationRequests_AreValidConfigurations() =>
