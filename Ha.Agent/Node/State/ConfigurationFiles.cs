@@ -46,7 +46,7 @@ internal static class ConfigurationFiles
         var findings = ImmutableArray.CreateBuilder<ConfigurationFinding>();
         var intents = ReadIntents(directory, findings);
         var (path, versions) = (DocumentPath(directory), ReadVersions(directory, findings));
-        var content = StateFile.Read(path, MaxBytes);
+        var content = StateFile.Read(path, MaxBytes) is { } saved ? ConfigurationReader.ToUtf8(saved) : null;
         // Deleting the file is the way back to an haresources that has resources.
         if ((content is null ? bootstrap.Import().Resources.IsEmpty : !IsJson(content)) && versions.Count > 0)
         {
@@ -182,7 +182,7 @@ internal static class ConfigurationFiles
     {
         try
         {
-            JsonDocument.Parse(ConfigurationReader.ToUtf8(content)).Dispose();
+            JsonDocument.Parse(content).Dispose();
             return true;
         }
         catch (JsonException)

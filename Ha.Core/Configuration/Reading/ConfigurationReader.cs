@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.Unicode;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Configuration.Reading;
@@ -34,7 +35,7 @@ public static class ConfigurationReader
     public static byte[] ToUtf8(ReadOnlySpan<byte> file) =>
         file.Length <= MaxBytes && UserText.Decode(file) is { } text ? Encoding.UTF8.GetBytes(text) : file.ToArray();
 
-    /// <param name="text">JSON, in an encoding that <see cref="UserText"/> reads.</param>
+    /// <param name="text">JSON in UTF-8. Pass a user's file through <see cref="ToUtf8"/> first.</param>
     public static ConfigurationReading Read(ReadOnlyMemory<byte> text, ClusterFacts facts)
     {
         var findings = new DocumentFindings();
@@ -108,13 +109,13 @@ public static class ConfigurationReader
             return null;
         }
 
-        if (UserText.Decode(text.Span) is not { } decoded)
+        // Not decoded here: the agent must reject an oversized document without copying it.
+        if (!Utf8.IsValid(text.Span) || text.Span.Contains((byte)0))
         {
             findings.Error("", $"the file {UserText.Problem}", UserText.Advice);
             return null;
         }
 
-        text = Encoding.UTF8.GetBytes(decoded);
         JsonNode? checkedText;
         try
         {
