@@ -57,6 +57,8 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
         {
             var (name, value) = Split(args[i]);
             if (name is "--help" or "-h") return new(Verb.Help, ImmutableDictionary<string, string?>.Empty, "");
+            if (value is null && Switches.ContainsKey(name) && args.ElementAtOrDefault(i + 1) is ['-', _, ..] option)
+                return Wrong($"{name} requires a value, but the option {Split(option).Name} follows it.");
             if (name == "token" && i == 0) verb = Verb.NewToken;
             else if (name == "user" && i == 0) (verb, user) = (Verb.User, new(""));
             else if (user is not null && !name.StartsWith('-'))

@@ -16,7 +16,7 @@ internal static class CommandLine
     public static int Run(string[] arguments)
     {
         var parsed = Parse(arguments);
-        var code = UsageErrors.InvokeOrReport(parsed, "ha-agent");
+        var code = UsageErrors.InvokeOrReport(parsed, arguments, "ha-agent");
         if (parsed.Action is HelpAction) Console.Out.Write(CommandExamples.Help(parsed.CommandResult.Command));
         return code;
     }
@@ -27,7 +27,7 @@ internal static class CommandLine
         var root = Tree();
         if (arguments.Intersect(["set-path", "remove-path"]).Any())
             root.Options.OfType<HelpOption>().Single().Aliases.Remove("/h");
-        return root.Parse(arguments);
+        return root.Parse(arguments, OptionValues.Syntax);
     }
 
     internal static RootCommand Tree()

@@ -36,7 +36,7 @@ internal static class ConfigurationVerbs
             (paths, line) => ConfigurationCommands.SetEarlyTakeover(paths,
                 line.GetRequiredValue(state) == "on" ? TimeSpan.FromMilliseconds(line.GetValue(delay)) : null,
                 line.GetValue(Reason) ?? "", Limit(line)),
-            delay, Reason, Wait, WaitTimeout, state);
+            [delay, .. ChangeOptions, state]);
     }
 
     private static IEnumerable<Command> ConfigurationQueries()
@@ -71,12 +71,12 @@ internal static class ConfigurationVerbs
         yield return Verb("set", "Replace the cluster configuration with a file",
             (paths, line) => ConfigurationCommands.Set(paths, line.GetRequiredValue(file), line.GetValue(expected),
                 line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
-            expected, force, Reason, Wait, WaitTimeout, file);
+            [expected, force, .. ChangeOptions, file]);
         yield return Verb("edit",
             "Edit the cluster configuration, preview the effect, and apply it on confirmation",
             (paths, line) => new ConfigurationEdit(Console.In, Console.Out, Console.Error).Run(
                 paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
-            force, Reason, Wait, WaitTimeout);
+            [force, .. ChangeOptions]);
 
         var kept = Required("NODE", "Node whose version to keep");
         var name = Optional("OBJECT", "Object to decide, for example services/shop. Default: all");

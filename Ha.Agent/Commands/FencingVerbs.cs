@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
@@ -25,17 +26,21 @@ internal static class FencingVerbs
                 {
                     Node = node, Generation = incarnation, Reason = line.GetValue(Reason) ?? "",
                 }, Limit(line));
-            }, generation, Reason, Wait, WaitTimeout, lost);
+            }, [generation, .. ChangeOptions, lost]);
         var alone = Operation("start-alone",
             "Serve without absent nodes, quorum or the witness, until they return", CommandKind.StartAlone,
             static (command, _) => command);
         alone.Validators.Add(static result =>
         {
-            if (string.IsNullOrWhiteSpace(result.GetValue(Reason)))
+            if (LacksReason(result))
                 result.AddError("start-alone requires --reason TEXT, which is recorded in the events.");
         });
         yield return alone;
     }
+
+    // GetValue throws if the option has no value.
+    private static bool LacksReason(CommandResult line) =>
+        line.GetResult(Reason)?.Tokens.All(static token => string.IsNullOrWhiteSpace(token.Value)) != false;
 
     private static Command Fence()
     {
@@ -51,12 +56,12 @@ internal static class FencingVerbs
                     Node = line.GetValue(node), Reason = line.GetValue(Reason) ?? "",
                     Fence = line.GetValue(off) ? FenceAction.Off : FenceAction.Reboot,
                 }, Limit(line)),
-            off, reboot, status, Reason, Wait, WaitTimeout, AsJson, node);
+            [off, reboot, status, .. ChangeOptions, AsJson, node]);
         command.Validators.Add(result =>
         {
             var chosen = ((Option<bool>[])[off, reboot, status]).Count(option => result.GetValue(option));
             if (chosen > 1) result.AddError("Use only one of --off, --reboot and --status.");
-            if (!result.GetValue(status) && string.IsNullOrWhiteSpace(result.GetValue(Reason)))
+            if (!result.GetValue(status) && LacksReason(result))
                 result.AddError("fence requires --reason TEXT, which is recorded in the events of all nodes.");
         });
         return command;

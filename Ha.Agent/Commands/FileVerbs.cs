@@ -80,8 +80,8 @@ internal static class FileVerbs
             return line.GetValue(DryRun) ? files.Check(target, content)
                 : files.Put(target, content, line.GetValue(expected)?.ToLowerInvariant(), CommandInput.IsPrivate(file));
         }, [expected, DryRun, .. RolloutOptions, path, source]);
-        yield return Verb("edit", "Edit a file, validate it, and roll it out on confirmation; always waits",
-            (paths, line) => new FilesCommand(Client(paths, line) with { Wait = true }, line.GetValue(FileSetName))
+        yield return Verb("edit", "Edit a file, validate it, and roll it out on confirmation",
+            (paths, line) => new FilesCommand(Client(paths, line), line.GetValue(FileSetName))
                 .Edit(FullPath(line.GetRequiredValue(path)), new(Console.In, Console.Out, Console.Error)),
             FileSetName, Reason, Wait, WaitTimeout, path);
     }

@@ -63,7 +63,7 @@ internal static class PlacementVerbs
                 new SwitchoverRequest(line.GetValue(group), line.GetValue(from)?.ToLowerInvariant(),
                     line.GetValue(to)?.ToLowerInvariant(), line.GetValue(Force), line.GetValue(Reason) ?? ""),
                 TimeSpan.FromSeconds(line.GetValue(WaitTimeout))),
-            from, to, Force, Reason, Flag("--wait", "No effect: a switchover always waits"), WaitTimeout, group);
+            from, to, Force, Reason, Wait, WaitTimeout, group);
     }
 
     private static Command Drill()

@@ -49,8 +49,8 @@ internal static class ServiceVerbs
 
     private static IEnumerable<Command> ChangingServices(Argument<string> name)
     {
-        yield return Verb("edit", "Edit a service as JSON, and roll it out on confirmation; always waits",
-            (paths, line) => new ServiceCommand(Client(paths, line) with { Wait = true }, dryRun: false)
+        yield return Verb("edit", "Edit a service as JSON, and roll it out on confirmation",
+            (paths, line) => new ServiceCommand(Client(paths, line), dryRun: false)
                 .Edit(line.GetRequiredValue(name), new(Console.In, Console.Out, Console.Error)),
             Reason, Wait, WaitTimeout, name);
         var added = Required("SERVER", ServiceOptions.ServerSyntax);
@@ -96,11 +96,11 @@ internal static class ServiceVerbs
         var server = Required("SERVER", "Address or name of the server");
         var force = Flag("--force", "Drain the server even if no other one is up");
         var all = Flag("--all-services", "Include the other services that use this server");
-        yield return Verb("drain", "Stop new traffic to a server; --wait disables it and returns when it is idle",
-            Drain, force, all, Reason, Wait, WaitTimeout, name, server);
+        yield return Verb("drain", "Stop new traffic to a server, wait until it is idle, and disable it",
+            Drain, [force, all, .. ChangeOptions, name, server]);
         yield return Verb("enable", "Return a server to service once its health check passes",
             (paths, line) => UntilFailure(Steps(paths, line).Select(static step => step.Enable())),
-            all, Reason, Wait, WaitTimeout, name, server);
+            [all, .. ChangeOptions, name, server]);
 
         // A rejection must precede the first change.
         int Drain(AgentPaths paths, ParseResult line)

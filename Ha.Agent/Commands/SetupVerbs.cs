@@ -42,7 +42,9 @@ internal static class SetupVerbs
         var secret = Valued("--secret-file", "FILE", "Run unattended: all hosts get the same command and secret");
         var witness = Valued("--witness", "[NAME=]HOST", "With --secret-file: make this third host the witness");
         var timeout = Integer("--timeout", "SECONDS",
-            "With --secret-file: wait this long for the other hosts, then continue in the background", 90, min: 0);
+            "With --secret-file: wait this long for the other hosts, then fail and continue in the background",
+            90, min: 0);
+        var noWait = Flag(NoWait.Name, "With --secret-file: wait for the other hosts only in the background");
         var json = Flag("--json", "With --secret-file: print the result as JSON, and the progress to stderr");
         var resume = Flag("--resume", "Continue an unattended setup, as ha-setup.service does");
         var setup = Verb("setup", "Create or join a cluster; prompt for missing settings",
@@ -59,11 +61,12 @@ internal static class SetupVerbs
                 BgpNeighborAs = line.GetValue(neighborAs), CloudFile = line.GetValue(cloud),
                 Ports = new(line.GetValue(apiPort), line.GetValue(webPort)), Name = line.GetValue(name),
                 SecretFile = line.GetValue(secret), Witness = line.GetValue(witness), Json = line.GetValue(json),
-                Timeout = TimeSpan.FromSeconds(line.GetValue(timeout)), Resume = line.GetValue(resume),
+                Timeout = line.GetValue(noWait) ? null : TimeSpan.FromSeconds(line.GetValue(timeout)),
+                Resume = line.GetValue(resume),
             }),
             address, service, allNodes, oneNode, checkPort, peer, fast, neighbor, localAs, neighborAs, cloud, print,
             apiPort, webPort, join, code, keepFiles, invite, port, convert, fromKeepalived, toKeepalived, force,
-            dryRun, name, secret, witness, timeout, json, resume);
+            dryRun, name, secret, witness, timeout, noWait, json, resume);
         checkPort.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !ushort.TryParse(token.Value, CultureInfo.InvariantCulture, out _))
@@ -71,7 +74,7 @@ internal static class SetupVerbs
         });
         setup.Validators.Add(result =>
         {
-            if (result.GetValue(fast) && (result.GetValue(invite) || result.GetValue(join) is not null))
+            if (result.GetValue(fast) && (result.GetValue(invite) || IsGiven(result, join)))
                 result.AddError("--fast applies only to the first node: a joining node uses the cluster's timers.");
             Excludes(result, allNodes, oneNode);
             Excludes(result, convert, address, service, allNodes, oneNode, checkPort, peer, fast, print, join, invite);
@@ -86,7 +89,8 @@ internal static class SetupVerbs
             Excludes(result, name, join, invite, convert, toKeepalived);
             Excludes(result, secret, join, code, invite, convert, print, fromKeepalived, toKeepalived, resume);
             Requires(result, secret, address);
-            foreach (var option in new Option[] { witness, timeout, json }) Requires(result, option, secret);
+            foreach (var option in new Option[] { witness, timeout, noWait, json }) Requires(result, option, secret);
+            Excludes(result, noWait, timeout);
             Excludes(result, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
             Excludes(result, cloud, neighbor, join, invite, convert, fromKeepalived, toKeepalived);
             foreach (var number in new[] { localAs, neighborAs })

@@ -11,19 +11,20 @@ namespace Ha.Agent.Commands;
 internal static partial class UsageErrors
 {
     /// <summary>Runs the command, or prints each error and a pointer to the help.</summary>
-    public static int InvokeOrReport(ParseResult parsed, string program)
+    public static int InvokeOrReport(ParseResult parsed, string[] words, string program)
     {
+        var mistake = OptionValues.FindMistake(parsed, words);
         var option = parsed.Action is HelpAction ? null : FindUnknownOption(parsed);
-        if (option is null && parsed.Errors.Count == 0)
+        if (mistake is null && option is null && parsed.Errors.Count == 0)
         {
             // The program handles its own signals, and a crash must look like one.
             return parsed.Invoke(new() { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false });
         }
 
-        var errors = option is null ? parsed.Errors.Select(static error => Plain(error.Message))
-            : [$"Unrecognized option '{option}'."];
+        var errors = mistake is not null ? [mistake] : option is not null ? [$"Unrecognized option '{option}'."]
+            : parsed.Errors.Select(static error => Plain(error.Message));
         foreach (var error in errors) Console.Error.WriteLine($"{program}: {error}");
-        if ((option ?? parsed.UnmatchedTokens.ElementAtOrDefault(0)) is { } word
+        if (mistake is null && (option ?? parsed.UnmatchedTokens.ElementAtOrDefault(0)) is { } word
             && Suggest(parsed.CommandResult.Command, word) is { } meant)
             Console.Error.WriteLine($"did you mean '{meant}'?");
         Console.Error.WriteLine($"'{program}{Verb(parsed.CommandResult)} --help' shows the usage");

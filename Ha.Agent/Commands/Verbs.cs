@@ -19,7 +19,11 @@ internal static class Verbs
         Description = "Record a reason in the events", HelpName = "TEXT", DefaultValueFactory = static _ => "",
     };
 
-    public static readonly Option<bool> Wait = Flag("--wait", "Wait until the operation ends, and print its steps");
+    public static readonly Option<bool> NoWait =
+        Flag("--no-wait", "Return when the cluster has accepted the change, without its outcome");
+
+    /// <summary>States the default.</summary>
+    public static readonly Option<bool> Wait = new("--wait") { Hidden = true };
 
     public static readonly Option<int> WaitTimeout =
         Integer("--timeout", "SECONDS", "Stop waiting after this time; the operation continues", 120, min: 1);
@@ -54,12 +58,15 @@ internal static class Verbs
 
     public static Option[] GlobalOptions => [ConfigDirectory, StateDirectory, RuntimeDirectory, Node];
 
-    public static Option[] RolloutOptions => [Reason, Wait, WaitTimeout, AsJson];
+    public static Option[] ChangeOptions => [Reason, NoWait, Wait, WaitTimeout];
+
+    public static Option[] RolloutOptions => [.. ChangeOptions, AsJson];
 
     public static Command Verb(
         string name, string description, Func<AgentPaths, ParseResult, int> run, params Symbol[] symbols)
     {
         var command = Family(name, description, symbols);
+        command.Validators.Add(static result => Excludes(result, NoWait, Wait));
         command.SetAction(line =>
         {
             try
@@ -82,15 +89,16 @@ internal static class Verbs
         {
             var command = fill(OperatorCommands.New(kind) with { Reason = line.GetValue(Reason) ?? "" }, line);
             return OperatorCommands.Run(paths, command, Limit(line, kind));
-        }, [.. symbols, Reason, Wait, kind == CommandKind.Standby ? DrainTimeout : WaitTimeout]);
+        }, [.. symbols, Reason, NoWait, Wait, kind == CommandKind.Standby ? DrainTimeout : WaitTimeout]);
 
-    public static TimeSpan? Limit(ParseResult line, CommandKind? kind = null) => !line.GetValue(Wait) ? null
+    /// <summary>How long to wait for the outcome; null: not at all.</summary>
+    public static TimeSpan? Limit(ParseResult line, CommandKind? kind = null) => line.GetValue(NoWait) ? null
         : TimeSpan.FromSeconds(line.GetValue(kind == CommandKind.Standby ? DrainTimeout : WaitTimeout));
 
     public static RolloutClient Client(AgentPaths paths, ParseResult line) =>
         new(paths.RuntimeDirectory, Console.Out, Console.Error)
         {
-            Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = line.GetValue(Wait),
+            Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = !line.GetValue(NoWait),
             Timeout = TimeSpan.FromSeconds(line.GetValue(WaitTimeout)), Json = line.GetValue(AsJson),
         };
 

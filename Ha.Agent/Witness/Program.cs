@@ -16,7 +16,7 @@ var command = new RootCommand("Run the witness until it receives SIGTERM. 'ha-ag
     port, directory,
 };
 command.SetAction(line => Serve(line.GetValue(port), new(line.GetRequiredValue(directory))));
-return UsageErrors.InvokeOrReport(command.Parse(args), "ha-witness");
+return UsageErrors.InvokeOrReport(command.Parse(args, OptionValues.Syntax), args, "ha-witness");
 
 static int Serve(int port, WitnessDirectory directory)
 {

@@ -41,7 +41,6 @@
         {% for host in groups.witness | default([]) %} --witness {{ host }}={{ hostvars[host].ha_address }} {% endfor %}
       register: cluster
       changed_when: cluster.rc == 0 and (cluster.stdout | from_json).changed
-      failed_when: cluster.rc != 0 or not (cluster.stdout | from_json).complete
 
 - name: The appliance
   hosts: nodes

@@ -43,12 +43,12 @@ public sealed class CertificateCommandTests
     [Theory]
     [InlineData(null, ExitCode.Done)]
     [InlineData("no such zone", ExitCode.Failed)]
-    public async Task Wait_ReportsTheOutcomeOfTheOrder(string? problem, int expected)
+    public async Task Add_ReportsTheOutcomeOfTheOrder(string? problem, int expected)
     {
         await using var agent = new ScriptedAgent(Succeeded, Listed(true, "an earlier one"), Listed(false, problem));
 
         var (code, _, _) = agent.Run("certificate add www --acme --domain a.test --email a@a.test --accept-terms "
-            + "--dns pdns --dns-credentials - --wait", """printf '# note\nexport KEY="a=b"\r\n'""");
+            + "--dns pdns --dns-credentials -", """printf '# note\nexport KEY="a=b"\r\n'""");
 
         Assert.Equal(expected, code);
         var sent = agent.Requests.First().Certificates!.Settings!.Acme!;

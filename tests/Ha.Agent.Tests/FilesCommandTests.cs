@@ -39,7 +39,8 @@ public sealed class FilesCommandTests
                 Step(RolloutAction.Apply, StepState.Pending)),
             rejected with { Rollout = rejected.Rollout! with { Errors = [Error] } });
 
-        var (code, output, errors) = agent.Run($"files put {Config} - --reason why --json", @"printf 'a\377'");
+        var (code, output, errors) =
+            agent.Run($"files put {Config} - --json --no-wait --reason why", @"printf 'a\377'");
 
         Assert.Equal(ExitCode.Configuration, code);
         Assert.Contains($"s2: {Config}:7: ", errors, StringComparison.Ordinal);
@@ -49,14 +50,15 @@ public sealed class FilesCommandTests
     }
 
     [Theory]
-    [InlineData(false, ExitCode.Done)]
-    [InlineData(true, ExitCode.Failed)]
-    public async Task OnlyWait_FollowsARolloutBeyondItsValidation(bool wait, int expected)
+    [InlineData("--no-wait", ExitCode.Done)]
+    [InlineData("--wait", ExitCode.Failed)]
+    [InlineData("", ExitCode.Failed)]
+    public async Task OnlyNoWait_ReturnsWhileARolloutIsBeingApplied(string option, int expected)
     {
-        await using var agent = new ScriptedAgent(Reply(ChangeRejectionKind.Unavailable),
+        await using var agent = new ScriptedAgent(Reply(RolloutState.Running), Reply(ChangeRejectionKind.Unavailable),
             Reply(RolloutState.Running, Step(RolloutAction.Apply, StepState.Running)), Reply(RolloutState.RolledBack));
 
-        Assert.Equal(expected, (agent.Client with { Wait = wait }).Follow(Reply(RolloutState.Running)));
+        Assert.Equal(expected, agent.Run($"files overwrite {option}").Code);
     }
 
     [Fact]

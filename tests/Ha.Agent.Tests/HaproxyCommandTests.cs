@@ -74,7 +74,7 @@ public sealed class HaproxyCommandTests
             "weight app/one 50", "weight app/one configured",
         })
         {
-            var (code, _, error) = AgentProgram.Run(agent, ["haproxy", .. verb.Split(' ')]);
+            var (code, _, error) = AgentProgram.Run(agent, ["haproxy", .. verb.Split(' '), "--no-wait"]);
             Assert.True(code == 0, error);
         }
 

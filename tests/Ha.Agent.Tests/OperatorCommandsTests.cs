@@ -23,22 +23,23 @@ public sealed class OperatorCommandsTests
     public async Task OptionsOfACommand_ReachTheAgent()
     {
         await using var agent = new ControlFixture();
-        Assert.Equal(0, AgentProgram.Run(agent, "standby", "s2", "--kind", "local", "--reason", "new disk").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "takeover", "--kind", "foreign").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "online").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "move", "web", "--to", "s2").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "cleanup").Code);
+        int Submit(params string[] words) => AgentProgram.Run(agent, [.. words, "--no-wait"]).Code;
+        Assert.Equal(0, Submit("standby", "s2", "--kind", "local", "--reason", "new disk"));
+        Assert.Equal(0, Submit("takeover", "--kind", "foreign"));
+        Assert.Equal(0, Submit("online"));
+        Assert.Equal(0, Submit("move", "web", "--to", "s2"));
+        Assert.Equal(0, Submit("cleanup"));
         Assert.Equal([false, false, false, false, false], agent.Commands.Select(static c => c.Force));
-        Assert.Equal(0, AgentProgram.Run(agent, "standby", "--force").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "online", "--force").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "takeover", "--force").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "move", "web", "--to", "s2", "--force").Code);
+        Assert.Equal(0, Submit("standby", "--force"));
+        Assert.Equal(0, Submit("online", "--force"));
+        Assert.Equal(0, Submit("takeover", "--force"));
+        Assert.Equal(0, Submit("move", "web", "--to", "s2", "--force"));
         Assert.Equal([true, true, true, true], agent.Commands.Skip(5).Select(static c => c.Force));
-        Assert.Equal(0, AgentProgram.Run(agent, "confirm-off", "s2", "--generation", "7").Code);
+        Assert.Equal(0, Submit("confirm-off", "s2", "--generation", "7"));
         Assert.Equal((CommandKind.ConfirmOff, "s2", 7u),
             (agent.Commands[^1].Kind, agent.Commands[^1].Node, agent.Commands[^1].Generation!.Value));
-        Assert.Equal(2, AgentProgram.Run(agent, "start-alone").Code);
-        Assert.Equal(0, AgentProgram.Run(agent, "start-alone", "--reason", "s2 has burnt").Code);
+        Assert.Equal(2, Submit("start-alone"));
+        Assert.Equal(0, Submit("start-alone", "--reason", "s2 has burnt"));
         Assert.Equal((CommandKind.StartAlone, "s2 has burnt"), (agent.Commands[^1].Kind, agent.Commands[^1].Reason));
 
         Assert.Equal(
@@ -65,7 +66,7 @@ public sealed class OperatorCommandsTests
                 ExampleCluster.Step("start haproxy on s2", StepState.Succeeded))] });
             return new CommandAnswer(id, null);
         };
-        var (code, output, error) = AgentProgram.Run(agent, "standby", "--wait");
+        var (code, output, error) = AgentProgram.Run(agent, "standby");
 
         Assert.True(code == 0, error);
         Assert.Contains("stop haproxy on s1  succeeded in 1 s", output, StringComparison.Ordinal);
@@ -93,7 +94,7 @@ public sealed class OperatorCommandsTests
             });
             return new CommandAnswer(command.Id, null);
         };
-        var (code, output, error) = AgentProgram.Run(agent, "config", "rollback", "1.0", "--wait");
+        var (code, output, error) = AgentProgram.Run(agent, "config", "rollback", "1.0");
 
         Assert.True(code == 0, output + error);
         Assert.Equal("warning: s2: no interface eth1\nwarning: s2: it runs unwatched\n", error);
@@ -111,7 +112,7 @@ public sealed class OperatorCommandsTests
             });
             return new CommandAnswer(command.Id, null);
         };
-        var (code, _, error) = AgentProgram.Run(agent, "takeover", "--wait");
+        var (code, _, error) = AgentProgram.Run(agent, "takeover");
 
         Assert.Equal(1, code);
         Assert.Contains("haproxy did not stop on s1", error, StringComparison.Ordinal);
@@ -121,7 +122,7 @@ public sealed class OperatorCommandsTests
     public async Task WaitIsOver_Exit1AndTheOperationGoesOn()
     {
         await using var agent = new ControlFixture();
-        var (code, _, error) = AgentProgram.Run(agent, "online", "--wait", "--timeout", "1");
+        var (code, _, error) = AgentProgram.Run(agent, "online", "--timeout", "1");
 
         Assert.Equal(1, code);
         Assert.Contains("did not finish within 1 s and is still running", error, StringComparison.Ordinal);

@@ -27,7 +27,7 @@ public sealed class TextEncodingTests : IDisposable
         ["standard input"] = new(Secret, Secret, ExitCode.Usage, static file =>
             Sent("service add shop --maintenance-page -", $"cat {file}").Services!.Service!.MaintenancePage),
         ["configuration"] = new(Configuration, $"2.7 {Configuration}", ExitCode.Configuration, static file =>
-            Sent($"config set {file} --reason test").Command is { Document: { } document } command
+            Sent($"config set {file} --reason test --no-wait").Command is { Document: { } document } command
                 ? $"{command.ExpectedVersion} {Encoding.UTF8.GetString(document.Span)}" : null),
         ["service file"] = new($$"""{"maintenancePage":"{{Secret}}"}""", Secret, ExitCode.Configuration,
             static file => ServiceFileJson.Read(file, "shop").MaintenancePage),

@@ -17,6 +17,8 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("--state-dri", "/tmp")]
     [InlineData("--state-dir")]
+    [InlineData("token", "--new", "--state-dir", "--scope=fencing")]
+    [InlineData("token", "--token-file", "--new")]
     [InlineData("token")]
     [InlineData("tokens", "--new")]
     [InlineData("--new")]

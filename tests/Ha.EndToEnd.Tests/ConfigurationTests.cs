@@ -82,7 +82,7 @@ public sealed class ConfigurationTests(ITestOutputHelper output) : ClusterScenar
             """));
         S1.Node.Write(File, document.ToJsonString());
 
-        Assert.All([S1.Cli("config", "check", File), S1.Cli("config", "set", File)], output =>
+        Assert.All([S1.Cli("config", "check", File), S1.Cli("config", "set", File, "--no-wait")], output =>
         {
             AssertDone(output);
             Assert.Contains("s2: storage: interface storage0 ", output.Output + output.Error,

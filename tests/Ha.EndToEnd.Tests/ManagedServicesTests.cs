@@ -64,7 +64,7 @@ public sealed class ManagedServicesTests(ITestOutputHelper output) : IDisposable
         var client = new LoadBalancerClient(survivor);
         // The coordinator cannot reach the authority, so its order is still in progress when it fails.
         var unblock = Lab.Switch.Disturb($"iifname \"{coordinator.Node.Port}\" tcp dport {AcmeAuthority.Port} drop");
-        survivor.Run("ha-agent", "certificate", "renew", "shop");
+        survivor.Run("ha-agent", "certificate", "renew", "shop", "--no-wait");
         LabClock.WaitUntil(() => coordinator.Node.Processes("lego").Count > 0, LoadBalancerClient.Timeout,
             () => $"the coordinator did not order: {client.Certificate("shop")}");
         Assert.Empty(survivor.Processes("lego"));

@@ -198,7 +198,7 @@ public sealed class MirroringTests(ITestOutputHelper output) : ForwardingScenari
         var clients = Open();
         Await(() => Health.Mirroring == MirrorState.Lagging, "the standby counts as in sync");
         AwaitFinding(active, ServiceFinding.MirrorLags);
-        standby.Node.Run("ha-agent", "takeover", "--force");
+        standby.Node.Run("ha-agent", "takeover", "--force", "--no-wait");
         Last(5);
         AssertNoChangeOfOwner(from);
         standby.Node.Run("umount", "--lazy", "/usr/sbin/nft");

@@ -99,7 +99,7 @@ public sealed class NfsTests(ITestOutputHelper output) : MachineScenario(output)
         WaitUntilServedBy(S2, writers, failed);
 
         WaitUntil(() => Status(S2).Contains("Node s1  ONLINE", StringComparison.Ordinal), "s1 does not return");
-        S2.Run("ha-agent", "standby", "s2");
+        S2.Run("ha-agent", "standby", "s2", "--no-wait");
         WaitUntilOwnedBy(S1);
         WaitUntilServedBy(S1, writers, Claims.LastOf(S2)!.Value);
         Assert.True(S2.OffAt is null, "s2 was fenced, so the group did not stop cleanly there");

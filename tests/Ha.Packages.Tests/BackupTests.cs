@@ -46,7 +46,7 @@ public sealed class BackupTests : PackageScenario
         CheckSupportBundle(user);
         var downloaded = Download();
         S2.Host.Write("/etc/variant.json", WithoutUnit);
-        S2.Shell("ha-agent config set /etc/variant.json --expect 1.0 --force --reason variant");
+        S2.Shell("ha-agent config set /etc/variant.json --expect 1.0 --force --reason variant --no-wait");
         Eventually(() => S2.Host.Read("/var/lib/ha-appliance/cluster.json").Contains("own-haproxy"), () => Status(S2));
         var variant = BackUpWithoutS1();
 

@@ -98,7 +98,7 @@ public sealed class CloudAddressTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(1, S2.Try("ha-agent", "standby", "--wait").ExitCode);
         Assert.Empty(clients.Finish());
         api.IsDownFor = static _ => false;
-        S2.Run("ha-agent", "cleanup");
+        S2.Run("ha-agent", "cleanup", "--no-wait");
         pair.AwaitHealthy(S1);
     }
 

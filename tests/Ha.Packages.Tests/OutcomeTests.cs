@@ -74,7 +74,7 @@ public sealed class OutcomeTests : PackageScenario
         Assert.Contains("rolled back", standby.Output + standby.Error, Ordinal);
         WaitUntilServedBy(S1);
         S2.Shell($"rm -r {DropIns}; systemctl daemon-reload");
-        S2.Run("ha-agent", "cleanup");
+        S2.Run("ha-agent", "cleanup", "--no-wait");
         WaitUntilHealthy();
     }
 

@@ -33,7 +33,7 @@ public sealed class UnattendedTests() : PackageScenario(nodes: 3)
 
         // One after the other, in the wrong order, and with a reboot between.
         Parallel.ForEach(Both, BootBlank);
-        Assert.Equal((true, false), SetUp(S2, timeout: 0));
+        Assert.Equal((true, false), SetUp(S2, timeout: null));
         S2.Reboot();
         Assert.Equal((true, true), SetUp(S1, timeout: 240));
         Assert.Equal((false, true), SetUp(S2, timeout: 60));
@@ -64,9 +64,11 @@ public sealed class UnattendedTests() : PackageScenario(nodes: 3)
         Assert.Equal(keys, S1.Host.Read("/etc/ha.d/authkeys"));
     }
 
-    private static (bool Changed, bool Complete) SetUp(Server server, int timeout)
+    private static (bool Changed, bool Complete) SetUp(Server server, int? timeout)
     {
-        var result = JsonNode.Parse(server.Shell($"{Setup} --timeout {timeout}"))!;
+        var run = server.Try("bash", "-c", timeout is null ? $"{Setup} --no-wait" : $"{Setup} --timeout {timeout}");
+        var result = JsonNode.Parse(run.Output)!;
+        Assert.Equal((bool)result["complete"]! || timeout is null ? 0 : 1, run.ExitCode);
         return ((bool)result["changed"]!, (bool)result["complete"]!);
     }
 

@@ -74,7 +74,7 @@ internal static class NodeStart
             Console.Out.WriteLine("HAProxy has no frontend, so clients are refused. "
                 + (resource.Type == HaproxyParameters.Type
                     ? "When all nodes have joined, add a service on the dashboard's Services page, or run:\n"
-                        + $"    ha-agent service add web --listen {FirstAddress(document)}:80 --server HOST:PORT --wait"
+                        + $"    ha-agent service add web --listen {FirstAddress(document)}:80 --server HOST:PORT"
                     : $"Next, add one to {HaproxyParameters.ConfigPaths(haproxy.Config)[0]} on every node, and run "
                         + "`systemctl reload haproxy`."));
         }

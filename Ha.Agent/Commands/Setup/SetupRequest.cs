@@ -71,8 +71,8 @@ internal sealed record SetupRequest
     /// <summary><c>HOST</c> or <c>NAME=HOST</c>.</summary>
     public string? Witness { get; init; }
 
-    /// <summary>How long an unattended setup waits for other hosts before it continues in the background.</summary>
-    public TimeSpan Timeout { get; init; }
+    /// <summary>How long an unattended setup waits for other hosts; null: only in the background.</summary>
+    public TimeSpan? Timeout { get; init; }
 
     public bool Resume { get; init; }
 

@@ -27,7 +27,7 @@ internal sealed class UnattendedSetup(AgentPaths paths, NodeFiles files)
             : !result.Complete ? $"{PendingSetup.Unit} continues the setup for a day. It waits for {result.WaitingFor}."
             : result.Changed ? $"{result.Host} is a {result.Role} of {result.Cluster}."
             : $"Nothing was changed: {result.Host} is already a {result.Role} of {result.Cluster}.");
-        return ExitCode.Done;
+        return result.Complete || request.Timeout is null ? ExitCode.Done : ExitCode.Failed;
     }
 
     /// <summary>Runs in the unit. It yields between steps, so that a repeated command can take over.</summary>
@@ -89,7 +89,7 @@ internal sealed class UnattendedSetup(AgentPaths paths, NodeFiles files)
             result = result with { Changed = true };
         }
 
-        return Complete(pending, request.Timeout, result);
+        return Complete(pending, request.Timeout ?? TimeSpan.Zero, result);
 
         // A first node that has been reinstalled must join the others. If it has the API's port in use, they may too.
         bool IsSetUp(string peer) => JoinRequest.Listens(peer, request.Ports.Api, request.Port)

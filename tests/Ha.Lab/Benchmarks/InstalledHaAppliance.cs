@@ -14,7 +14,7 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
 
     public override string Process => HaNode.AgentProcess;
 
-    public override void Standby(LabNode node) => On(node).Run("ha-agent", "standby");
+    public override void Standby(LabNode node) => On(node).Run("ha-agent", "standby", "--no-wait");
 
     public override void Return(LabNode node) => On(node).Run("ha-agent", "online", "--wait");
 

@@ -103,7 +103,8 @@ public sealed class MixedPair : IDisposable
 
     /// <summary>Gives an operator's command to this product on a node, again while the other side is busy.</summary>
     public void Command(LabNode node, params string[] command) => WaitUntil(
-        () => ours[node].Cli(command).ExitCode == 0, $"ha-agent {string.Join(' ', command)} was rejected");
+        () => ours[node].Cli([.. command, "--no-wait"]).ExitCode == 0,
+        $"ha-agent {string.Join(' ', command)} was rejected");
 
     /// <summary>Gives Heartbeat a command that moves the address to a node.</summary>
     public void Move(LabNode to, Action command)
