@@ -13,6 +13,9 @@ internal sealed class LegoCall(AcmeOrder order, string directory, bool usesOwnCl
 
     private const string LetsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
 
+    /// <summary>lego's default of 30 s is shorter than some authorities need, and each retry is a new order.</summary>
+    private const int IssuanceSeconds = 600;
+
     private static readonly string[] ProxyVariables =
         ["HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY", "https_proxy", "http_proxy", "no_proxy"];
 
@@ -48,7 +51,8 @@ internal sealed class LegoCall(AcmeOrder order, string directory, bool usesOwnCl
         List<string> arguments =
         [
             $"--server={Server}", $"--email={Settings.Email}", "--accept-tos", $"--path={directory}", "--pem",
-            "--key-type=ec256", .. order.Record.Names.Select(static name => $"--domains={name}"),
+            "--key-type=ec256", $"--cert.timeout={IssuanceSeconds}",
+            .. order.Record.Names.Select(static name => $"--domains={name}"),
             .. Settings.DnsResolvers.Select(static resolver => $"--dns.resolvers={resolver}"),
         ];
         // HAProxy responds to the challenge. Nothing serves this web root: it only keeps lego from listening.

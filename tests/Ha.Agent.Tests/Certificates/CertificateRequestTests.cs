@@ -217,6 +217,7 @@ public sealed class CertificateRequestTests : IDisposable
         var call = new LegoCall(Node.Orders[^1], "/order", usesOwnCloudflare: false);
         Assert.Contains(Dns.DnsCredentials[0], call.Variables());
         Assert.DoesNotContain("s3cr", string.Concat(call.Arguments()));
+        Assert.Contains("--cert.timeout=600", call.Arguments());
 
         Node.Send(CertificateAction.Put, Acme(shown with { DnsProvider = "ovh" }));
         cluster.Advance();
