@@ -14,6 +14,8 @@ internal sealed class Ec2Api(HttpClient http, ImmutableSortedDictionary<string, 
     private readonly string instance = settings[CloudParameters.Instance];
     private Credentials? credentials;
 
+    public string InterfaceDirectory { get; init; } = "/sys/class/net";
+
     /// <summary>This node as the target of an address or a route.</summary>
     public (string Name, string Value) Target =>
         (instance.StartsWith("eni-", StringComparison.Ordinal) ? "NetworkInterfaceId" : "InstanceId", instance);
@@ -58,9 +60,16 @@ internal sealed class Ec2Api(HttpClient http, ImmutableSortedDictionary<string, 
             + (error is null ? "" : $": {Text(error, "Code")}: {Text(error, "Message")}"), Text(error, "Code"));
     }
 
-    /// <summary>Tests the permission for a call, which changes nothing.</summary>
+    /// <summary>Tests whether an assignment to <see cref="Target"/> would be accepted, and changes nothing.</summary>
     public async Task DryRunAsync(string action, params (string Name, string Value)[] parameters)
     {
+        // AWS's dry run tests only the permission.
+        if (Target.Name == "InstanceId" && CountInterfaces() > 1)
+        {
+            throw new ProviderException($"{instance} has several network interfaces, so AWS would reject its ID; set "
+                + "each node's instance to the ID of a network interface (eni-...)");
+        }
+
         try
         {
             await CallAsync(action, [.. parameters, ("DryRun", "true")]);
@@ -70,6 +79,10 @@ internal sealed class Ec2Api(HttpClient http, ImmutableSortedDictionary<string, 
             return;
         }
     }
+
+    // The host knows this without a further IAM permission. Bridges and tunnels have no such driver.
+    private int CountInterfaces() => Directory.GetDirectories(InterfaceDirectory).Count(static link =>
+        Path.GetFileName(new FileInfo(Path.Join(link, "device/driver")).LinkTarget) is "ena" or "ixgbevf" or "vif");
 
     private static IEnumerable<XElement> Children(XElement? parent, string name) =>
         (parent?.Elements() ?? []).Where(child => child.Name.LocalName == name);
