@@ -1,4 +1,5 @@
 using Ha.Agent.Checks;
+using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -18,37 +19,69 @@ internal sealed class DatagramChecks(Func<CheckKind, ICheckKind> kinds, Action c
     /// <summary>A healthy UDP port is silent, so its probe lasts almost this long.</summary>
     private static readonly TimeSpan SilenceTimeout = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Linux sends each address one ICMP error a second, after a burst of six.</summary>
+    private static readonly TimeSpan ErrorInterval = TimeSpan.FromMilliseconds(1100);
+
+    private readonly Dictionary<string, MonotonicTime> nextProbeOfHost = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<CheckCompleted> results = new();
-    private readonly Dictionary<long, HealthCheck> probing = [];
+    private readonly Dictionary<long, Probe> probing = [];
     private volatile Dictionary<(uint Id, ServerCheck Check), List<Probe>> servers = [];
     private ImmutableArray<ForwardedService> configured;
     private HealthChecks? probes;
     private long lastProbe;
 
+    public bool IsProbing => probing.Count > 0;
+
     /// <returns>When the next probe is due.</returns>
     public MonotonicTime Advance(ImmutableArray<ForwardedService> services, MonotonicTime now)
     {
-        if (services != configured) Configure(configured = services, now);
-        while (results.TryDequeue(out var result))
+        if (services != configured)
         {
-            if (probing.Remove(result.Number, out var check)) check.Complete(result.IsGood, result.Output, now);
+            Configure(configured = services, now);
+            nextProbeOfHost.Clear();
         }
 
-        var next = MonotonicTime.Never;
-        foreach (var (definition, check) in servers.Values.SelectMany(static all => all))
+        while (results.TryDequeue(out var result))
         {
-            if (check.IsDue(now))
+            if (!probing.Remove(result.Number, out var probe)) continue;
+            probe.IsRejected = !result.IsGood || now < probe.RejectsClientsUntil;
+            probe.State.Complete(!probe.IsRejected,
+                result.IsGood && probe.IsRejected ? ForwardingMessages.ForwardingRejected().Text : result.Output, now);
+        }
+
+        var all = servers.Values.SelectMany(static ofServer => ofServer).ToList();
+        // The closed ports of one host would compete for its errors, and the losers would pass.
+        var rationed = all.Where(static probe => probe is { IsUdp: true, IsRejected: true })
+            .Select(static probe => probe.Server.Address.Host).ToHashSet(StringComparer.Ordinal);
+        var next = MonotonicTime.Never;
+        foreach (var probe in all.OrderBy(static probe => probe.State.NextDeadline))
+        {
+            var host = probe.Server.Address.Host;
+            var turn = probe.IsUdp && rationed.Contains(host) ? nextProbeOfHost.GetValueOrDefault(host, now) : now;
+            if (probe.State.IsDue(now) && now >= turn)
             {
                 probes ??= new(kinds, Complete, concurrency: MaxConcurrentProbes);
-                probes.Run(new() { Number = ++lastProbe, Check = definition });
-                probing[lastProbe] = check;
-                check.Begin(now);
+                probes.Run(new() { Number = ++lastProbe, Check = probe.Definition });
+                probing[lastProbe] = probe;
+                probe.State.Begin(now);
+                if (probe.IsUdp) nextProbeOfHost[host] = now + ErrorInterval;
             }
 
-            next = MonotonicTime.Min(next, check.NextDeadline);
+            next = MonotonicTime.Min(next, MonotonicTime.Max(turn, probe.State.NextDeadline));
         }
 
         return next;
+    }
+
+    /// <summary>Fails the probes of servers that reject clients. These can get all errors, and a probe none.</summary>
+    public void ReadRejections(Dictionary<string, (long Packets, long Bytes)> counters, MonotonicTime now)
+    {
+        foreach (var probe in servers.Values.SelectMany(static all => all).Where(static probe => probe.IsUdp))
+        {
+            var count = counters.GetValueOrDefault(ForwardRules.CounterName(FlowCounter.Rejected, probe.Server.Id));
+            if (count.Packets > probe.Rejections) probe.RejectsClientsUntil = now + (2 * ErrorInterval);
+            probe.Rejections = count.Packets;
+        }
     }
 
     /// <summary>Any thread.</summary>
@@ -124,7 +157,18 @@ internal sealed class DatagramChecks(Func<CheckKind, ICheckKind> kinds, Action c
         where check is not null
         from server in service.Servers
         select KeyValuePair.Create((server.Id, check), servers.GetValueOrDefault((server.Id, check))
-            ?? [.. DefinitionsOf(server, check).Select(one => new Probe(one, new(one, now)))])).ToDictionary();
+            ?? [.. DefinitionsOf(server, check).Select(one => new Probe(server, one, new(one, now)))])).ToDictionary();
 
-    private sealed record Probe(CheckDefinition Definition, HealthCheck State);
+    private sealed record Probe(ForwardedServer Server, CheckDefinition Definition, HealthCheck State)
+    {
+        public bool IsUdp => Definition.Kind == CheckKind.Udp;
+
+        /// <summary>Whether the last probe has failed.</summary>
+        public bool IsRejected { get; set; }
+
+        /// <summary>The kernel's count, which outlasts the agent; null before the first reading.</summary>
+        public long? Rejections { get; set; }
+
+        public MonotonicTime? RejectsClientsUntil { get; set; }
+    }
 }

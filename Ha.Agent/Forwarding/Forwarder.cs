@@ -129,7 +129,9 @@ internal sealed class Forwarder : IDisposable
         var next = checks.Advance(services, now);
         if (services.IsEmpty && host is null && !Directory.Exists(directory)) return TimeSpan.FromHours(1);
         host ??= new(Directory.CreateDirectory(directory).FullName, () => view.Report(EventKind.NetworkChanged,
-            EventSeverity.Info, view.Node, ForwardingMessages.ForwardingRulesRestored(view.Node)));
+            EventSeverity.Info, view.Node, ForwardingMessages.ForwardingRulesRestored(view.Node)),
+            () => view.Report(EventKind.ConfigurationWarning, EventSeverity.Warning, view.Node,
+                ForwardingMessages.ForwardingWithoutTimeouts(view.Node)));
         if (services.IsEmpty) return Retire(host, now);
         Forward(host, services, now);
         if (host.Rules.Error is null) Heartbeats.Advance(now);
@@ -189,7 +191,9 @@ internal sealed class Forwarder : IDisposable
         var serving = selected.FindAll(one => one.Service.Listeners.Select(AddressOf).Any(owned.Contains));
         if (rules.Error is null && (hasChanged || now >= countAt))
         {
-            findings.Read(serving, traffic.Read(services, rules.ReadCounters(), now), rules.DroppingChain, now);
+            var counters = rules.ReadCounters();
+            findings.Read(serving, traffic.Read(services, counters, now), rules.DroppingChain, now);
+            checks.ReadRejections(counters, now);
             countAt = now + CountInterval;
         }
 
@@ -229,11 +233,11 @@ internal sealed class Forwarder : IDisposable
     private sealed record Situation(HashSet<UInt128> Addresses, LocalFlows Flows);
 
     /// <summary>What exists only while the cluster has a forwarded service.</summary>
-    private sealed class Host(string directory, Action restored) : IDisposable
+    private sealed class Host(string directory, Action restored, Action degraded) : IDisposable
     {
         public SelectionFile Choices { get; } = new(Path.Join(directory, "servers"));
 
-        public KernelRules Rules { get; } = new(new(Path.Join(directory, "settings")), restored);
+        public KernelRules Rules { get; } = new(new(Path.Join(directory, "settings")), restored, degraded);
 
         public FlowCensus Census { get; } = new();
 

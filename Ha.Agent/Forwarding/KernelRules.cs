@@ -9,7 +9,8 @@ namespace Ha.Agent.Forwarding;
 
 /// <summary>Keeps the nftables table and the kernel's settings as the services need them.</summary>
 /// <param name="restored">Called after a repair.</param>
-internal sealed class KernelRules(HostSettings settings, Action restored) : IDisposable
+/// <param name="degraded">Called when the rules first load only without the services' timeouts.</param>
+internal sealed class KernelRules(HostSettings settings, Action restored, Action degraded) : IDisposable
 {
     private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(10), RetryDelay = TimeSpan.FromSeconds(1);
 
@@ -19,6 +20,7 @@ internal sealed class KernelRules(HostSettings settings, Action restored) : IDis
     private List<SelectedServers> installed = [];
     private List<UnroutedLink> guarded = [];
     private long revision;
+    private bool lacksTimeouts;
     private MonotonicTime retryAt;
 
     /// <summary>Becomes readable when any program changes nftables.</summary>
@@ -87,8 +89,7 @@ internal sealed class KernelRules(HostSettings settings, Action restored) : IDis
         settings.RestoreExcept(wanted);
         if (isOutdated)
         {
-            Run(new ForwardRules(services, unrouted.Select(static link => link.Condition))
-                .ToScript(listing.PartsOf(ForwardRules.Table)));
+            Install(services, unrouted);
             RenewAnchor(unrouted);
             (installed, guarded, revision) = (services, unrouted, listing.RevisionOf(ForwardRules.Table));
         }
@@ -102,6 +103,19 @@ internal sealed class KernelRules(HostSettings settings, Action restored) : IDis
         }
 
         return isOutdated;
+    }
+
+    // The script is atomic, so a kernel without timeout objects, such as the Raspberry Pi's, would forward nothing.
+    private void Install(List<SelectedServers> services, List<UnroutedLink> unrouted)
+    {
+        var present = listing.PartsOf(ForwardRules.Table);
+        var isRejected = PacketFilter.Run(Script(setsTimeouts: true), NftTimeout) is not null;
+        if (isRejected) Run(Script(setsTimeouts: false));
+        if (isRejected && !lacksTimeouts) degraded();
+        lacksTimeouts |= isRejected;
+
+        string Script(bool setsTimeouts) =>
+            new ForwardRules(services, unrouted.Select(static link => link.Condition), setsTimeouts).ToScript(present);
     }
 
     private void RenewAnchor(List<UnroutedLink> unrouted)

@@ -11,6 +11,10 @@ public static class ForwardingMessages
     public static Message ForwardingRulesRestored(string node) =>
         Message.Of($"{node} has restored the rules of the forwarded services, which another program had changed");
 
+    public static Message ForwardingWithoutTimeouts(string node) => Message.Of(
+        $"{node} forwards with the kernel's idle timeouts, because the kernel has rejected those of the services; it "
+        + $"probably lacks CONFIG_NF_CONNTRACK_TIMEOUT, so set the sysctls net.netfilter.nf_conntrack_*_timeout*");
+
     public static Message ForwardingEnded(string node, int connections) =>
         Message.Of($"{node} has reset {connections} of its client connections, whose port is no longer forwarded");
 
@@ -29,13 +33,16 @@ public static class ForwardingMessages
 
     public static Message ForwardingFirewallRemedy() => Message.Of(
         $"on every node, begin the forward chain with 'ct mark & 0xff000000 == 0x4a000000 accept', or run "
-        + $"'iptables -I FORWARD -m connmark --mark 0x4a000000/0xff000000 -j ACCEPT'");
+        + $"'iptables -I FORWARD -m connmark --mark 0x4a000000/0xff000000 -j ACCEPT', and for IPv6 the same with "
+        + $"ip6tables; add the rule to the firewall's configuration too, so that it survives a reload and a reboot");
 
     public static Message ForwardingUnanswered(string node, string service) =>
         Message.Of($"{node} forwards the clients of service {service}, but no reply returns from its servers");
 
     public static Message ForwardingUnansweredRemedy(string address) =>
         Message.Of($"let the servers accept these connections, and route their replies to {address}");
+
+    public static Message ForwardingRejected() => Message.Of($"the server rejects the datagrams of clients");
 
     public static Message ForwardingPortsExhausted(string node, string server) =>
         Message.Of($"{node} has almost no source port left for further connections to {server}");

@@ -14,6 +14,9 @@ public enum FlowCounter
 
     Sent,
     Received,
+
+    /// <summary>The ICMP errors with which a server reports a closed UDP port.</summary>
+    Rejected,
 }
 
 /// <summary>Renders the nftables table of the forwarded services (docs/internals/forwarding.md).</summary>
@@ -30,10 +33,13 @@ public sealed class ForwardRules
     private const int SourceBuckets = 256, MaxTurns = 4096;
 
     private readonly OrderedDictionary<string, List<string>> parts = new(StringComparer.Ordinal);
+    private readonly bool setsTimeouts;
 
     /// <param name="unrouted">Conditions for the packets that the host would not forward by itself.</param>
-    public ForwardRules(IEnumerable<SelectedServers> services, IEnumerable<string> unrouted)
+    /// <param name="setsTimeouts">False for a kernel without timeout objects.</param>
+    public ForwardRules(IEnumerable<SelectedServers> services, IEnumerable<string> unrouted, bool setsTimeouts = true)
     {
+        this.setsTimeouts = setsTimeouts;
         Add("chain services", $"tcp option maxseg size {{ {KernelProbeSize}, {ProcessProbeSize} }} accept");
         Add("chain arriving", "type nat hook prerouting priority -110;", "fib daddr type local jump services");
         Add("chain local", "type nat hook output priority -110;", "fib daddr type local jump services");
@@ -47,6 +53,7 @@ public sealed class ForwardRules
         Add("chain leaving", "type nat hook postrouting priority 90;", others);
         Count("chain counting", "ct direction original ", FlowCounter.Sent, ids);
         Count("chain counting", "ct direction reply ", FlowCounter.Received, ids);
+        CountRejections(services);
         Count("chain leaving", "", FlowCounter.Passed, ids);
         Add("chain returning", "type filter hook input priority 0;", others);
         Count("chain returning", "", FlowCounter.Received, ids);
@@ -165,6 +172,24 @@ public sealed class ForwardRules
             + Set(ids.Select(id => $"{Hex(id)} : \"{CounterName(counter, id)}\"")));
     }
 
+    // In a port range, a closed port says nothing about the others.
+    private void CountRejections(IEnumerable<SelectedServers> services)
+    {
+        List<uint> ids =
+        [
+            .. from selected in services
+               where selected.Service is { KeepsPort: false, Definition: var definition }
+                   && ForwardedService.AgentCheckOf(definition)?.Type == ServerCheckType.Udp
+               from server in selected.Service.Servers
+               select server.Id,
+        ];
+        foreach (var icmp in (ReadOnlySpan<string>)["icmp", "icmpv6"])
+        {
+            Count("chain counting", $"ct direction reply {icmp} type destination-unreachable "
+                + $"{icmp} code port-unreachable ", FlowCounter.Rejected, ids);
+        }
+    }
+
     // The copy of a young connection may arrive after its packets, so these are dropped for a while before the reset.
     private void AddUnknown()
     {
@@ -195,7 +220,7 @@ public sealed class ForwardRules
             || (allowed.Count == 0 && !service.Allowed.IsEmpty)) return;
         if (Outermost(service.Denied, isSix) is [_, ..] denied) Add(chain, $"{ip} saddr {Set(denied)} accept");
         if (allowed.Count > 0) Add(chain, $"{ip} saddr != {Set(allowed)} accept");
-        foreach (var protocol in ForwardedService.ProtocolsOf(service.Definition))
+        foreach (var protocol in setsTimeouts ? ForwardedService.ProtocolsOf(service.Definition) : [])
             Add(chain, $"meta l4proto {protocol} ct timeout set \"{AddTimeout(service, protocol, ip)}\"");
         Add(chain, Choice(service.Definition.Balance, targets));
     }
