@@ -5,7 +5,7 @@
 # What every cluster of the lab needs.
 lab_packages=(haproxy iproute2 iputils-arping iputils-ping nftables procps util-linux)
 # What its systemd hosts need too. They reach no mirror, so this includes all that the package recommends.
-read -ra server_packages <<<"ca-certificates curl systemd $(sed -n 's/,//g; s/^Recommends://p' \
+read -ra server_packages <<<"ca-certificates curl nftables systemd $(sed -n 's/,//g; s/^Recommends://p' \
     "$root/packaging/debian/control")"
 
 need_root() {

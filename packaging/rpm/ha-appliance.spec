@@ -21,9 +21,9 @@ Requires: libstdc++.so.6()(64bit)
 Requires: libssl.so.3()(64bit)
 Requires: /usr/sbin/useradd
 Requires: ca-certificates
+Requires: nftables
 Requires: systemd
 Recommends: /usr/bin/lego
-Recommends: nftables
 
 %description
 When a server fails, another one takes over its virtual IP, HAProxy and other services.

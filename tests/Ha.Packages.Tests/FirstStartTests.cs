@@ -23,8 +23,8 @@ public sealed class FirstStartTests(ITestOutputHelper output) : PackageScenario
             .Contains("API token", StringComparison.Ordinal), Soon, () => S1.Shell("journalctl --no-pager -u ha-web"));
         Assert.Equal(S1.Run("cat", "/etc/ha-appliance/api-token"), S2.Run("cat", "/etc/ha-appliance/api-token"));
 
-        // Minimal hosts lack both: the unit's reload needs kill, and alerts need the public certificate authorities.
-        Assert.Empty(((string[])["ca-certificates", "procps"]).Except(
+        // Minimal hosts lack these: the unit's reload needs kill, alerts the public authorities, and a drain nft.
+        Assert.Empty(((string[])["ca-certificates", "nftables", "procps"]).Except(
             S1.Run("dpkg-query", "-W", "-f=${Depends}", "ha-appliance").Split(',', StringSplitOptions.TrimEntries)));
         AssertReferencedDocumentsAreInstalled();
         Assert.All(["ha-api", "ha-web"], unit => Assert.InRange(Exposure(S1, unit), 0, 2.0));
