@@ -68,7 +68,9 @@ install_tools() {
     if selected end-to-end && is_long; then
         names+=(iptables mariadb-client-core mariadb-server-core patroni postgresql python3-etcd python3-psycopg2)
     fi
-    if selected agent; then names+=(apache2-bin python3-pyftpdlib); fi
+    if selected agent; then
+        names+=(apache2-bin mariadb-client-core mariadb-server-core postgresql python3-pyftpdlib redis-server)
+    fi
     if selected api; then names+=(prometheus python3-aiosmtpd); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
     if selected web end-to-end packages; then names+=(chromium-headless-shell); fi

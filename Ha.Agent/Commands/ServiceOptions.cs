@@ -130,8 +130,15 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
             ServerCheckType.Tcp);
         AddCheckDetail("check-status", "CODES", "Accept these statuses in the HTTP check, such as 200,300-399",
             static (check, value) => check with { Status = value });
-        AddCheckDetail("check-user", "NAME", "Use this user in the MySQL or PostgreSQL check",
+        AddCheckDetail("check-user", "NAME", "Use this user in the MySQL, PostgreSQL or Redis check",
             static (check, value) => check with { User = value });
+        AddValue("check-password-file", "FILE", "Find the PostgreSQL or Redis primary with the password in this file",
+            static (service, file) => service with
+            {
+                CheckPassword = file is null ? null : CommandInput.ReadLine(file),
+            });
+        AddChoice<WritableServers>("writes", "State which database servers accept writes; the check finds a primary",
+            static (service, value) => service with { Writes = value });
         AddChoice<ProxyProtocol>("send-proxy", "Send the PROXY protocol to the servers",
             static (service, value) => service with { SendProxy = value });
     }

@@ -5,6 +5,7 @@ using Ha.Agent.Safety.Arbiter;
 using Ha.Agent.Safety.Fencing;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 
@@ -13,6 +14,7 @@ namespace Ha.Agent.Safety;
 /// <summary>The external split-brain protection: fence devices, the arbiter and this node's watchdog.</summary>
 internal sealed class SafetyFeature : Feature
 {
+    private readonly AgentContext agent;
     private readonly AgentReports reports;
     private readonly ArbiterCalls arbiter;
     private readonly CessionFile cession;
@@ -21,7 +23,7 @@ internal sealed class SafetyFeature : Feature
     /// <param name="watchdog">Opened with the settings of the initial configuration.</param>
     public SafetyFeature(AgentContext agent, Watchdog? watchdog)
     {
-        (reports, this.watchdog) = (agent.Reports, watchdog);
+        (this.agent, reports, this.watchdog) = (agent, agent.Reports, watchdog);
         Identity = new(agent.Node, agent.Identity.Uuid.ToString(), agent.Settings.Nodes);
         Fences = new(
             agent.Node, agent.Paths.ConfigDirectory, agent.Groups, agent.Inputs.TryPost, watchdog?.Defect?.Text);
@@ -54,6 +56,11 @@ internal sealed class SafetyFeature : Feature
         arbiter.Configure(configuration.Safety);
         watchdog?.Configure(configuration.Safety);
     }
+
+    // All nodes have the same risks, so one reports them.
+    public override IEnumerable<ServiceFinding> FindProblems() =>
+        agent.Cluster?.View?.Coordinator == agent.Node && agent.Store.Current.Current is { } stored
+            ? DataRisks.FindProblems(stored.Document, agent.Facts.Nodes, agent.Node) : [];
 
     // After a clean stop no reset is needed, and without the loop there is no authority to feed the watchdog.
     public override void Halt(bool isClean)

@@ -149,6 +149,26 @@ public sealed record ServiceDefinition
 
     /// <summary>For forward: whether servers see the client's address, and reply through the virtual IP.</summary>
     public bool? PreserveClientAddress { get; init; }
+
+    /// <summary>Which servers of a database accept writes. Required with several servers and no role check.</summary>
+    public WritableServers? Writes { get; init; }
+
+    /// <summary>The password with which a postgresql or redis check finds the primary.</summary>
+    public string? CheckPassword { get; init; }
+}
+
+/// <summary>Which servers of a database accept writes.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<WritableServers>))]
+public enum WritableServers
+{
+    /// <summary>Only the primary, which the health check finds.</summary>
+    Primary = 0,
+
+    /// <summary>Every server, as in a Galera cluster.</summary>
+    All = 1,
+
+    /// <summary>None has to, because the clients only read.</summary>
+    None = 2,
 }
 
 /// <summary>The HTTP version between HAProxy and the servers.</summary>
@@ -267,7 +287,7 @@ public sealed record ServerCheck
     /// <summary>For http: the healthy statuses, such as <c>200,300-399</c>. Default 200-399,401,403.</summary>
     public string? Status { get; init; }
 
-    /// <summary>For mysql and postgresql: the user name.</summary>
+    /// <summary>For mysql, postgresql and redis: the user name.</summary>
     public string? User { get; init; }
 
     /// <summary>Whether the check uses TLS although the traffic is passed through.</summary>

@@ -11,7 +11,8 @@ namespace Ha.Core.Contracts;
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
-/// <c>forwardingAtRisk</c> or <c>mirrorLags</c>. Later versions may add kinds.
+/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
+/// Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -109,6 +110,12 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>A standby lacks connections of forwarded services.</summary>
     public const string MirrorLags = "mirrorLags";
+
+    /// <summary>A resource uses shared storage, but the cluster has no fencing.</summary>
+    public const string StorageUnfenced = "storageUnfenced";
+
+    /// <summary>A database service has several servers, but no check of their roles.</summary>
+    public const string RoleUnchecked = "roleUnchecked";
 
     /// <summary>The owner of a routed virtual IP announces no route for it.</summary>
     public const string RouteNotAnnounced = "routeNotAnnounced";

@@ -3,6 +3,9 @@ namespace Ha.Core.Contracts;
 /// <summary>The starting points that the dashboard and the command line offer for a new service.</summary>
 public static class ServiceTemplates
 {
+    /// <summary>The idle timeout of the template <c>database</c>.</summary>
+    public const string DatabaseTimeout = "8h";
+
     /// <summary>All templates, in the order in which they are offered.</summary>
     public static ImmutableArray<ServiceTemplate> All { get; } =
     [
@@ -39,7 +42,7 @@ public static class ServiceTemplates
         {
             Name = "database",
             Title = "Database",
-            Description = "TCP to one server at a time, with long timeouts for connection pools.",
+            Description = "TCP to one server at a time. Several servers need a check that finds the primary.",
             Port = 5432,
             Service = new()
             {
@@ -47,7 +50,7 @@ public static class ServiceTemplates
                 Mode = ServiceMode.Tcp,
                 Balance = BalanceMethod.First,
                 Check = new() { Type = ServerCheckType.Tcp },
-                Timeouts = new() { Client = "8h", Server = "8h" },
+                Timeouts = new() { Client = DatabaseTimeout, Server = DatabaseTimeout },
             },
         },
         new()
@@ -75,7 +78,7 @@ public static class ServiceTemplates
         {
             Name = "dns",
             Title = "DNS",
-            Description = "Forwarded UDP and TCP, with a short timeout for many queries.",
+            Description = "Forwarded UDP and TCP. Exempt the virtual IP from the servers' rate limit for clients.",
             Port = 53,
             Service = new()
             {

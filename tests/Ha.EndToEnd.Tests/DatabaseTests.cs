@@ -55,7 +55,10 @@ public sealed class DatabaseTests : IDisposable
     [Fact]
     public void ServerInUse_IsKeptByReloadsAndAFailover_AlthoughTheFirstServerHasReturned()
     {
-        var service = WebServers.Service("db", 5432) with { Mode = ServiceMode.Tcp, Balance = BalanceMethod.First };
+        var service = WebServers.Service("db", 5432) with
+        {
+            Mode = ServiceMode.Tcp, Balance = BalanceMethod.First, Writes = WritableServers.All,
+        };
         string Server() => Lab.Client.Try("curl", "-s", "-m", "3", $"http://{Vip}:5432/").Output.Trim();
         cluster.S1.Put(service);
         Lab.S1.Run("ha-agent", "haproxy", "maint", $"ha.db/{WebServers.Address(1)}");

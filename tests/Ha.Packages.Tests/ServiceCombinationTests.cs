@@ -23,7 +23,8 @@ public sealed class ServiceCombinationTests : PackageScenario
         new LoadBalancerClient(Lab.S1).WaitUntilCurrent();
         WaitForDashboards();
 
-        var database = $"service add db --template database --listen {Vip}:5432 --server {First} --server {Second}";
+        var database = $"service add db --template database --listen {Vip}:5432 --server {First} --server {Second}"
+            + " --writes all";
         Assert.Matches($"{First}: DOWN.*\n.*{Second}: UP", Agent($"{database} --dry-run"));
         Agent($"{database} --wait");
         Eventually(() => S1.StatusText().Contains(First), S1.StatusText);

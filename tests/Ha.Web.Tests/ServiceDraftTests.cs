@@ -55,7 +55,11 @@ public sealed class ServiceDraftTests
                 new() { Path = "/d", Access = new() { AccessList = "guests" } },
             ],
         },
-        new() { Id = "db", Mode = ServiceMode.Tcp, Check = new() { Type = ServerCheckType.Postgresql, User = "ha" } },
+        new()
+        {
+            Id = "db", Mode = ServiceMode.Tcp, Check = new() { Type = ServerCheckType.Postgresql, User = "ha" },
+            Writes = WritableServers.Primary, CheckPassword = " secret ",
+        },
         new()
         {
             Id = "dns", Mode = ServiceMode.Forward, Protocol = ForwardedProtocol.Both, Mirror = false,

@@ -45,7 +45,7 @@ internal static class SetupQuestions
         Console.Out.WriteLine($"""
             Where should {string.Join(", ", services)} run?
               all  on all nodes; only the virtual IP moves (a web server, DNS, a replicated database)
-              one  on one node at a time, with the virtual IP (shared storage)
+              one  on one node at a time, with the virtual IP (a service that must run only once)
             """);
         string placement;
         do placement = Prompt("all or one", "one").ToLowerInvariant();

@@ -17,6 +17,9 @@ public sealed record ConfiguredResource
     public ResourceMeta? Meta { get; init; }
 
     public ImmutableArray<ConfiguredOperation> Operations { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The user's statement that two nodes which use this storage at once cannot corrupt it.</summary>
+    public bool? SafeWithoutFencing { get; init; }
 }
 
 /// <summary>Resources that run on one node, started in order and stopped in reverse.</summary>

@@ -52,10 +52,11 @@ internal sealed class CheckLines(ServiceDefinition service)
 
     public void Write(HaproxyWriter output)
     {
+        if (PrimaryCheck.Asks(service.Writes, check)) new PrimaryCheck(check, service.CheckPassword, output).Write();
         // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.
-        if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })
+        else if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })
             output.Line($"option {(check.Type == ServerCheckType.Mysql ? "mysql" : "pgsql")}-check user {Quote(user)}");
-        if (check.Type == ServerCheckType.Redis) output.Line("option redis-check");
+        else if (check.Type == ServerCheckType.Redis) output.Line("option redis-check");
         if (check.Type == ServerCheckType.Http) WriteRequest(output);
 
         var defaults = check.Type == ServerCheckType.None ? ""

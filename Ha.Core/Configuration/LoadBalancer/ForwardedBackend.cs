@@ -27,6 +27,7 @@ internal static class ForwardedBackend
         {
             Id = service.Id, Mode = ServiceMode.Tcp, Listen = [$"{ServiceListener.Of(service).First().Address}"],
             Servers = service.Servers, Balance = service.Balance, Maintenance = service.Maintenance,
+            Writes = service.Writes, CheckPassword = service.CheckPassword,
             Check = ForwardedService.AgentCheckOf(service) is null ? service.Check
                 : new() { Type = ServerCheckType.None },
             BackendLines = [.. Describe(service).Select(static line => $"# {line}")],

@@ -47,8 +47,12 @@ public sealed class ServiceTopology(ConfigurationDocument document)
                 .SequenceEqual(new ServiceTopology(other).TranslatedAddresses));
     }
 
-    /// <summary>What release 0.4.0 cannot read in a configuration; null, because no setting is newer.</summary>
-    public static string? FindLatestSetting(ConfigurationDocument configuration) => null;
+    /// <summary>What release 0.4.0 cannot read in a configuration; null if it can read everything.</summary>
+    public static string? FindLatestSetting(ConfigurationDocument configuration) =>
+        configuration.Services.Any(static service => service.Writes is not null) ? "the service setting `writes`"
+        : configuration.Resources.Any(static resource => resource.SafeWithoutFencing is not null)
+            ? "the resource setting `safeWithoutFencing`"
+        : null;
 
     /// <summary>The services as the cluster's state lists them.</summary>
     public ImmutableArray<ServiceSnapshot> Summarize() =>

@@ -122,6 +122,8 @@ internal static class DocumentShapes
         new("operations", new ListShape(Operation, 0, 50),
             "Operations with non-default settings. To disable monitoring, add a monitor with `\"enabled\": false`",
             "a monitor every 10 s"),
+        new("safeWithoutFencing", Flag,
+            "State that this storage needs no fencing, for example because each node has its own disk", "`false`"),
     ]);
 
     private static readonly ObjectShape Group = new("group",

@@ -61,6 +61,9 @@ public sealed class ProposedConfiguration
         ReadOnlyMemory<byte> text, ClusterFacts facts, ConfigurationDocument? present)
     {
         var read = Read(text, facts, present);
+        // A rollback must remain possible, and cannot add the statement that an earlier version lacks.
+        if (!facts.HeldBefore && DataRisks.RejectNew(read.Reading, present, facts.Nodes) is { Document: null } rejected)
+            return new(rejected, ConfigurationReader.MaxBytes);
         var open = present?.Conflicts ?? [];
         if (read.Reading.Document is not { } document || (open.IsEmpty && document.Conflicts.IsEmpty)) return read;
         return new(present is not null && OpenConflicts.FindChanged(present, document) is { } disputed

@@ -58,8 +58,15 @@ public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IRe
 
         if (confidence is not null && submitted.ServerAuthorities != current.ServerAuthorities)
             errors.Add(Denied("/serverAuthorities", $"changing the authorities of a service that {confidence}"));
+        var sendsPassword = submitted.CheckPassword == SecretParameters.Hidden;
+        if (sendsPassword && CheckTarget(submitted) != CheckTarget(current))
+            errors.Add(Denied("/check", "changing a check that sends a masked password"));
+        confidence ??= sendsPassword ? "sends a masked password" : null;
         return errors.Concat(NewServers(submitted, current, confidence)).DistinctBy(static error => error.Pointer);
     }
+
+    private static (ServerCheckType?, int?, bool, string?) CheckTarget(ServiceDefinition service) =>
+        (service.Check?.Type, service.Check?.Port, service.Check?.Tls == true, service.ServerAuthorities);
 
     private static bool HasAccessRules(ServiceDefinition service) =>
         AccessRules.In(service).Any(static entry => !entry.Access.IsEmpty())

@@ -44,7 +44,26 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             Error("/servers", "the service has no server", "add one, or turn on `maintenance`");
         CheckServers("/servers", service.Servers);
         if (service.Check is { } check && !Findings.Has(At + "/check/type")) CheckHealthCheck(check);
+        CheckPrimary();
         CheckPages();
+    }
+
+    private void CheckPrimary()
+    {
+        RejectSet("`writes` `primary` and the check type `postgresql` or `redis`", ("/checkPassword",
+            service.CheckPassword is not null && service is not
+                { Writes: WritableServers.Primary, Check.Type: ServerCheckType.Postgresql or ServerCheckType.Redis }));
+        if (service.Writes != WritableServers.Primary) return;
+        if (!PrimaryCheck.TellsRoles(service))
+        {
+            Error("/check/type", "this health check cannot tell the primary from a replica",
+                "use `postgresql`, `mysql` or `redis`, or an `http` check of the cluster manager's port");
+        }
+
+        if (service.Check is { Type: ServerCheckType.Mysql, User: null })
+            Error("/check/user", "the check must log in to find the primary", "add a user without a password");
+        if (service.Balance != BalanceMethod.First)
+            Error("/balance", "after a failover, two servers can claim to be the primary", "use the method `first`");
     }
 
     private void CheckPages()
@@ -99,6 +118,7 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
     {
         if (service.Mode is null or ServiceMode.Http)
         {
+            RejectSet("a mode other than `http`", ("/writes", service.Writes is not null));
             if (service.RedirectToHttps == true && service.Certificates.IsEmpty)
                 Error("/redirectToHttps", "the service has no certificate", "add one, or turn off the redirect");
             return;
@@ -262,10 +282,12 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
         else if (check.Status is { } status && !status.Split(',').All(IsStatusRange))
             Error("/check/status", $"{Quote(status)} is not a list of HTTP statuses", "use the form `200,300-399`");
 
-        if (check.Type is not (ServerCheckType.Mysql or ServerCheckType.Postgresql))
-            RejectSet("the check type `mysql` or `postgresql`", ("/check/user", check.User is not null));
+        if (check.Type == ServerCheckType.Redis)
+            RejectSet("`checkPassword`", ("/check/user", check.User is not null && service.CheckPassword is null));
+        else if (check.Type is not (ServerCheckType.Mysql or ServerCheckType.Postgresql))
+            RejectSet("the check type `mysql`, `postgresql` or `redis`", ("/check/user", check.User is not null));
         else if (check is { Type: ServerCheckType.Postgresql, User: null })
-            Error("/check/user", "a PostgreSQL check needs a user name", "add one; no password is needed");
+            Error("/check/user", "a PostgreSQL check needs a user name", "add one");
     }
 
     private void CheckHeaders(string field, ImmutableArray<ServiceHeader> headers)

@@ -36,6 +36,9 @@ internal static class ServiceShapes
     private static readonly TextShape Line = new("a single line", "use 1 to 4,096 printable ASCII characters",
         "^[ -~]+$", 4096, static text => text.Length > 0 && text.All(static c => c is >= ' ' and <= '~'));
 
+    private static readonly TextShape CheckPassword = new("a valid password", "use 1 to 256 printable ASCII characters",
+        "^[ -~]+$", 256, static text => text.Length > 0 && text.All(static c => c is >= ' ' and <= '~'));
+
     private static readonly TextShape Page = new("a valid page", $"use 1 to {MaxPageBytes} bytes of HTML",
         @"^[^\u0000]+$", MaxPageBytes,
         static text => text.Length > 0 && !text.Contains('\0', StringComparison.Ordinal));
@@ -71,7 +74,7 @@ internal static class ServiceShapes
         Public("status", MadeOf("a list of HTTP statuses", "use the form `200,300-399`", ",-", 100),
             "For `http`: the healthy statuses, such as `200,300-399`", "`200-399,401,403`"),
         Public("user", Name("a valid user name", "._@-", 63),
-            "User name: required for `postgresql`. Without it, `mysql` only connects"),
+            "User name: required for `postgresql`. Without it, `mysql` only connects, and `redis` uses `default`"),
         Public("tls", Flag, "Check with TLS. Without `port`, this is implied by a server's `tls`", "`false`"),
         Public("port", new NumberShape(1, 65535), "Port to check", "the server's"),
         Public("interval", Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)),
@@ -221,6 +224,9 @@ internal static class ServiceShapes
         Public("protocol", EnumShape.Of<ForwardedProtocol>(), "For `forward`: the transport protocols", "`tcp`"),
         Public("mirror", Flag, "For `forward`: copy each connection to the standby", "`true`"),
         Public("preserveClientAddress", Flag, "For `forward`: show servers the client's address", "`false`"),
+        Public("writes", EnumShape.Of<WritableServers>(), "Servers of a database that accept writes. With `primary`, "
+            + "a `postgresql`, `mysql` or `redis` check passes only there"),
+        new("checkPassword", CheckPassword, "Password with which a `postgresql` or `redis` check finds the primary"),
     ]);
 
     private static MemberShape Public(

@@ -28,7 +28,7 @@ public sealed class ResourcesDocumentTests : IDisposable
         foreach (var example in examples)
         {
             var text = example.TrimEnd()[..^1] + """, "version": { "epoch": 1, "update": 0 } }""";
-            var reading = ConfigurationReader.Read(Encoding.UTF8.GetBytes(text), facts);
+            var reading = ProposedConfiguration.ReadEdit(Encoding.UTF8.GetBytes(text), facts, present: null).Reading;
             Assert.DoesNotContain(reading.Findings, static finding => finding.Severity == FindingSeverity.Error);
             var resources = reading.Active!.Groups.SelectMany(static group => group.Resources).ToList();
             Assert.NotEmpty(resources);

@@ -14,7 +14,7 @@ public class SchemaTests
         {
           "resources": [
             { "id": "vip", "type": "builtin:vip", "parameters": { "address": "192.168.1.100" } },
-            { "id": "proxy", "type": "builtin:haproxy" }
+            { "id": "proxy", "type": "builtin:haproxy", "safeWithoutFencing": false }
           ],
           "groups": [ { "id": "web", "members": [ "vip", "proxy" ] } ],
           "bgp": {
@@ -65,7 +65,8 @@ public class SchemaTests
             { "id": "old", "listen": [ "192.168.1.100:81" ], "redirectTo": "https://shop.test", "redirectStatus": 301 },
             {
               "id": "db", "mode": "tcp", "listen": [ "192.168.1.100:5432" ],
-              "servers": [ { "address": "10.0.0.2:5432" } ], "check": { "type": "postgresql", "user": "check" }
+              "servers": [ { "address": "10.0.0.2:5432" } ], "check": { "type": "postgresql", "user": "check" },
+              "balance": "first", "writes": "primary", "checkPassword": "secret"
             }
           ]
         }

@@ -137,8 +137,8 @@ internal sealed class GuaranteeCluster : IDisposable
         {
             ServiceShape.Http => [],
             ServiceShape.Https => ["--certificate", "site"],
-            ServiceShape.Tcp => ["--mode", "tcp"],
-            ServiceShape.Database => ["--template", "database"],
+            ServiceShape.Tcp => ["--mode", "tcp", "--writes", "all"],
+            ServiceShape.Database => ["--template", "database", "--writes", "all"],
         };
         Run(Lab.S1, ["service", "add", "site", "--listen", $"{Service}", "--server", WebServers.Address(1), "--server",
             WebServers.Address(2), .. options, "--wait"]);

@@ -17,6 +17,7 @@ internal sealed record Site(string Id, int Port, int[] Servers, ServerCheckType 
     internal ServiceDefinition Definition => WebServers.Service(Id, Port) with
     {
         Mode = Mode, Hosts = Mode == ServiceMode.Http ? [Host] : [],
+        Writes = Mode == ServiceMode.Tcp ? WritableServers.All : null,
         Servers = [.. Servers.Select(static number => new ServiceServer { Address = WebServers.Address(number) })],
         Check = Check == ServerCheckType.None ? new() { Type = Check } : new() { Type = Check, Interval = "1s" },
     };
