@@ -22,6 +22,8 @@ printf 'ha-appliance (%s) stable; urgency=medium\n\n  * See the repository histo
     "$version" "$maintainer" "$day" | gzip -9n >"$doc/changelog.gz"
 chmod 644 "$doc/copyright" "$doc/changelog.gz"
 install -D -m 644 "$here/debian/lintian-overrides" "$root/usr/share/lintian/overrides/ha-appliance"
+install -D -m 644 -t "$root/etc/apt/apt.conf.d" "$here/apt/50ha-appliance"
+install -m 755 "$here/apt/check-downgrade" "$root/usr/lib/ha-appliance/"
 
 # These are not conffiles: dpkg would prompt if an administrator had already created them, and an unattended
 # installation would fail.

@@ -2,6 +2,7 @@ using Ha.Agent.Administration.Backups;
 using Ha.Agent.Node.Features;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Administration;
 
@@ -16,7 +17,8 @@ internal sealed class BackupFeature(
     public static BackupFeature Of(AgentContext agent)
     {
         var archives = new ArchiveProcess(agent.Paths with { Node = agent.Node });
-        var server = new PeerArchiveServer(archives.Part, agent.Inputs.SendToPeers);
+        var canEncrypt = agent.Bootstrap.Keys.Active.Method != AuthenticationMethod.Crc;
+        var server = new PeerArchiveServer(archives.Part, agent.Inputs.SendToPeers) { CanEncrypt = canEncrypt };
         return new(archives.Backup, archives.SupportBundle, server.Receive);
     }
 

@@ -57,6 +57,9 @@ internal sealed class ConfigurationFeature : Feature
     {
         routes.OnRequestAsync(ControlMethod.Command, call =>
             (ServerGuard.Refuse(call.Request.Command, agent.Cluster, balancer.FindService)
+                ?? RollbackGuard.Reject(call.Request.Command, agent.Store.Current,
+                    () => balancer.Files.Unavailable() is null ? balancer.Files.All().AsEnumerable() : null,
+                    agent.Cluster?.View?.Coordinator == agent.Node)
                 ?? PendingMigration.RejectRollback(call.Request.Command, agent.Store.Current)
                 ?? UnfitTargets.Refuse(call.Request.Command, agent.Cluster)) is { } outage
                 ? Task.FromResult(call.Refuse(outage)) : commands.RespondAsync(call));

@@ -13,7 +13,8 @@ internal static class BackupVerbs
     {
         var output = Required("FILE", "Archive to write; replaces an existing file");
         var input = Required("FILE", "Archive written by 'ha-agent backup'");
-        var encrypt = Flag("--encrypt", "Encrypt the archive; prompts for a passphrase");
+        var encrypt = Flag("--encrypt", "Encrypt the archive; prompts for a passphrase. The default on a terminal");
+        var plain = Flag("--no-encrypt", "Write a plain archive, with the cluster's keys and passwords");
         var passphraseFile = Valued("--passphrase-file", "FILE",
             "Use the first line of this file as the archive's passphrase; - is standard input");
         passphraseFile.Validators.Add(static result =>
@@ -25,8 +26,8 @@ internal static class BackupVerbs
 
         yield return Verb("backup", "Write the cluster's configuration, keys, service files, certificates, users "
             + "and history to one archive", (paths, line) => BackupCommand.Run(() => BackupCommand.Backup(
-                paths, line.GetRequiredValue(output), line.GetValue(encrypt), line.GetValue(passphraseFile))),
-            encrypt, passphraseFile, output);
+                paths, line.GetRequiredValue(output), Encrypts(line), line.GetValue(passphraseFile))),
+            encrypt, plain, passphraseFile, output);
 
         var moved = Many("--new-address", "OLD=NEW", "Replace a node's address; repeatable, and alike on all hosts");
         yield return Verb("restore", "Restore this host from a backup and start it; run it on each node",
@@ -45,5 +46,12 @@ internal static class BackupVerbs
                 paths, line.GetRequiredValue(kind), line.GetRequiredValue(output))), kind, output);
         part.Hidden = true;
         yield return part;
+
+        bool Encrypts(ParseResult line)
+        {
+            var isAsked = line.GetValue(encrypt) || line.GetValue(passphraseFile) is not null;
+            if (!line.GetValue(plain)) return isAsked || !(Console.IsInputRedirected || Console.IsOutputRedirected);
+            return isAsked ? throw UsageError("--no-encrypt excludes --encrypt and --passphrase-file") : false;
+        }
     }
 }

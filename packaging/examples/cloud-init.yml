@@ -1,5 +1,6 @@
 #cloud-config
 # The same user data for the hosts s1 and s2, whose image has the package. See operating/automation.md.
+# The secret admits each node once, so a replacement needs a new one.
 # Where the provider must move the address, add --cloud FILE (operating/cloud-addresses.md).
 packages: [haproxy]
 write_files:

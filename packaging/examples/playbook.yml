@@ -49,7 +49,7 @@
   tasks:
     - name: Apply the document
       ansible.builtin.command:
-        cmd: ha-agent apply - --prune --exit-code {{ '--dry-run' if ansible_check_mode else '' }}
+        cmd: ha-agent apply - --exit-code {{ '--dry-run' if ansible_check_mode else '' }}
         stdin: "{{ lookup('file', 'appliance.json') | string }}"
         chdir: /root/ha-appliance
       run_once: true

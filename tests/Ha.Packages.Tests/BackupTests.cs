@@ -132,9 +132,10 @@ public sealed class BackupTests : PackageScenario
     {
         S1.Host.Die();
         Eventually(() => Get(S2, "nodes/s1")?["state"]?.ToString() == "dead", () => Status(S2));
-        Assert.Contains("s1", S2.Shell("ha-agent support-bundle /root/bundle.tar.gz 2>&1 >/dev/null"));
+        var bundle = S2.Try("ha-agent", "support-bundle", "/root/bundle.tar.gz");
+        Assert.Equal((1, true), (bundle.ExitCode, bundle.Error.Contains("s1", StringComparison.Ordinal)));
         Assert.NotNull(JsonNode.Parse(S2.Shell("tar -xOzf /root/bundle.tar.gz manifest.json"))!["missingNodes"]!["s1"]);
-        S2.Shell($"mkdir -p /var/backups; ha-agent backup {Archive}");
+        Assert.Equal(1, S2.Try("sh", "-c", $"mkdir -p /var/backups; ha-agent backup {Archive}").ExitCode);
         Assert.Equal("600\n", S2.Run("stat", "-c", "%a", Archive));
         return File.ReadAllBytes(S2.Host.PathOf(Archive));
     }

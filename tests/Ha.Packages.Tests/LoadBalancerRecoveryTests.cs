@@ -30,6 +30,9 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
             var (fingerprint, files) = (first.WaitUntilIssued("shop"), first.Set()!);
 
             RestoreBothHosts();
+            // The TLS ticket keys are new.
+            files = files with { Files = files.Files.RemoveAll(static file => file.Path.EndsWith(
+                "/ticket-keys", StringComparison.Ordinal)) };
             Assert.All(Both, server => AssertHasEverything(server, files));
             WaitUntilServed(fingerprint, authority);
             (fingerprint, files) = (first.Renew("shop"), first.Set()!);

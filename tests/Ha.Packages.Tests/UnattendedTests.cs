@@ -60,7 +60,12 @@ public sealed class UnattendedTests() : PackageScenario(nodes: 3)
         Eventually(() => S2.Snapshot()?.Nodes[0].State == NodeState.Dead, S2.StatusText);
         Assert.Equal((true, false), SetUp(S1, timeout: 0));
 
-        Assert.True(SetUp(S2, timeout: 120).Complete);
+        // The first secret is spent.
+        Assert.False(SetUp(S2, timeout: 10).Complete);
+
+        var renewed = Setup.Replace(Secret, $"{Secret}7");
+        S1.Shell($"{renewed} --no-wait");
+        Assert.True((bool)JsonNode.Parse(S2.Shell($"{renewed} --timeout 120"))!["complete"]!);
         Assert.Equal(keys, S1.Host.Read("/etc/ha.d/authkeys"));
     }
 

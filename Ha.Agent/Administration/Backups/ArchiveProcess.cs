@@ -35,7 +35,7 @@ internal sealed class ArchiveProcess(AgentPaths paths)
     }
 
     /// <summary>Writes a backup that only root may read.</summary>
-    public void WriteBackup(string path) => Write(path, ["backup"], "");
+    public void WriteBackup(string path) => Write(path, ["backup", "--no-encrypt"], "");
 
     /// <summary>The options that make a child process use the same directories and node name.</summary>
     public static string[] Options(AgentPaths paths) =>
@@ -91,6 +91,8 @@ internal sealed class ArchiveProcess(AgentPaths paths)
             return exit switch
             {
                 { End: ChildEnd.Exited, Code: ExitCode.Done } => path,
+                // The archive lacks another node's part, as its manifest says. The path was new.
+                { End: ChildEnd.Exited, Code: ExitCode.Failed } when File.Exists(path) => path,
                 { End: ChildEnd.TimedOut } => throw new BackupException(
                     $"the archive was not written within {ValueText.Duration(BackupRequest.TimeLimit)}"),
                 _ => throw new BackupException(exit.Output.Length > 0 ? exit.Output : $"{Program} was killed"),

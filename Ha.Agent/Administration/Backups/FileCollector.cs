@@ -37,6 +37,8 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
             AddParents(name);
             Add(name);
         }
+
+        new TicketKeyFiles(staging).Omit();
     }
 
     public void AddNodeFiles()

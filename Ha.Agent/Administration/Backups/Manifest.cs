@@ -3,8 +3,8 @@ namespace Ha.Agent.Administration.Backups;
 /// <summary>The first entry of every archive (docs/reference/archives.md).</summary>
 internal sealed record Manifest
 {
-    /// <summary>The format of a backup with managed files, and the newest that this version reads.</summary>
-    public const int CurrentFormat = 2;
+    /// <summary>The format of a backup, and the newest that this version reads.</summary>
+    public const int CurrentFormat = 3;
 
     /// <summary>The format of all other archives, which every version reads.</summary>
     public const int FirstFormat = 1;
@@ -40,7 +40,8 @@ internal sealed record Manifest
 
     public static Manifest Create(string kind, string node) => new()
     {
-        Format = FirstFormat, Kind = kind, Version = typeof(Manifest).Assembly.GetName().Version!.ToString(3),
+        Format = kind == Backup ? CurrentFormat : FirstFormat,
+        Kind = kind, Version = typeof(Manifest).Assembly.GetName().Version!.ToString(3),
         CreatedAt = DateTimeOffset.UtcNow, Node = node, HostName = ThisHostName,
         SourceAddresses = new Dictionary<string, string>(), MissingNodes = new Dictionary<string, string>(),
     };

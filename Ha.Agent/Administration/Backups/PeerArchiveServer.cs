@@ -28,6 +28,9 @@ internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMes
     private readonly List<(string Id, Task<Stream> Archive)> archives = [];
     private int queued;
 
+    /// <summary>Whether the cluster key encrypts. If not, only the masked files of a support bundle are sent.</summary>
+    public bool CanEncrypt { get; init; } = true;
+
     /// <summary>Called by the loop. A request is dropped while too many are queued; the requester repeats it.</summary>
     public void Receive(SideMessageReceived message)
     {
@@ -40,6 +43,8 @@ internal sealed class PeerArchiveServer(Func<string, Stream> write, Func<PeerMes
         var pending = new ChunkReply(request.Id, request.Offset, 0, null, null);
         if (request.Kind is not (Manifest.NodeFiles or Manifest.SupportBundle))
             return pending with { Error = "its version cannot write this kind of archive" };
+        if (request.Kind == Manifest.NodeFiles && !CanEncrypt)
+            return pending with { Error = "its key in authkeys uses crc, which cannot encrypt ('ha-agent key renew')" };
         lock (gate)
         {
             var archive = archives.Find(known => known.Id == request.Id).Archive;

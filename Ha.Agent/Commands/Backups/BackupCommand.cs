@@ -28,30 +28,24 @@ internal static class BackupCommand
         }
     }
 
+    /// <exception cref="BackupException">Also if the archive is written, but lacks a node's part.</exception>
     public static void Backup(AgentPaths paths, string file, bool encrypt, string? passphraseFile)
     {
         Archive.CheckTarget(file);
         var reading = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
         var active = Validate(reading, paths.StateDirectory, static path => path,
             "no backup was written, because this configuration could not be restored");
-        var passphrase = encrypt || passphraseFile is not null ? Passphrase.ReadNew(passphraseFile) : null;
+        var passphrase = encrypt ? Passphrase.ReadNew(passphraseFile) : null;
         using var staging = new Staging();
         var layout = new BackupLayout(paths) { Generated = ServiceFiles.Generated(active) };
         new FileCollector(layout, staging).AddCluster(ServiceFiles.Of(active));
         var hasManagedFiles = staging.Entries.ContainsKey(BackupLayout.FileStore);
         var manifest = Manifest.Create(Manifest.Backup, reading.LocalNode) with
         {
-            Format = hasManagedFiles ? Manifest.CurrentFormat : Manifest.FirstFormat,
             SourceAddresses = SourceAddresses(File.ReadAllText(staging.PathOf(BackupLayout.HaCf))),
             MissingNodes = PeerArchives.Fetch(paths, Peers(reading), Manifest.NodeFiles, staging),
         };
         Archive.Save(file, manifest, staging, passphrase);
-        foreach (var (node, reason) in manifest.MissingNodes)
-        {
-            Console.Error.WriteLine($"ha-agent: warning: the audit log of {node} is not in the backup: {reason}. "
-                + $"The backup still restores {node}.");
-        }
-
         var unsaved = active.Groups.SelectMany(static group => group.Resources).Except(ServiceFiles.Haproxies(active))
             .Where(static resource => !resource.IsVip).Select(static resource => resource.Id).ToList();
         if (unsaved.Count > 0)
@@ -62,6 +56,9 @@ internal static class BackupCommand
 
         Console.Out.WriteLine($"Wrote the backup {file}: {Size(file, staging)}, "
             + (passphrase is null ? "not encrypted. It contains the cluster's keys and passwords." : "encrypted."));
+        if (manifest.MissingNodes.Count == 0) return;
+        throw new BackupException("the backup restores every node, but lacks the audit log and the own settings of "
+            + $"{Describe(manifest.MissingNodes)}; remove the cause, and back up again");
     }
 
     public static void SupportBundle(AgentPaths paths, string file)
@@ -75,13 +72,13 @@ internal static class BackupCommand
         var missing = PeerArchives.Fetch(paths, peers, Manifest.SupportBundle, staging);
         Archive.Save(file, Manifest.Create(Manifest.SupportBundle, reading.LocalNode) with { MissingNodes = missing },
             staging, passphrase: null);
-        foreach (var (node, reason) in missing)
-            Console.Error.WriteLine($"ha-agent: warning: {node} is not in the bundle: {reason}");
-        if (reading.Configuration is null)
-            Console.Error.WriteLine("ha-agent: warning: the configuration has errors, so no other node was queried");
         var included = peers.Except(missing.Keys).Prepend(reading.LocalNode);
         Console.Out.WriteLine($"Wrote the support bundle {file}: {Size(file, staging)}, from "
             + $"{string.Join(", ", included)}. Secrets are masked; names and addresses are not.");
+        if (missing.Count == 0 && reading.Configuration is not null) return;
+        throw new BackupException("the bundle lacks "
+            + (missing.Count > 0 ? Describe(missing) : "the other nodes, because the configuration has errors")
+            + "; run the command there too");
     }
 
     /// <summary>Writes this node's part of an archive that another node collects.</summary>
@@ -107,6 +104,9 @@ internal static class BackupCommand
         return start?.Active ?? throw new BackupException(
             relocate($"{consequence}:\n  {string.Join("\n  ", errors)}"), ExitCode.Configuration);
     }
+
+    private static string Describe(IReadOnlyDictionary<string, string> missing) =>
+        string.Join(" and ", missing.Select(static node => $"{node.Key} ({node.Value})"));
 
     private static string[] Peers(BootstrapReading reading) =>
         [.. reading.Configuration?.HaCf.Nodes.Where(node => node != reading.LocalNode) ?? []];

@@ -34,6 +34,7 @@ internal static class RestoreCommand
         {
             foreach (var (missing, reason) in manifest.MissingNodes)
                 Warn($"the audit log of {missing} is not in the backup: {reason}");
+            Console.Out.Write(ReturningAccess.Review(staging, manifest, new(paths)));
             return;
         }
 
@@ -55,6 +56,7 @@ internal static class RestoreCommand
         var previous = string.Create(CultureInfo.InvariantCulture,
             $"{Path.GetFullPath(paths.StateDirectory).TrimEnd('/')}.before-restore-{DateTime.UtcNow:yyyyMMddTHHmmss}");
         var layout = new BackupLayout(paths) { Generated = ServiceFiles.Generated(active) };
+        var ownKeys = new TicketKeyFiles(staging).Renew(layout);
         var installer = new FileInstaller(layout, staging, previous);
         foreach (var warning in installer.Check()) Warn(warning);
         if (!plan.HasFilesOf(node))
@@ -73,6 +75,7 @@ internal static class RestoreCommand
 
         using var host = new HostChange();
         StopServices(host, paths);
+        var returning = ReturningAccess.Review(staging, manifest, layout);
         host.KeepOwnFiles(paths);
         host.KeepFiles(installer.Targets.Append(previous));
         installer.Install();
@@ -81,13 +84,31 @@ internal static class RestoreCommand
         host.Commit();
         Console.Out.WriteLine($"Restored the files of {node}."
             + (Directory.Exists(previous) ? $" The files that they replaced are in {previous}." : ""));
-        Console.Out.WriteLine("Unless another node still runs, users and tokens that were revoked after the backup can "
-            + "be valid again.");
-        if (!isStarted) return;
+        Console.Out.Write(returning);
+        foreach (var path in ownKeys)
+            Warn($"{path} has new TLS ticket keys, which differ between nodes; share them: ha-agent files add {path}");
+        if (!isStarted) throw new BackupException("the files are restored, but no agent runs; start it as shown above");
         Console.Out.WriteLine("Started. Restore each other blank node from the same file now.");
         var haveMet = NodeStart.ShowMeeting(paths);
         NodeStart.Verify();
         if (!haveMet) RequireCurrentKey(paths, started);
+        RequireWorking(paths, node, haveMet);
+    }
+
+    // A group may need the nodes that have yet to be restored.
+    private static void RequireWorking(AgentPaths paths, string node, bool haveMet)
+    {
+        var list = new ControlRequest(ControlMethod.Files) { Files = new() { Action = FileAction.List } };
+        if ((ControlClient.Request(paths, list).Files?.Sets ?? []).SelectMany(static set => set.Nodes)
+            .FirstOrDefault(own => own.Node == node && own.State == FileSetState.Failed) is { } failed)
+        {
+            throw new BackupException($"the node runs, but cannot install its managed files: {failed.Problem}. Remove "
+                + "the cause; the agent retries by itself");
+        }
+
+        if (haveMet && ControlClient.TryReadSnapshot(paths)?.Groups
+            .FirstOrDefault(static group => group.State is GroupState.Failed or GroupState.Blocked) is { } down)
+            throw new BackupException($"the node runs, but {down.Id} has failed; 'ha-agent status' shows the cause");
     }
 
     private static void RequireCurrentKey(AgentPaths paths, DateTimeOffset started)

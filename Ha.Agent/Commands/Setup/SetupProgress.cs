@@ -20,11 +20,20 @@ internal sealed class SetupProgress(AgentPaths paths, NodeFiles files, PendingSe
             return $"the same command on {string.Join(" or ", setup.Peers)}, and its TCP port {setup.Port}";
         if (ControlClient.TryReadSnapshot(paths) is not { } cluster) return "ha-agent to run on this node";
 
-        if (cluster.Nodes.Where(node => node.Name != files.Node && node.State != NodeState.Online)
-            .Select(static node => node.Name).ToList() is [_, ..] absent)
+        var secrets = new SpentSecrets(paths.StateDirectory, setup.Secret);
+        var peers = cluster.Nodes.Where(node => node.Name != files.Node)
+            .ToLookup(static node => node.State == NodeState.Online, static node => node.Name);
+        secrets.Spend(peers[true]);
+        if (peers[false].Where(node => !secrets.IsSpentFor(node)).ToList() is [_, ..] absent)
         {
             HasChanged |= new Inviting(paths, files).Admit(setup.Secret.JoinCode(), absent, setup.Port, InvitationTime);
             return $"{string.Join(" and ", absent)} to join on TCP port {setup.Port}, and to send heartbeats";
+        }
+
+        if (peers.Contains(false))
+        {
+            return $"{string.Join(" and ", peers[false])} to return (a secret admits a node only once; to replace it, "
+                + "run the command there and here with a new secret)";
         }
 
         return cluster.View?.Members.Length != cluster.Nodes.Length || cluster.Transition is not null

@@ -34,5 +34,9 @@ internal sealed record SetupSecret(byte[] Seed)
 
     public JoinCode JoinCode() => new(TypedCode.Of(HMACSHA256.HashData(Seed, "join"u8)));
 
+    /// <summary>Identifies the secret's use for a node, and reveals no key.</summary>
+    public string Fingerprint(string node) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(Seed, Encoding.UTF8.GetBytes($"spent {node}")));
+
     public byte[] WitnessKey() => HMACSHA256.HashData(Seed, "witness"u8);
 }

@@ -20,8 +20,9 @@ internal sealed class TicketKeys(ServiceHost host, TimeProvider clock)
 
     /// <summary>The file of a set, which is created once.</summary>
     public static GeneratedFile Of(FileSetContent content, string path, BlobStore blobs) => new(path,
-        Find(content, path) is { } file ? blobs.Read(file.Hash) : [.. NewKey(), .. NewKey(), .. NewKey()],
-        IsSecret: true);
+        Find(content, path) is { } file ? blobs.Read(file.Hash) : NewFile(), IsSecret: true);
+
+    public static byte[] NewFile() => [.. NewKey(), .. NewKey(), .. NewKey()];
 
     /// <summary>On the leader: starts the rollouts of the keys that are due.</summary>
     public void Rotate(IEnumerable<string> sets)

@@ -111,6 +111,15 @@ internal sealed class BlobStore(string directory, TimeProvider? clock = null)
         }
     }
 
+    /// <summary>Ends the <see cref="GracePeriod"/> of a blob.</summary>
+    public void Expire(string hash)
+    {
+        lock (_lock)
+        {
+            if (Contains(hash)) File.SetLastWriteTimeUtc(PathOf(hash), Now - GracePeriod);
+        }
+    }
+
     // A fault seldom hits one file, and finding each by a failed installation would take minutes.
     private void DeleteDamaged()
     {

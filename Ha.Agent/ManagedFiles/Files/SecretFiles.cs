@@ -23,8 +23,8 @@ internal static class SecretFiles
         && AsnDecoder.TryReadEncodedValue(content, AsnEncodingRules.BER, out _, out var offset, out _, out _)
         && content[offset..] is [0x02, 0x01, <= 3, ..];
 
-    // HAProxy's tls-ticket-keys: at least three lines, each with 48 or 80 bytes in Base64.
-    private static bool IsTicketKeys(ReadOnlySpan<byte> content)
+    /// <summary>HAProxy's tls-ticket-keys: at least three lines, each with 48 or 80 bytes in Base64.</summary>
+    public static bool IsTicketKeys(ReadOnlySpan<byte> content)
     {
         var keys = 0;
         foreach (var line in content.Split((byte)'\n'))

@@ -31,6 +31,9 @@ internal sealed record ClusterConditions(
     /// <summary>Distinguishes diverged configurations with equal versions; empty without a configuration.</summary>
     public string ConfigurationHash { get; init; } = "";
 
+    /// <summary>Whether a change of the configuration has yet to end, so that the cluster may still undo it.</summary>
+    public bool IsReconfiguring { get; init; }
+
     /// <summary>The number of members, including those with which no files can be exchanged.</summary>
     public int ViewSize { get; init; }
 
@@ -53,6 +56,8 @@ internal sealed record ClusterConditions(
         {
             Unsupported = unsupported, Obstacle = FindObstacle(cluster, canEncrypt), Maintenance = cluster.Maintenance,
             Configuration = active?.Document, ConfigurationHash = active?.Hash ?? "",
+            IsReconfiguring = cluster.Operations.Any(
+                static operation => operation is { Kind: CommandKind.Configure, FinishedAt: null }),
             ViewSize = view?.Members.Length ?? 0,
             Serving = [.. cluster.HasConfigurationConflict ? members.Except(cluster.OverriddenNodes) : holders],
             ImplicitSets = [.. cluster.Groups.SelectMany(static group => group.Resources)

@@ -19,6 +19,9 @@ internal interface IStoreDisk
     /// <summary>Deletes the blobs that are neither listed nor recent.</summary>
     void PruneBlobs(IReadOnlySet<string> keep);
 
+    /// <summary>Makes a blob count as not recent, until it is added again.</summary>
+    void ExpireBlob(string hash);
+
     IEnumerable<string> ListRecords(string folder);
 
     byte[]? ReadRecord(string folder, string name);

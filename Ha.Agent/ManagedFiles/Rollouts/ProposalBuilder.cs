@@ -125,8 +125,12 @@ internal sealed class ProposalBuilder(
 
     private List<FileEdit> Certificates(ConfigurationDocument? configuration) =>
         [.. context.Effects.MergeCertificates(new(committed!, values,
-            head!.History.Select(entry => context.Store.FindContent(entry.Manifest)).OfType<FileSetContent>(),
+            head!.History.Select(entry => context.Store.FindContent(entry.Manifest)).OfType<FileSetContent>()
+                .Select(WithoutErased),
             Restored(), configuration, now))];
+
+    private FileSetContent WithoutErased(FileSetContent content) =>
+        content with { Files = content.Files.RemoveAll(file => !context.Store.Disk.HasBlob(file.Hash)) };
 
     private HashSet<FileValue> Restored()
     {

@@ -64,7 +64,8 @@ internal sealed class RequestedChange(
         if (Set.Overview.Head?.Find(version)?.Kind == VersionKind.Superseded)
         {
             // Certificates that only the losing side had could not be recovered otherwise.
-            written.AddRange(target.Files.Where(static file => file.Origin == FileOrigin.Certificates)
+            written.AddRange(target.Files
+                .Where(file => file.Origin == FileOrigin.Certificates && !Set.Overview.Head.HasRemoved(file.Path))
                 .ExceptBy(Set.Content.Files.Select(static file => file.Path), static file => file.Path));
         }
         else if (Set.Overview.Head?.Conflict is null && !target.Files.SequenceEqual(Set.Content.Files)

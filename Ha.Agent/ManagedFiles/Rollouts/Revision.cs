@@ -151,6 +151,9 @@ internal sealed record Revision(
 
     public HistoryEntry? Find(long? version) => History.FirstOrDefault(entry => entry.Summary.Version == version);
 
+    /// <summary>Whether a change has removed a path that the newest version lacks.</summary>
+    public bool HasRemoved(string path) => (Values ?? []).Any(value => value.Path == path && value.File is null);
+
     /// <summary>The successor with one more version, and without those that are no longer retained.</summary>
     public Revision Append(HistoryEntry next)
     {

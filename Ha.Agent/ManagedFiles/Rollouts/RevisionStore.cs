@@ -66,22 +66,24 @@ internal sealed class RevisionStore(IStoreDisk disk)
     }
 
     /// <summary>Deletes the blobs that no record refers to. Nothing is deleted if a record is unreadable.</summary>
-    public void Prune()
+    /// <param name="erasesSecrets">Whether the history loses its <see cref="RetiredSecrets"/>.</param>
+    public void Prune(bool erasesSecrets)
     {
         var keep = new HashSet<string>();
         foreach (var set in Names())
         {
             var (head, installed) = (ReadHead(set), ReadInstallation(set));
-            if (head is not null) keep.UnionWith(head.UnusedBlobs.Append(head.Hash));
-            string?[] manifests =
-            [
-                installed.Manifest, installed.Attempt?.Before, installed.Attempt?.After,
-                .. (head?.History ?? []).Select(static entry => entry.Manifest),
-            ];
-            foreach (var stage in manifests.OfType<string>().Distinct().SelectMany(BlobsOf)) keep.UnionWith(stage);
+            keep.UnionWith(Blobs([installed.Manifest, installed.Attempt?.Before, installed.Attempt?.After]));
+            if (head is null) continue;
+            keep.UnionWith(head.UnusedBlobs.Append(head.Hash));
+            keep.UnionWith(Blobs(head.History.Select(static entry => entry.Manifest))
+                .Except(erasesSecrets ? RetiredSecrets.Of(head, this) : []));
         }
 
         disk.PruneBlobs(keep);
+
+        IEnumerable<string> Blobs(IEnumerable<string?> manifests) =>
+            manifests.OfType<string>().Distinct().SelectMany(BlobsOf).SelectMany(static stage => stage);
     }
 
     private static T Parse<T>(byte[] json, JsonTypeInfo<T> type) =>

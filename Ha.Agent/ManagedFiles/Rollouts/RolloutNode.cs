@@ -1,3 +1,5 @@
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
@@ -160,19 +162,30 @@ internal sealed class RolloutNode
     // Only while nothing is in progress, which may rely on blobs that no record refers to yet.
     private void Prune()
     {
-        if (!_context.IsDue(_pruneAt ??= _context.Now + PruneInterval) || !_transfer.IsIdle
+        var isUrgent = _sets.Values.Any(static set => set.Replica.HasRetiredSecrets) && MayEraseSecrets();
+        if (!(isUrgent || _context.IsDue(_pruneAt ??= _context.Now + PruneInterval)) || !_transfer.IsIdle
             || _sets.Values.Any(static set => !set.Participant.IsIdle || set.Coordinator is { IsIdle: false })) return;
         _pruneAt = _context.Now + PruneInterval;
         _context.StepBy(_pruneAt.Value);
+        var erasesSecrets = MayEraseSecrets();
+        foreach (var set in _sets.Values) set.Replica.HasRetiredSecrets &= !erasesSecrets;
         try
         {
-            _context.Store.Prune();
+            _context.Store.Prune(erasesSecrets);
         }
         catch (Exception error) when (RevisionStore.IsFailure(error))
         {
             _warn($"Old versions of managed files cannot be deleted: {error.Message}");
         }
     }
+
+    // A removal is undone if its configuration fails, or if an absent node has put the certificate to use.
+    private bool MayEraseSecrets() => _context.Cluster is { IsReconfiguring: false } cluster
+        && cluster.Members.Length == cluster.Nodes.Length && _board.IsComplete && _board.AgreesOnConfiguration
+        && _sets.Values.All(static set => set.Replica.IsCurrent && set.Participant.Status.IsSettled)
+        && (cluster.Configuration is not { } active || !RetiredSecrets.MissingCertificates(
+            active.Services.Concat(OpenConflicts.Services(active)),
+            _sets.Values.Select(static set => set.Replica.Content).OfType<FileSetContent>()).Any());
 
     private sealed record Roles(SetReplica Replica, SetParticipant Participant)
     {

@@ -76,11 +76,15 @@ internal sealed class SetCoordinator(
             if (staged is not null && !transfer.Fetch(staged.Node, queued.Id, BlobsOf(staged.Change))) return null;
 
             var change = staged is null ? Generating(request.Proposed) : ChangeOf(staged.Change);
-            return () => builder.BuildConfiguration(queued.Id, request.Proposed, change with
+            change = change with
             {
                 Watched = request.Command.Force ? null
                     : change.Watched ?? WatchedService.Of(request.Active, request.Proposed),
-            });
+            };
+            // Unlike a merge, a rollback must not bring a deleted certificate back.
+            return request.Command.Kind == CommandKind.RollBack
+                ? () => builder.Build(queued.Id, change, request.Proposed)
+                : () => builder.BuildConfiguration(queued.Id, request.Proposed, change);
         });
         if ((context.Cluster.Obstacle ?? replica.Problem?.Message) is { } obstacle) run.Cancel(obstacle);
         return run;

@@ -36,6 +36,9 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     public bool IsBehind => !IsCurrent
         && context.Peers.Any(peer => board.StatusOf(peer, name)?.Installed > (Head?.Version ?? 0));
 
+    /// <summary>Whether a commit has retired a secret that has yet to be erased.</summary>
+    public bool HasRetiredSecrets { get; set; }
+
     /// <summary>Why a peer's revision cannot be stored.</summary>
     public FileError? Problem { get; private set; }
 
@@ -53,6 +56,12 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
     public void Commit(Revision revision)
     {
         var content = revision.Manifest == Head?.Manifest ? Content : context.Store.ReadContent(revision.Manifest);
+        foreach (var retired in (Content?.Files ?? []).Where(RetiredSecrets.Includes).Except(content!.Files))
+        {
+            context.Store.Disk.ExpireBlob(retired.Hash);
+            HasRetiredSecrets = true;
+        }
+
         context.Store.WriteHead(name, revision);
         (Head, Content) = (revision, content);
         _backfilled.RemoveWhere(done => !revision.History.Any(entry => entry.Manifest == done.Manifest));
@@ -152,9 +161,15 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
             var manifests = Head.History.Select(static entry => entry.Manifest)
                 .Where(manifest => !_backfilled.Contains((peer, manifest))).ToList();
             if (manifests.Count == 0) continue;
-            var blobs = manifests.SelectMany(context.Store.BlobsOf);
-            if (!transfer.Fetch(peer, $"history {Head.Hash}", blobs, isOptional: true)) return;
+            if (!transfer.Fetch(peer, $"history {Head.Hash}", HistoryBlobs(Head, manifests), isOptional: true)) return;
             _backfilled.UnionWith(manifests.Select(manifest => (peer, manifest)));
         }
+    }
+
+    private IEnumerable<IEnumerable<string>> HistoryBlobs(Revision head, List<string> manifests)
+    {
+        yield return manifests;
+        yield return manifests.SelectMany(context.Store.BlobsOf).SelectMany(static stage => stage)
+            .Except(RetiredSecrets.Of(head, context.Store));
     }
 }

@@ -19,7 +19,7 @@ internal static class StoreBackup
             if (store.ReadHead(set) is not { } head) continue;
             // A node that was away may lack parts of the history.
             var history = head.History.SelectMany(entry => BlobsOf(entry.Manifest)).Concat(head.UnusedBlobs)
-                .Where(blobs.Contains);
+                .Where(blobs.Contains).Except(RetiredSecrets.Of(head, store));
             foreach (var hash in BlobsOf(head.Manifest).Append(head.Hash).Concat(history).Where(copied.Add))
                 yield return (Path.Join(StoreDisk.Blobs, hash), store.Disk.ReadBlob(hash));
             yield return (StoreDisk.RecordPath(RevisionStore.Heads, set), RevisionStore.HeadRecord(head));

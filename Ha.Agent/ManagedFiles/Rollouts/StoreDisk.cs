@@ -33,6 +33,8 @@ internal sealed class StoreDisk(string stateDirectory, BlobStore blobs) : IStore
 
     public void PruneBlobs(IReadOnlySet<string> keep) => blobs.Prune(keep);
 
+    public void ExpireBlob(string hash) => blobs.Expire(hash);
+
     public IEnumerable<string> ListRecords(string folder)
     {
         var directory = Path.Join(stateDirectory, Folder, folder);

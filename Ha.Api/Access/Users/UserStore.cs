@@ -21,7 +21,9 @@ internal sealed class UserStore
     {
         files = new(options, log);
         var (stored, migrated) = files.Read();
-        known = Normalize(stored.Records, stored.Removed);
+        // After a restore, the file has the backup's and the host's copy of a record.
+        known = Normalize([.. stored.Records.GroupBy(static user => user.Id)
+            .Select(static copies => copies.Aggregate(static (first, second) => first.Merge(second)))], stored.Removed);
         (known, unsaved) = (With(migrated), files.NeedsMigration);
     }
 

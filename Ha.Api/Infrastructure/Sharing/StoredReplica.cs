@@ -47,11 +47,12 @@ internal abstract class StoredReplica<T> : RecordReplicator<T> where T : class, 
     /// <summary>The current time as a stamp.</summary>
     public long Now => Clock.GetUtcNow().ToMicroseconds();
 
+    /// <summary>The stored records. After a restore, the file has the backup's and the host's copy of each.</summary>
     /// <exception cref="JsonException">The file is damaged.</exception>
     public static Replica<T> ReadFile(string path) => !File.Exists(path) ? new([], [])
         : JsonSerializer.Deserialize(File.ReadAllBytes(path), Shape)
             is { Records.IsDefault: false, Removed.IsDefault: false } stored
-            ? stored : throw new JsonException("The file contains no list of records.");
+            ? Union(stored, new([], [])) : throw new JsonException("The file contains no list of records.");
 
     /// <summary>Merges two replicas, in the order of the ids.</summary>
     public static Replica<T> Union(Replica<T> own, Replica<T> theirs)

@@ -31,7 +31,7 @@ public sealed class ArchiveTests : IDisposable
 
         Assert.Equal(Staging.OwnerOnly, File.GetUnixFileMode(Saved));
         Assert.Equal([Saved], Directory.GetFiles(folder.Path));
-        Assert.Equal(("s1", Manifest.FirstFormat), (manifest.Node, manifest.Format));
+        Assert.Equal(("s1", Manifest.CurrentFormat), (manifest.Node, manifest.Format));
         Assert.Equal("the key", File.ReadAllText(loaded.PathOf(Key)));
         Assert.Equal(new StagedEntry(true, (UnixFileMode)0x1E8, "ha-api", "ha"), loaded.Entries["files/etc"]);
         Assert.Equal("", File.ReadAllText(loaded.PathOf("files/etc/empty")));

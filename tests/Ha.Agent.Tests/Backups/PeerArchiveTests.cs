@@ -56,6 +56,15 @@ public sealed class PeerArchiveTests
         Assert.NotNull(server.Reply(new ChunkRequest("1", Manifest.Backup, 0)).Error);
     }
 
+    [Fact]
+    public void WithAKeyThatCannotEncrypt_OnlyMaskedFilesAreServed()
+    {
+        var server = new PeerArchiveServer(static _ => new MemoryStream([1]), static _ => null) { CanEncrypt = false };
+
+        Assert.Throws<BackupException>(() => PeerArchives.Pull(Manifest.NodeFiles, server.Reply));
+        Assert.Equal([1], PeerArchives.Pull(Manifest.SupportBundle, server.Reply).ToArray());
+    }
+
     private static ChunkReply? Transmitted(ChunkReply reply) => JsonSerializer.Deserialize(
         JsonSerializer.Serialize(reply, BackupJson.Default.ChunkReply), BackupJson.Default.ChunkReply);
 }

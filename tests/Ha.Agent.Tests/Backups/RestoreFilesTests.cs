@@ -1,6 +1,8 @@
+using System.Text;
 using Ha.Agent.Administration.Backups;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Hosts;
@@ -125,6 +127,50 @@ public sealed class RestoreFilesTests : IDisposable
         Assert.Empty(Directory.GetFiles(target.Path + Generated, "*", SearchOption.AllDirectories));
         Assert.Equal("of the host", Read($"/previous{Generated}/certs/later.pem"));
         Assert.Equal(Staging.OwnerOnlyDirectory, File.GetUnixFileMode(Layout(target).HostPath(BackupLayout.FileStore)));
+    }
+
+    [Fact]
+    public void OwnTicketKeys_AreNotSaved_ButAFileThatOnlyLooksLikeThemIs()
+    {
+        const string Own = "/etc/haproxy/own keys", Tokens = "/etc/haproxy/tokens.lst";
+        var keys = Encoding.ASCII.GetString(TicketKeys.NewFile());
+        Write(source, "/etc/haproxy/haproxy.cfg", $"frontend a\n  bind :443 ssl tls-ticket-keys \"{Own}\"\n");
+        foreach (var path in (string[])[Own, Tokens]) Write(source, path, keys);
+        new FileCollector(Layout(source), staging).AddCluster(["/etc/haproxy"]);
+        Assert.Empty(File.ReadAllBytes(staging.PathOf("files" + Own)));
+
+        Assert.Equal([target.Path + Own], new TicketKeyFiles(staging).Renew(Layout(target)));
+        Restore("s1");
+
+        Assert.Equal(keys, Read(Tokens));
+        Assert.NotEqual(keys, Read(Own));
+        Assert.True(SecretFiles.IsTicketKeys(File.ReadAllBytes(target.Path + Own)));
+    }
+
+    [Fact]
+    public void HostWithACluster_AddsItsDeletionsAndItsCopies_ButNoUserThatTheBackupLacks()
+    {
+        const string accounts = "/var/lib/ha-api/api/accounts.json";
+        staging.AddText("files" + accounts, """
+            {"records":[{"id":"a","name":"anna","password":"old"},{"id":"b","name":"bert"}],"removed":["x"]}
+            """);
+        staging.AddText("files/var/lib/ha-api/api/people.json", """
+            {"people":[{"id":"p","name":"gone","sha256":"1"},{"id":"q","name":"kept","sha256":"2"}]}
+            """);
+        var users = new RestoredUsers(staging, Layout(target));
+        Assert.Equal(["anna", "bert", "gone", "kept"], users.UserNames.Concat(users.TokenNames));
+        Write(target, accounts, """
+            {"records":[{"id":"a","name":"anna","password":"new"},{"id":"c","name":"carl"}],"removed":["b"]}
+            """);
+        Write(target, Users, """{"records":[],"removed":["p"]}""");
+        Write(target, "/var/lib/ha-api/api/sign-outs.json", "{");
+
+        Assert.Equal([target.Path + "/var/lib/ha-api/api/sign-outs.json"], users.KeepRevocations());
+        Restore("s1");
+
+        Assert.Equal(["anna", "kept"], users.UserNames.Concat(users.TokenNames));
+        Assert.Equal("""{"records":[{"id":"a","name":"anna","password":"old"},{"id":"b","name":"bert"},"""
+            + """{"id":"a","name":"anna","password":"new"}],"removed":["x","b"]}""", Read(accounts));
     }
 
     [Fact]

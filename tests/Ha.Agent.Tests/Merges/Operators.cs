@@ -216,7 +216,7 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
         var file = seen is not null && mayRemove && cluster.Random.Chance(1, 2) ? null : new ManagedFile
         {
             Path = path, Hash = host.Machine.AddBlob(content), Size = content.Length,
-            Origin = validity is null ? FileOrigin.User : FileOrigin.Certificates,
+            Origin = validity is null ? FileOrigin.User : FileOrigin.Certificates, IsSecret = validity is not null,
         };
         // A file that is no longer managed stays on disk.
         var change = new FileChange(FakeService.Set, "anna", "", [new(path, file, seen ?? FileEdit.Absent)])

@@ -1,6 +1,9 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Hosts;
@@ -12,7 +15,7 @@ namespace Ha.Agent.Tests.Rollouts;
 /// <summary>The requests of users, on two nodes with real threads, stores and serialized messages.</summary>
 public sealed class FileRequestTests : IDisposable
 {
-    private const string Main = FakeService.Main, Other = FakeService.Other;
+    private const string Main = FakeService.Main, Other = FakeService.Other, Tickets = "/etc/lb/ticket-keys";
 
     private readonly string _root = Directory.CreateTempSubdirectory("ha-rollouts-").FullName;
     private readonly ConcurrentDictionary<string, FileSets> _nodes = new();
@@ -219,6 +222,62 @@ public sealed class FileRequestTests : IDisposable
         Assert.Equal(RolloutState.Succeeded, _nodes["s3"].Find(first)!.State);
     }
 
+    [Theory]
+    [InlineData(false, "s3", "s4")]
+    [InlineData(true, "s3", "s4")]
+    [InlineData(false, "s1", "s3")]
+    public void Backup_HasNoTicketKeys_AndRestoredNodesAgreeOnNewOnes(bool isOfEarlierRelease, string one, string other)
+    {
+        byte[][] keys = [TicketKeys.NewFile(), TicketKeys.NewFile()];
+        Change("s1", Put("one"));
+        foreach (var version in keys) ChangeGenerated(Tickets, version, FileOrigin.Services);
+
+        foreach (var node in new[] { one, other }.Except(["s1"]))
+        {
+            using var staging = new Staging();
+            new FileCollector(Layout("s1"), staging).AddCluster([]);
+            Assert.All(keys, key => Assert.DoesNotContain(staging.Entries, entry => !entry.Value.IsDirectory
+                && File.ReadAllBytes(staging.PathOf(entry.Key)).AsSpan().IndexOf(key.AsSpan(0, 40)) >= 0));
+            foreach (var key in isOfEarlierRelease ? keys : []) new StagedStore(staging).AddBlob(key);
+            new TicketKeyFiles(staging).Renew(Layout(node));
+            new FileInstaller(Layout(node), staging, Path.Join(_root, "previous")).Install();
+            Start(node);
+            Wait.Until(() => Disk(node).ContainsKey(Tickets), "the files are installed", 30);
+            Assert.True(SecretFiles.IsTicketKeys(Encoding.ASCII.GetBytes(Disk(node)[Tickets])));
+            Assert.All(keys, key => Assert.False(_nodes[node].Blobs.Contains(BlobStore.HashOf(key))));
+        }
+
+        Change("s1", Put("later"));
+        _nodes["s2"].Dispose();
+        Join(one, other);
+
+        Wait.Until(() => Disk(one)[Tickets] == Disk(other)[Tickets] && _nodes[one].Overview[FakeService.Set]
+            is { Head.History: [_, ..] history, Conflict: null } && history.Any(IsSuperseded), "the merge", 30);
+        Assert.Empty(_nodes[one].Findings);
+        Assert.Equal(one == "s1" ? "later" : "one", Disk(other)[Main]);
+
+        static bool IsSuperseded(HistoryEntry entry) => entry.Kind == VersionKind.Superseded;
+    }
+
+    [Fact]
+    public void DeletedCertificate_LeavesTheStoresAtOnce_AndCanBeAddedAgain()
+    {
+        const string Pem = "/etc/lb/certs/shop.pem";
+        var key = "-----BEGIN PRIVATE KEY-----\n"u8.ToArray();
+        Change("s1", Put("one"));
+        ChangeGenerated(Pem, key, FileOrigin.Certificates);
+        Change("s1", Put("two"));
+
+        ChangeGenerated(Pem, null, FileOrigin.Certificates);
+
+        Assert.DoesNotContain(StoreBackup.Read(Path.Join(_root, "s1")), file => file.Content.SequenceEqual(key));
+        Wait.Until(() => _nodes.Values.All(node => !node.Blobs.Contains(BlobStore.HashOf(key))), "the erasure", 30);
+        Change("s2", new() { Action = FileAction.Rollback, Version = 2 });
+        Assert.Equal(("one", false), (Disk("s2")[Main], Disk("s2").ContainsKey(Pem)));
+        ChangeGenerated(Pem, key, FileOrigin.Certificates);
+        Assert.True(Disk("s2").ContainsKey(Pem));
+    }
+
     [Fact]
     public void DamagedStore_IsReported_AndFetchedFromAPeer()
     {
@@ -238,6 +297,20 @@ public sealed class FileRequestTests : IDisposable
 
     private static IEnumerable<string> Lines(FileReply reply) =>
         Assert.Single(reply.Differences).Lines.Select(static line => line.Text);
+
+    private BackupLayout Layout(string node) => new(
+        new AgentPaths(Path.Join(_root, "etc"), Path.Join(_root, node), Path.Join(_root, "run"), null), _root);
+
+    private void ChangeGenerated(string path, byte[]? content, FileOrigin origin)
+    {
+        var sets = _nodes["s1"];
+        var file = content is null ? null : new ManagedFile
+        {
+            Path = path, Hash = sets.Blobs.Add(content), Size = content.Length, Origin = origin, IsSecret = true,
+        };
+        var id = sets.Submit(new(FakeService.Set, "anna", "", [new(path, file)])).Rollout!.Id;
+        Wait.Until(() => sets.Find(id)!.State == RolloutState.Succeeded, "the rollout", 30);
+    }
 
     private void Start(string node)
     {

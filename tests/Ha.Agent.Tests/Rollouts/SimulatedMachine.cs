@@ -80,6 +80,11 @@ internal sealed class SimulatedMachine : IStoreDisk
         foreach (var hash in Blobs.Keys.Except(keep).ToList()) Blobs.Remove(hash);
     }
 
+    public void ExpireBlob(string hash)
+    {
+        // No blob counts as recent here.
+    }
+
     public IEnumerable<string> ListRecords(string folder) =>
         [.. _records.Keys.Where(key => key.Folder == folder).Select(static key => key.Name)];
 

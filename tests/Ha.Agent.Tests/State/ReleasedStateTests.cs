@@ -144,6 +144,7 @@ public sealed class ReleasedStateTests : IDisposable
 
         RestorePlan.Check(staging, manifest);
         var layout = new BackupLayout(new AgentPaths(Configuration, State, node.File("run"), null), node.Path);
+        new TicketKeyFiles(staging).Renew(layout);
         new FileInstaller(layout, staging, node.File("previous")).Install();
 
         Assert.Equal(version, manifest.Version);

@@ -1,0 +1,60 @@
+using Ha.Agent.Administration.Backups;
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.Node.Configuration;
+using Ha.Agent.Node.State;
+using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
+
+namespace Ha.Agent.Commands.Backups;
+
+/// <summary>Keeps a host's revocations in a backup that it restores, and names what else returns.</summary>
+internal static class ReturningAccess
+{
+    /// <summary>Call it before the files are installed, and while ha-api is stopped unless it is a check.</summary>
+    /// <returns>The text to print.</returns>
+    public static string Review(Staging staging, Manifest manifest, BackupLayout host)
+    {
+        var users = new RestoredUsers(staging, host);
+        foreach (var path in users.KeepRevocations())
+            Console.Error.WriteLine($"ha-agent: warning: {path} is damaged, so its revocations are lost");
+        var saved = Document(staging.PathOf(BackupLayout.Config), staging.PathOf(BackupLayout.State), manifest.Node);
+        var own = Document(host.Paths.ConfigDirectory, host.Paths.StateDirectory, host.Paths.Node);
+        var certificates = new StagedStore(staging).Sets().SelectMany(static set => set.Content.Files)
+            .Where(static file => file.Origin == FileOrigin.Certificates && Path.GetExtension(file.Path) == ".pem");
+        var savedKey = Key(staging.PathOf(BackupLayout.AuthKeys));
+        (string Kind, IEnumerable<string> Names)[] returning =
+        [
+            ("users", users.UserNames), ("tokens", users.TokenNames),
+            ("site passwords", RevivedPassword.In(saved ?? new(), own ?? new()).Select(static one => $"{one}")),
+            ("certificates", certificates.Select(static file => Path.GetFileNameWithoutExtension(file.Path))),
+            ("also", new[]
+            {
+                Key(host.HostPath(BackupLayout.AuthKeys)) == savedKey ? null : "the cluster key",
+                own is null ? "the API token" : null, users.HasSingleSignOn ? "single sign-on" : null,
+            }.OfType<string>()),
+        ];
+        var lines = string.Concat(returning.Where(static kind => kind.Names.Any())
+            .Select(static kind => $"  {kind.Kind}: {string.Join(", ", kind.Names)}\n"));
+        return lines.Length == 0 ? "" : string.Create(CultureInfo.InvariantCulture,
+            $"These return as of {manifest.CreatedAt.UtcDateTime:u}:\n{lines}")
+            + (own is null ? "" : "This host's later revocations of users and tokens stay in force. ")
+            + "Unless a node that knows of it still runs, repeat each other revocation since then.\n";
+    }
+
+    private static string? Key(string path) => FileErrors.OrDefault(() => File.ReadAllText(path));
+
+    // A host whose state is damaged counts as blank, because that is what a restore is for.
+    private static ConfigurationDocument? Document(string config, string state, string? node)
+    {
+        try
+        {
+            return BootstrapFiles.Read(config, node).Configuration is { } bootstrap
+                ? ConfigurationFiles.Read(state, bootstrap, TimeProvider.System).History.Current?.Document : null;
+        }
+        catch (StateException)
+        {
+            return null;
+        }
+    }
+}
