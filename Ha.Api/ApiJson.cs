@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Ha.Api.Access.Networks;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Tokens;
 using Ha.Api.Access.Users;
@@ -44,6 +45,10 @@ namespace Ha.Api;
 [JsonSerializable(typeof(SyncMessage<AccountRecord>))]
 [JsonSerializable(typeof(SyncMessage<ProviderRecord>))]
 [JsonSerializable(typeof(AccountChange))]
+[JsonSerializable(typeof(SyncMessage<ProviderSession>))]
+[JsonSerializable(typeof(SyncMessage<NetworkRecord>))]
+[JsonSerializable(typeof(NetworkChange))]
+[JsonSerializable(typeof(AdmittedNetworks))]
 [JsonSerializable(typeof(SessionClaims))]
 [JsonSerializable(typeof(Page<UserAccount>))]
 [JsonSerializable(typeof(SignInMethods))]

@@ -1,3 +1,4 @@
+using Ha.Api.Access.Networks;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Tokens;
 using Ha.Core.Contracts;
@@ -19,6 +20,9 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
           ha-api user remove-totp NAME         Remove a user's authenticator
           ha-api user set-role NAME --role R   Change a user's role
           ha-api user list                     List the users
+          ha-api network add NETWORK...        Admit public networks or addresses to the dashboard and the API
+          ha-api network remove NETWORK...     Stop admitting them
+          ha-api network list                  List them. Private networks and the nodes' own are always admitted
 
         Options:
           --role ROLE           viewer, operator or administrator
@@ -30,7 +34,7 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
           --Section:Key=VALUE   Override a setting of appsettings.json
 
         'user' reads passwords from the terminal, or as one line from standard input.
-        'token' and 'user' use the settings of the installed service, if there is one. Their exit codes are:
+        'token', 'user' and 'network' use the settings of the installed service, if there is one. Their exit codes are:
           0   All nodes have applied the change
           1   Nothing changed
           3   The change is stored, but a node has not confirmed it
@@ -46,12 +50,13 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
         ]);
 
     /// <summary>The arguments of <see cref="Verb.User"/>.</summary>
-    public UserCommand? User { get; init; }
+    public IAccessCommand? User { get; init; }
 
     public static CommandLine Parse(IReadOnlyList<string> args)
     {
         var verb = Verb.Serve;
         UserCommand? user = null;
+        NetworkCommand? network = null;
         var settings = ImmutableDictionary.CreateBuilder<string, string?>(StringComparer.OrdinalIgnoreCase);
         for (var i = 0; i < args.Count; i++)
         {
@@ -61,6 +66,8 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
                 return Wrong($"{name} requires a value, but the option {Split(option).Name} follows it.");
             if (name == "token" && i == 0) verb = Verb.NewToken;
             else if (name == "user" && i == 0) (verb, user) = (Verb.User, new(""));
+            else if (name == "network" && i == 0) (verb, network) = (Verb.User, new([]));
+            else if (network is not null && !name.StartsWith('-')) network = new(network.Words.Add(args[i]));
             else if (user is not null && !name.StartsWith('-'))
             {
                 // Not quoted, because it may be a password.
@@ -89,7 +96,9 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
         }
         if (verb is Verb.NewToken or Verb.NewFencingToken && !args.Contains("--new"))
             return Wrong("'token' requires --new.");
-        return user?.UsageError is { } error ? Wrong(error) : new(verb, settings.ToImmutable(), "") { User = user };
+        var command = (IAccessCommand?)user ?? network;
+        return command?.UsageError is { } error ? Wrong(error)
+            : new(verb, settings.ToImmutable(), "") { User = command };
     }
 
     private static UserRole? RoleOf(string? word) => Enum.GetValues<UserRole>().Cast<UserRole?>()

@@ -1,5 +1,6 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Masking;
+using Ha.Api.Access.Networks;
 using Ha.Api.Access.Security;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Users;
@@ -45,6 +46,7 @@ internal static class Program
     public static WebApplication Compose(WebApplicationBuilder builder, ApiOptions options)
     {
         var parts = builder.Services;
+        NetworkAdmission.AddTo(parts); // first, so that its store is created before any database
         ApiJson.AddTo(parts);
         RequestLimits.AddTo(builder);
         TlsCertificate.AddTo(builder, options);
@@ -72,6 +74,7 @@ internal static class Program
 
         var app = builder.Build();
         app.UseSecurityHeaders();
+        app.UseNetworkGate();
         app.UseStateHeaders();
         app.UseProblems();
         app.UseOpenApiDocument();
@@ -87,6 +90,7 @@ internal static class Program
 
         app.MapProbes();
         app.MapSignIn();
+        app.MapNetworks();
         app.MapMetrics();
         app.MapProblemTypes();
         app.MapHub<ClusterHub>(ApiOptions.HubPath, LiveClients.OverWebSockets);

@@ -164,6 +164,7 @@ internal static class WebApplicationRun
 
     private static void ConfigurePipeline(WebApplication app)
     {
+        ClusterNetworks.UseGate(app);
         app.UseProxyInFront();
         app.UseSecurityHeaders();
         app.UseExceptionHandler("/error", createScopeForErrors: true);

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using Ha.Api.Access.Audit;
+using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
@@ -12,13 +13,12 @@ namespace Ha.Api.Appliance;
 /// Exports and applies the whole appliance, for REST and the command line. The agent's sections are applied first,
 /// because only they can fail after validation.
 /// </summary>
-internal sealed class ApplianceDocuments(AgentClient agent, IEnumerable<IDeclaredSettings> sections)
+internal sealed class ApplianceDocuments(
+    AgentClient agent, IEnumerable<IDeclaredSettings> sections, Administrators administrators)
 {
     private const int ChangesPerEntry = 20;
 
     private static readonly TimeSpan AgentLimit = ApplyOptions.TimeLimit + TimeSpan.FromMinutes(2);
-
-    private readonly Lock storing = new();
 
     /// <param name="secretsDirectory">Only for root: no route returns a secret.</param>
     public async Task<ApplianceAnswer> ExportAsync(ClaimsPrincipal caller, string? secretsDirectory = null)
@@ -72,7 +72,7 @@ internal sealed class ApplianceDocuments(AgentClient agent, IEnumerable<IDeclare
     private ChangeRejection? Store(
         ApplianceDocument document, ApplyOptions options, ClaimsPrincipal caller, AuditNote note)
     {
-        using var scope = storing.EnterScope();
+        using var scope = administrators.Gate.EnterScope();
         try
         {
             var plan = Plan(document, options, caller);
@@ -102,6 +102,10 @@ internal sealed class ApplianceDocuments(AgentClient agent, IEnumerable<IDeclare
     {
         var plan = new SettingsPlan(caller, options.Prune);
         foreach (var section in sections) section.Plan(document, plan);
+        var removed = plan.RemovedAdministrators;
+        // An invalid user is missing from the plan, and may be the new administrator.
+        if (plan.Review.Errors.Count == 0 && administrators.AreLast(removed.Sum(static change => change.Count)))
+            plan.Review.Errors.Add(new(removed.Find(static change => change.Count > 0).Pointer, Administrators.Rule));
         return plan;
     }
 

@@ -57,6 +57,7 @@ internal sealed class DeclaredProvider(ProviderStore store) : IDeclaredSettings
         if (note.Changes.Count == 0) return;
 
         plan.Deny(At, ProviderEndpoints.Denial(before, plan.Caller) ?? ProviderEndpoints.Denial(after, plan.Caller));
+        plan.RemovedAdministrators.Add((At, Administrators.CountIn(before) - Administrators.CountIn(after)));
         plan.Add(Name, before, after, note, () => store.Change(() => store.ChangeTo(after)));
     }
 }

@@ -78,6 +78,7 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
         if (note.Changes.Count == 0) return;
 
         plan.Deny(at, Rights.Exceed([.. before?.Access.Granted ?? [], .. after?.Access.Granted ?? []], plan.Caller));
+        plan.RemovedAdministrators.Add((at, Administrators.CountIn(before) - Administrators.CountIn(after)));
         plan.Add($"users/{(after ?? before)!.Name}", before, after, note,
             () => store.Change(() => after is null ? new([], [before!.Id]) : new([after], [])));
     }

@@ -26,6 +26,9 @@ internal sealed class SettingsPlan(ClaimsPrincipal caller, bool prunes)
 
     public List<(AuditNote Note, Action Store)> Steps { get; } = [];
 
+    /// <summary>For each changed object, how many more administrators it had than it will have.</summary>
+    public List<(string Pointer, int Count)> RemovedAdministrators { get; } = [];
+
     public ChangeRejection? Denial { get; private set; }
 
     /// <summary>Records the change of an object, unless its note shows no difference.</summary>

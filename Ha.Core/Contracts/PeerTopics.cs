@@ -154,6 +154,22 @@ public static class PeerTopics
         "single-sign-on", Api, "SyncMessage<ProviderRecord>", Secret,
         "The OpenID Connect provider"));
 
+    public static PeerTopic ProviderSessions { get; } = Declare(new(
+        "provider-sessions", Api, "SyncMessage<ProviderSession>", Secret,
+        "Open sessions of the provider's users, with their refresh tokens"));
+
+    public static PeerTopic Networks { get; } = Declare(new(
+        "networks", Api, "SyncMessage<NetworkRecord>", Secret,
+        "The named networks that the API and the dashboard admit"));
+
+    public static PeerTopic NetworkChange { get; } = Declare(new(
+        "network-change", Api, "NetworkChange", Secret,
+        "Networks that the command line has added or removed"));
+
+    public static PeerTopic NetworkChanged { get; } = Declare(new(
+        "network-changed", Api, "NetworkChange", Secret,
+        "Its confirmation, which repeats the text"));
+
     public static PeerTopic SignOuts { get; } = Declare(new(
         "sign-outs", Api, "SyncMessage<SignOutRecord>", State,
         "Ended dashboard sessions"));

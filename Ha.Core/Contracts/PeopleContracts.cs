@@ -22,7 +22,15 @@ public enum Right
 /// <summary>The authenticated user of a request.</summary>
 /// <param name="Name">The name that appears in events and in the audit log.</param>
 /// <param name="Rights">The token's permissions.</param>
-public sealed record Caller(string Name, ImmutableArray<Right> Rights);
+public sealed record Caller(string Name, ImmutableArray<Right> Rights)
+{
+    /// <summary>True for the API token once an administrator exists: it no longer signs in to the dashboard.</summary>
+    public bool? IsRestOnly { get; init; }
+}
+
+/// <summary>The networks that the API and the dashboard admit, besides private ones and their own subnets.</summary>
+/// <param name="Networks">Those that were named with <c>ha-api network add</c>, and the nodes' addresses.</param>
+public sealed record AdmittedNetworks(ImmutableArray<string> Networks);
 
 /// <summary>A dashboard session that its user has ended.</summary>
 /// <param name="Session">Id of the session.</param>

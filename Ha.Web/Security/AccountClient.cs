@@ -39,6 +39,10 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
         }
     }
 
+    /// <summary>The cluster's further networks; null if no API reports them.</summary>
+    public Task<AdmittedNetworks?> NetworksAsync() =>
+        FirstAsync<AdmittedNetworks>(ApiSession.Anonymous, "auth/v1/networks");
+
     /// <summary>The holder of a token; null if no API reports one.</summary>
     public Task<Caller?> CallerAsync(string token) => FirstAsync<Caller>(new(token), "api/v1/session");
 

@@ -45,10 +45,10 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
         for (var round = 1; ; round++)
         {
             List<ApiFault> faults = [];
-            await foreach (var check in Task.WhenEach(apis.Select(api => session.VerifyAsync(api, cancellationToken))))
+            await foreach (var check in Task.WhenEach(apis.Select(api => AskAsync(session, api, cancellationToken))))
             {
-                // An API whose agent is unreachable has still accepted the token. The dashboard shows that fault.
-                if (await check is not { } fault || fault.Kind == ApiFaultKind.NotReady) return null;
+                var (fault, caller) = await check;
+                if (fault is null) return caller is { IsRestOnly: true } ? RestOnly : null;
                 faults.Add(fault);
             }
 
@@ -61,11 +61,29 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
         }
     }
 
+    private static async Task<(ApiFault? Fault, Caller? Caller)> AskAsync(
+        ApiSession session, ApiEndpoint api, CancellationToken cancellationToken)
+    {
+        // An API whose agent is unreachable has still accepted the token. The dashboard shows that fault.
+        if (await session.VerifyAsync(api, cancellationToken) is { Kind: not ApiFaultKind.NotReady } fault)
+            return (fault, null);
+        var response = await session.ReadAsync<Caller>(api, "api/v1/session", cancellationToken);
+        return (response.Fault is { Kind: ApiFaultKind.Unreachable or ApiFaultKind.RateLimited } unanswered
+            ? unanswered : null, response.Value);
+    }
+
     public void Dispose()
     {
         limiter.Dispose();
         checks.Dispose();
     }
+
+    private static SignInRefusal RestOnly => new(
+        "The cluster's token no longer signs in, because an administrator exists.",
+        [
+            "Sign in as a user. The token stays valid for the REST API.",
+            "Root can run 'ha-api user reset-password NAME' or 'ha-api user add NAME --role administrator' on a node.",
+        ]);
 
     private static SignInRefusal WrongToken => new(
         "Invalid token.",

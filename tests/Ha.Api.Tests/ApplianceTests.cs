@@ -14,7 +14,7 @@ public sealed class ApplianceTests
         {
           "users": [{ "name": "anna", "role": "operator", "password": "{{Secret}}" }], // a comment
           "signIn": { "singleSignOn": { "issuer": "https://id.test", "clientId": "ha", "clientSecret": "{{Secret}}",
-            "groups": [{ "group": "ops", "role": "administrator" }] } },
+            "groups": [{ "group": "ops", "role": "viewer" }] } },
           "receivers": [
             { "name": "hook", "url": "https://hook.test/{{Secret}}", "secret": "{{Secret}}", "content": "incidents" },
             { "name": "mail", "url": "mailto:ops@example.test", "format": "mail" },
@@ -85,6 +85,30 @@ public sealed class ApplianceTests
             response, (HttpStatusCode)status, status == 403 ? "forbidden" : "invalid-change");
         Assert.Equal(line, Assert.Single(problem.Errors).Line);
         Assert.Equal((before, 0), (await api.Client.GetStringAsync(Route), changes));
+    }
+
+    [Theory]
+    [InlineData("""{ "users": [] }""")]
+    [InlineData("""{ "users": [{ "name": "anna", "role": "operator" }] }""")]
+    [InlineData("""{ "users": [{ "name": "anna", "role": "administrator", "disabled": true }] }""")]
+    public async Task LastAdministrator_GoesOnlyWithADocumentThatHasAnother(string document)
+    {
+        await using var api = await StartAsync("s1");
+        await api.AddUserAsync("anna", UserRole.Administrator);
+        var before = await api.Client.GetStringAsync(Route);
+        var withGroup = JsonNode.Parse(document)!;
+        withGroup["signIn"] = JsonNode.Parse("""
+            { "singleSignOn": { "issuer": "https://id.test", "clientId": "ha",
+              "groups": [{ "group": "ops", "role": "administrator" }] } }
+            """);
+
+        Assert.Equal(422, await PruneAsync(document));
+        Assert.Equal(before, await api.Client.GetStringAsync(Route));
+        Assert.Equal(200, await PruneAsync(withGroup.ToJsonString()));
+        Assert.Equal(422, await PruneAsync("""{ "signIn": {} }"""));
+
+        Task<int> PruneAsync(string text) =>
+            api.Client.PutAsync($"{Route}?prune=true", new StringContent(text)).StatusAsync();
     }
 
     [Fact]

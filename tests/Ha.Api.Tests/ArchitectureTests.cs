@@ -11,6 +11,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ap
         "Infrastructure.Sharing",
         "Rest.Problems", "Rest.Requests", "Rest.Documentation",
         "Access.Tokens", "Access.Users", "Access.Masking", "Access.Audit", "Access.Security", "Access.SignIn",
+        "Access.Networks",
         "Cluster.Operations", "Cluster.Backups", "Cluster.Takeovers", "Cluster.Status", "Cluster.Nodes",
         "Cluster.Configuration", "Cluster.Fencing", "Cluster.Resources", "Cluster.Simulations", "Cluster.History",
         "Cluster.Groups", "Cluster.Drills", "Cluster.Live",

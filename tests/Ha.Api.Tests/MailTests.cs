@@ -125,6 +125,25 @@ public sealed class MailTests : IDisposable
     }
 
     [Fact]
+    public async Task LoginThatMicrosoft365Rejects_GetsTheRemedy()
+    {
+        await StartAsync("starttls", "basic-password");
+
+        var response = await SendAsync();
+
+        Assert.Equal(550, response.Status);
+        Assert.Contains("connector", response.MailReply, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("mail.example.test", null, MailTlsMode.StartTls)]
+    [InlineData("192.168.1.2:25", null, MailTlsMode.StartTls)]
+    [InlineData("127.0.0.1:25", null, MailTlsMode.None)]
+    [InlineData("mail.example.test", false, MailTlsMode.None)]
+    public void ServerOfTheNode_NeedsTlsByDefault_ExceptOnLoopback(string host, bool? mailTls, MailTlsMode tls) =>
+        Assert.Equal(tls, new WebhookOptions { MailServer = host, MailTls = mailTls }.NodeMailServer()!.Tls);
+
+    [Fact]
     public void Port465_MeansImplicitTls() =>
         Assert.Equal(MailTlsMode.Implicit,
             new WebhookOptions { MailServer = "mail:465", MailTls = true }.NodeMailServer()!.Tls);

@@ -34,6 +34,8 @@ def authenticate(server, session, envelope, mechanism, login):
     print("login", mechanism, protection(server), flush=True)
     if login.password == b"right-password":
         return AuthResult(success=True)
+    if login.password == b"basic-password":
+        return AuthResult(success=False, handled=False, message="550 5.7.30 the words of the server")
     code = 454 if login.password == b"later-password" else 535
     reply = f"{code} {login.password.decode()}: the words of the server"
     return AuthResult(success=False, handled=False, message=reply)

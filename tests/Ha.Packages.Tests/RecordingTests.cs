@@ -32,6 +32,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "recording");
         try
         {
+            AddProviderSession();
             AddUsersAndReceivers();
             AddServices();
             CauseIncidents();
@@ -69,8 +70,23 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         return capture;
     }
 
+    // The lab has no provider to sign in with.
+    private void AddProviderSession()
+    {
+        Run(S1, """
+            systemctl stop ha-api
+            install -o ha-api -m 600 /dev/stdin /var/lib/ha-api/api/provider-sessions.json <<<'{"removed":[],
+              "records":[{"id":"session2","provider":"o-1","name":"olga (sso)","groups":["noc"],"checkedAt":1,
+                "grant":{"subject":"u1","token":"refresh","isRefreshToken":true,"hadGroupsInIdToken":true},
+                "expiresAt":4000000000000000}]}'
+            systemctl start ha-api
+            """);
+        WaitForDashboards();
+    }
+
     private void AddUsersAndReceivers() => Run(S1, """
         ha-api user add anna --role administrator --Api:RenewalSeconds=90 <<<'correct horse battery'
+        ha-api network add 203.0.113.0/24 --Api:RenewalSeconds=90
         ha-api token --new --scope fencing --Api:RenewalSeconds=90
         api POST accounts '{"name":"oscar","role":"operator","password":"a second password"}'
         api POST users '{"name":"prometheus","rights":[],"expiresAt":"'$(date -Is -d +9years)'"}'

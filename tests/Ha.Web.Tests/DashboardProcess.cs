@@ -52,6 +52,14 @@ internal sealed class DashboardProcess : IAsyncDisposable
         return dashboard;
     }
 
+    /// <summary>One whose server takes each connection's address from <c>X-Forwarded-For</c>.</summary>
+    public static async Task<DashboardProcess> StartForVisitorsAsync(params IEnumerable<Uri> apis)
+    {
+        var dashboard = new DashboardProcess(apis) { options = ["ForwardedHeaders_Enabled=true"] };
+        await dashboard.StartAgainAsync();
+        return dashboard;
+    }
+
     /// <summary>The dashboard of another node: the same port on another address of this machine.</summary>
     public async Task<DashboardProcess> StartTwinAsync(string host, bool withSameKeys = false)
     {

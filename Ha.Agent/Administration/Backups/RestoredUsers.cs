@@ -10,7 +10,7 @@ namespace Ha.Agent.Administration.Backups;
 internal sealed class RestoredUsers(Staging staging, BackupLayout host)
 {
     private const string Accounts = "accounts.json", Tokens = "users.json", Provider = "single-sign-on.json";
-    private const string SignOuts = "sign-outs.json", FirstTokens = "people.json";
+    private const string SignOuts = "sign-outs.json", FirstTokens = "people.json", Networks = "networks.json";
     private const string Records = "records", Removed = "removed";
 
     // With and without the package's state directory for ha-api.
@@ -33,7 +33,7 @@ internal sealed class RestoredUsers(Staging staging, BackupLayout host)
         List<string> damaged = [];
         foreach (var directory in Directories.Where(staging.Entries.ContainsKey))
         {
-            foreach (var file in (string[])[Accounts, Tokens, Provider, SignOuts])
+            foreach (var file in (string[])[Accounts, Tokens, Provider, SignOuts, Networks])
             {
                 var path = host.HostPath($"{directory}/{file}");
                 // A link in a service's directory must not make root read for that service.

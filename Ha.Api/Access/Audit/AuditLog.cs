@@ -57,12 +57,16 @@ internal sealed class AuditLog(
     }
 
     /// <summary>Records a change that was made on this node's command line.</summary>
-    public void NoteCommand(string command, AuditNote note, int status = StatusCodes.Status200OK) => Store(new()
+    public void NoteCommand(string command, AuditNote note, int status = StatusCodes.Status200OK) =>
+        NoteOwn("(command line)", command, note, status);
+
+    /// <summary>Records a change that no request has caused.</summary>
+    public void NoteOwn(string actor, string what, AuditNote note, int status = StatusCodes.Status200OK) => Store(new()
     {
         AtMicroseconds = clock.GetUtcNow().ToMicroseconds(), Tag = AuditKey.NewTag(isMinor: false),
-        Node = agent.State.Snapshot?.Node, Actor = "(command line)", From = "localhost", What = command,
+        Node = agent.State.Snapshot?.Node, Actor = actor, From = "localhost", What = what,
         TargetKind = note.Target?.Kind, TargetName = note.Target?.Name, TargetId = note.Target?.Id,
-        Changes = AuditRow.ChangesText(Shorten(note.Changes)), Request = command, Status = status,
+        Changes = AuditRow.ChangesText(Shorten(note.Changes)), Request = what, Status = status,
         Reason = Shorten(note.Reason, MaxText),
     });
 

@@ -25,7 +25,8 @@ internal static class AccountEndpoints
 
         var changes = accounts.MapGroup("").WithProblems(ProblemType.StorageUnavailable);
         changes.MapDelete("/{id}", Delete).WithName("deleteAccount").WithSummary("Delete a user")
-            .WithDescription("Ends the user's sessions on every node.").WithProblems(ProblemType.NotFound);
+            .WithDescription("Ends the user's sessions on every node. The last administrator cannot be deleted.")
+            .WithProblems(ProblemType.NotFound, ProblemType.Conflict);
         changes.MapDelete("/{id}/totp", RemoveTotp).WithName("resetAuthenticator")
             .WithSummary("Remove a user's authenticator")
             .WithDescription("The user can then sign in with the password alone.").WithProblems(ProblemType.NotFound);
@@ -37,7 +38,8 @@ internal static class AccountEndpoints
         withBody.MapPut("/{id}", Update).WithName("updateAccount").WithSummary("Change a user's role or status")
             .WithDescription(
                 "A new role applies to open sessions. Disabling a user ends them on every node. The path may have " +
-                "the name instead of the id; with 'password', a new name creates the user.")
+                "the name instead of the id; with 'password', a new name creates the user. The last administrator " +
+                "cannot be demoted or disabled.")
             .WithMetadata(new AcceptsResponse(typeof(UserAccount)))
             .WithProblems(ProblemType.NotFound, ProblemType.Conflict);
         withBody.MapPut("/{id}/password", ResetPassword).WithName("resetPassword")
@@ -130,6 +132,8 @@ internal static class AccountEndpoints
     {
         ProblemResult? problem = null;
         AccountRecord? before = null, after = null;
+        var administrators = context.RequestServices.GetRequiredService<Administrators>();
+        using var scope = administrators.Gate.EnterScope();
         store.Change(() =>
         {
             before = Find(store, id);
@@ -137,7 +141,9 @@ internal static class AccountEndpoints
             problem = before is null ? Unknown(id) : Rights.Exceed(before.Access.Granted, context.User);
             if (problem is not null) return null;
             after = edit(before!);
-            return after is null ? new([], [before!.Id]) : new([after], []);
+            if (administrators.AreLast(Administrators.CountIn(before) - Administrators.CountIn(after)))
+                problem = new(ProblemType.Conflict, Administrators.Rule);
+            return problem is not null ? null : after is null ? new([], [before!.Id]) : new([after], []);
         });
         if (problem is not null) return problem;
         AuditAccounts.Record(AuditNote.Of(context), before, after);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Threading.RateLimiting;
 using Ha.Api.Access.Users;
 using Ha.Core.Contracts;
@@ -6,11 +7,13 @@ using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
+using static Ha.Api.Access.SignIn.ProviderClaims;
 
 namespace Ha.Api.Access.SignIn;
 
 /// <summary>A user whom the provider has authenticated.</summary>
-internal sealed record ProviderUser(string Subject, string Name, ImmutableArray<string> Groups, bool HasTooManyGroups);
+/// <param name="Omission">Why the user's groups are missing or do not count, if the cause is known.</param>
+internal sealed record ProviderUser(string Name, ImmutableArray<string> Groups, string? Omission, ProviderGrant Grant);
 
 /// <summary>The provider is unavailable, or the sign-in is not valid.</summary>
 internal sealed class ProviderException(string message, bool isUnavailable = false) : Exception(message)
@@ -19,7 +22,7 @@ internal sealed class ProviderException(string message, bool isUnavailable = fal
 }
 
 /// <summary>
-/// The requests to the OpenID Connect provider. Nothing is cached: metadata and keys are read for each sign-in, which
+/// The requests to the OpenID Connect provider. Nothing is cached: metadata and keys are read for each use, which
 /// covers key rotation and costs no memory while single sign-on is not in use.
 /// </summary>
 internal sealed class ProviderClient(TimeProvider clock) : IDisposable
@@ -44,9 +47,14 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
 
     /// <exception cref="ProviderException">The provider is unavailable or misconfigured.</exception>
     public Task<AuthorizationServer> DescribeAsync(ProviderRecord provider, CancellationToken cancel) =>
-        RunAsync(provider, async (http, limit) => new AuthorizationServer(
-            (await DiscoverAsync(http, provider, limit)).AuthorizationEndpoint, provider.ClientId,
-            provider.Options.Scopes), cancel);
+        RunAsync(provider, async (http, limit) =>
+        {
+            var endpoint = (await DiscoverAsync(http, provider, limit)).AuthorizationEndpoint;
+            // Google has these parameters instead of the scope offline_access.
+            return new AuthorizationServer(
+                IsGoogle(provider) ? $"{endpoint}?access_type=offline&prompt=consent" : endpoint, provider.ClientId,
+                provider.Options.Scopes);
+        }, cancel);
 
     /// <summary>Redeems an authorization code. An ID token is accepted only from the provider itself.</summary>
     /// <exception cref="ProviderException">The provider is unavailable, or the code or ID token is invalid.</exception>
@@ -58,10 +66,21 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
             return await RunAsync(provider, async (http, limit) =>
             {
                 var metadata = await DiscoverAsync(http, provider, limit);
-                using var response = await RequestTokensAsync(http, provider, metadata, grant, limit);
+                using var response = await RequestTokensAsync(http, provider, metadata,
+                [
+                    new("grant_type", "authorization_code"), new("code", grant.Code),
+                    new("redirect_uri", grant.RedirectUri), new("code_verifier", grant.CodeVerifier),
+                ], limit);
                 isUsed = true;
                 var tokens = await ReadAsync(response, "the authorization code", limit);
-                return await IdentifyAsync(http, provider, metadata, (tokens, grant.Nonce), limit);
+                var claims = await ValidateAsync(Text(tokens, "id_token"), provider, metadata, grant.Nonce);
+                var subject = Text(claims, "sub") ?? throw new ProviderException("The ID token has no subject.");
+                var access = Text(tokens, "access_token");
+                var isComplete = HasGroups(claims, provider);
+                var info = isComplete ? null : await ReadUserInfoAsync(http, provider, metadata, access, limit);
+                var refresh = Text(tokens, "refresh_token");
+                return Describe(
+                    provider, new(subject, refresh ?? access, refresh is not null, isComplete), claims, info);
             }, cancel);
         }
         catch (ProviderException error) when (isUsed && error.IsUnavailable)
@@ -71,34 +90,49 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
         }
     }
 
+    /// <summary>The user's present groups; null if the provider confirms only the user.</summary>
+    /// <param name="keep">Gets a new refresh token at once, because it replaces the old one at the provider.</param>
+    /// <exception cref="ProviderException">The provider is unavailable, or no longer confirms the user.</exception>
+    public Task<ImmutableArray<string>?> RecheckAsync(
+        ProviderRecord provider, ProviderGrant grant, Action<ProviderGrant> keep, CancellationToken cancel) =>
+        RunAsync<ImmutableArray<string>?>(provider, async (http, limit) =>
+        {
+            var metadata = await DiscoverAsync(http, provider, limit);
+            var access = grant.Token;
+            JsonElement? claims = null;
+            if (grant is { IsRefreshToken: true, Token: { } refresh })
+            {
+                using var response = await RequestTokensAsync(http, provider, metadata,
+                    [new("grant_type", "refresh_token"), new("refresh_token", refresh)], limit);
+                var tokens = await ReadAsync(response, "the refresh token", limit);
+                if (Text(tokens, "refresh_token") is { } next) keep(grant with { Token = next });
+                if (Text(tokens, "id_token") is { } id) claims = await ValidateAsync(id, provider, metadata, null);
+                access = Text(tokens, "access_token");
+            }
+
+            var info = claims is { } known && HasGroups(known, provider) ? null
+                : await ReadUserInfoAsync(http, provider, metadata, access, limit);
+            if (claims is null && info is null && !grant.IsRefreshToken)
+                throw new ProviderException("The provider has no UserInfo endpoint to confirm the user.");
+            var groups = Describe(provider, grant, claims, info).Groups;
+            // Some providers name groups only in an ID token, and this check got none.
+            return claims is null && grant.HadGroupsInIdToken && !(info is { } shown && HasGroups(shown, provider))
+                ? null : groups;
+        }, cancel);
+
     public void Dispose() => turns.Dispose();
 
-    private async Task<ProviderUser> IdentifyAsync(HttpClient http, ProviderRecord provider,
-        OpenIdConnectConfiguration metadata, (JsonElement Tokens, string Nonce) issued, CancellationToken cancel)
+    private static async Task<JsonElement?> ReadUserInfoAsync(HttpClient http, ProviderRecord provider,
+        OpenIdConnectConfiguration metadata, string? accessToken, CancellationToken cancel)
     {
-        var tokens = issued.Tokens;
-        var claims = await ValidateAsync(Text(tokens, "id_token"), provider, metadata, issued.Nonce);
-        var subject = Text(claims, "sub") ?? throw new ProviderException("The ID token has no subject.");
-        List<JsonElement> sources = [claims];
-        if (!claims.TryGetProperty(provider.Options.GroupsClaim, out _)
-            && IsSecure(metadata.UserInfoEndpoint, provider.Issuer) && Text(tokens, "access_token") is { } access)
-        {
-            using var query = new HttpRequestMessage(HttpMethod.Get, metadata.UserInfoEndpoint);
-            query.Headers.Authorization = new("Bearer", access);
-            using var response = await SendAsync(http, query, cancel);
-            sources.Add(await ReadAsync(response, "the UserInfo request", cancel));
-            if (Text(sources[1], "sub") != subject)
-                throw new ProviderException("The UserInfo response describes another user than the ID token.");
-        }
-
-        // Entra ID replaces more than 200 groups with a reference to them.
-        var hasOverage = claims.TryGetProperty("_claim_names", out var references)
-            && Text(references, provider.Options.GroupsClaim) is not null;
-        return new ProviderUser(
-            subject, Values("preferred_username").Concat(Values("email")).FirstOrDefault(subject),
-            [.. Values(provider.Options.GroupsClaim)], hasOverage);
-
-        IEnumerable<string> Values(string claim) => sources.SelectMany(source => Texts(source, claim));
+        if (accessToken is null || !IsSecure(metadata.UserInfoEndpoint, provider.Issuer)) return null;
+        using var query = new HttpRequestMessage(HttpMethod.Get, metadata.UserInfoEndpoint);
+        query.Headers.Authorization = new("Bearer", accessToken);
+        using var response = await SendAsync(http, query, cancel);
+        // These responses need not have a body.
+        return response.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden
+            ? throw new ProviderException("The provider rejected the access token, which has expired or is revoked.")
+            : await ReadAsync(response, "the UserInfo request", cancel);
     }
 
     private async Task<T> RunAsync<T>(
@@ -122,7 +156,7 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
             cancel.ThrowIfCancellationRequested();
             throw new ProviderException(limit.IsCancellationRequested
                 ? $"The provider did not respond within {TimeLimit.TotalSeconds} s."
-                : error.Data[HttpDocumentRetriever.StatusCode] is System.Net.HttpStatusCode status
+                : error.Data[HttpDocumentRetriever.StatusCode] is HttpStatusCode status
                     ? $"The provider responded with status {(int)status} instead of its metadata. Check the issuer."
                 : $"The request to the provider failed: {error.GetBaseException().Message}", isUnavailable: true);
         }
@@ -145,7 +179,7 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
 
     // RFC 6749 encodes Basic credentials, but some providers do not decode them. Such a rejection spares the code.
     private static async Task<HttpResponseMessage> RequestTokensAsync(HttpClient http, ProviderRecord provider,
-        OpenIdConnectConfiguration metadata, ProviderSignIn grant, CancellationToken cancel)
+        OpenIdConnectConfiguration metadata, KeyValuePair<string, string>[] grant, CancellationToken cancel)
     {
         var (secret, methods) = (provider.ClientSecret.Value, metadata.TokenEndpointAuthMethodsSupported);
         var canPost = methods.Contains("client_secret_post");
@@ -159,11 +193,7 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
         async Task<HttpResponseMessage> PostAsync(string? basic)
         {
             using var request = new HttpRequestMessage(HttpMethod.Post, metadata.TokenEndpoint);
-            Dictionary<string, string> form = new()
-            {
-                ["grant_type"] = "authorization_code", ["code"] = grant.Code, ["redirect_uri"] = grant.RedirectUri,
-                ["code_verifier"] = grant.CodeVerifier,
-            };
+            var form = new Dictionary<string, string>(grant, StringComparer.Ordinal);
             if (basic is null) form["client_id"] = provider.ClientId;
             else request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(basic)));
             if (basic is null && secret.Length > 0) form["client_secret"] = secret;
@@ -177,7 +207,8 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
     {
         request.Headers.Accept.ParseAdd("application/json");
         var response = await http.SendAsync(request, cancel);
-        return (int)response.StatusCode >= 500 ? response.EnsureSuccessStatusCode() : response;
+        return response.StatusCode is >= HttpStatusCode.InternalServerError or HttpStatusCode.TooManyRequests
+            ? response.EnsureSuccessStatusCode() : response;
     }
 
     private static async Task<JsonElement> ReadAsync(
@@ -197,8 +228,9 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
             ? Base64UrlEncoder.Decode(new JsonWebToken(text.Trim()).EncodedPayload) : text);
     }
 
+    // The ID token of a refresh has no nonce of its own.
     private async Task<JsonElement> ValidateAsync(
-        string? idToken, ProviderRecord provider, OpenIdConnectConfiguration metadata, string nonce)
+        string? idToken, ProviderRecord provider, OpenIdConnectConfiguration metadata, string? nonce)
     {
         var result = await new JsonWebTokenHandler().ValidateTokenAsync(idToken, new TokenValidationParameters
         {
@@ -210,22 +242,12 @@ internal sealed class ProviderClient(TimeProvider clock) : IDisposable
         var claims = JsonElement.Parse(Base64UrlEncoder.DecodeBytes(token.EncodedPayload));
         if ((Text(claims, "azp") ?? provider.ClientId) != provider.ClientId)
             throw new ProviderException("The ID token was issued to another client.");
+        if (nonce is null) return claims;
         if (Text(claims, "nonce") != nonce) throw new ProviderException("The ID token has the wrong nonce.");
         var now = clock.GetUtcNow();
         if ((now.UtcDateTime - token.IssuedAt).Duration() > MaxTokenAge)
             throw new ProviderException("The ID token was not issued recently. Check the clocks.");
         foreach (var old in usedNonces.Where(used => now - used.Value > 2 * MaxTokenAge)) usedNonces.TryRemove(old);
         return usedNonces.TryAdd(nonce, now) ? claims : throw new ProviderException("The ID token was already used.");
-    }
-
-    private static string? Text(JsonElement source, string name) => Texts(source, name).FirstOrDefault();
-
-    // A claim is one string or a list of them.
-    private static IEnumerable<string> Texts(JsonElement source, string name)
-    {
-        if (source.ValueKind != JsonValueKind.Object || !source.TryGetProperty(name, out var value)) return [];
-        JsonElement[] items = value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray()] : [value];
-        return items.Where(static item => item.ValueKind == JsonValueKind.String)
-            .Select(static item => item.GetString()!).Where(static text => text.Length > 0);
     }
 }

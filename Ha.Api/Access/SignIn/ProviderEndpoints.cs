@@ -26,28 +26,30 @@ internal static class ProviderEndpoints
             .WithDescription("Also requires 'configure' and all permissions of the old and new roles. Roles apply " +
                 "to open sessions. Another issuer or client id ends the sessions of the provider's users.")
             .WithProblems(ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType, ProblemType.TooLarge,
-                ProblemType.StorageUnavailable);
+                ProblemType.StorageUnavailable, ProblemType.Conflict);
         routes.MapDelete("", Remove).WithName("removeSingleSignOn").WithSummary("Turn single sign-on off")
             .WithDescription("Deletes the settings and ends the sessions of the provider's users on every node.")
-            .WithProblems(ProblemType.StorageUnavailable);
+            .WithProblems(ProblemType.StorageUnavailable, ProblemType.Conflict);
         routes.MapPost("/test", TestAsync).WithName("testSingleSignOn").WithSummary("Test the single sign-on provider")
             .WithDescription("Reads the provider's metadata and keys from this node. Only a sign-in tests the secret.")
             .WithProblems(ProblemType.NotFound, ProblemType.ProviderUnavailable);
     }
 
     private static Results<Ok<SingleSignOnStatus>, ProblemResult> Set(
-        SingleSignOnSettings settings, ProviderStore store, HttpContext context)
+        SingleSignOnSettings settings, ProviderStore store, Administrators administrators, HttpContext context)
     {
         if (Validate(settings) is { IsEmpty: false } errors) return ProblemResult.Malformed(errors);
         var fencing = settings.Fencing ?? Rights.Has(context.User, Right.Fence);
         ProblemResult? problem = null;
         ProviderRecord? before = null, after = null;
+        using var scope = administrators.Gate.EnterScope();
         store.Change(() =>
         {
             before = store.Current;
             after = store.Preview(settings, fencing);
             problem = Denial(before, context.User) ?? Denial(after, context.User)
-                ?? (CheckSecret(settings, before) is { } error ? ProblemResult.Malformed(error) : null);
+                ?? (CheckSecret(settings, before) is { } error ? ProblemResult.Malformed(error) : null)
+                ?? Lockout(before, after, administrators);
             return problem is null ? store.ChangeTo(after) : null;
         });
         if (problem is not null) return problem;
@@ -55,14 +57,16 @@ internal static class ProviderEndpoints
         return TypedResults.Ok(after!.Show());
     }
 
-    private static Results<NoContent, ProblemResult> Remove(ProviderStore store, HttpContext context)
+    private static Results<NoContent, ProblemResult> Remove(
+        ProviderStore store, Administrators administrators, HttpContext context)
     {
         ProblemResult? problem = null;
         ProviderRecord? before = null;
+        using var scope = administrators.Gate.EnterScope();
         store.Change(() =>
         {
             before = store.Current;
-            problem = Denial(before, context.User);
+            problem = Denial(before, context.User) ?? Lockout(before, null, administrators);
             return problem is null && before is not null ? store.ChangeTo(null) : null;
         });
         if (problem is not null) return problem;
@@ -84,6 +88,10 @@ internal static class ProviderEndpoints
             return new ProblemResult(ProblemType.ProviderUnavailable, error.Message);
         }
     }
+
+    private static ProblemResult? Lockout(ProviderRecord? before, ProviderRecord? after, Administrators all) =>
+        all.AreLast(Administrators.CountIn(before) - Administrators.CountIn(after))
+            ? new(ProblemType.Conflict, Administrators.Rule) : null;
 
     // The settings decide who gets each mapped role, and make the nodes send requests to a URL.
     public static ProblemResult? Denial(ProviderRecord? provider, ClaimsPrincipal caller) =>

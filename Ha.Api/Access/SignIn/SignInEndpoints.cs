@@ -2,6 +2,7 @@ using Ha.Api.Access.Audit;
 using Ha.Api.Access.Security;
 using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Hosting;
+using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
@@ -29,7 +30,8 @@ internal static class SignInEndpoints
         "None of your groups has a role in this cluster. Ask an administrator for access.");
 
     public static void AddTo(IServiceCollection parts) => parts.AddSingleton<AttemptLimits>()
-        .AddSingleton<CredentialCheck>().AddSingleton<ProviderClient>().AddHostedService<AccountChangeListener>();
+        .AddSingleton<CredentialCheck>().AddSingleton<ProviderClient>().AddHostedService<AccountChangeListener>()
+        .AddRunning<ProviderRechecks>();
 
     public static void MapSignIn(this WebApplication app)
     {
@@ -104,7 +106,7 @@ internal static class SignInEndpoints
 
     private static async Task<Results<Ok<SignInResult>, ProblemResult>> WithProviderAsync(ProviderSignIn grant,
         ProviderStore providers, ProviderClient client, AttemptLimits attempts, Sessions sessions, AuditLog audit,
-        HttpContext context)
+        ProviderSessionStore open, HttpContext context)
     {
         if (grant is not ({ Error.Length: > 0 and <= MaxGrantField } or
             {
@@ -130,20 +132,27 @@ internal static class SignInEndpoints
         }
 
         var name = UserNames.OfProviderUser(user.Name);
-        note.Target = AuditTargets.User(name, user.Subject);
+        note.Target = AuditTargets.User(name, user.Grant.Subject);
         var groups = provider.MappedGroups().Select(static group => group.Key).Intersect(user.Groups).ToList();
         if (groups.Count == 0)
         {
-            note.Reason = user.HasTooManyGroups
-                ? "The provider omitted the groups, because the user has too many (overage). Let it send only the "
-                    + "groups that are assigned to this application, or use roles."
-                : user.Groups.IsEmpty ? $"The provider sent no claim '{provider.Options.GroupsClaim}'."
-                : $"None of these groups has a role: {string.Join(", ", user.Groups)}";
+            note.Reason = user.Omission ?? (user.Groups.IsEmpty
+                ? $"The provider sent no claim '{provider.Options.GroupsClaim}'."
+                : $"None of these groups has a role: {string.Join(", ", user.Groups)}");
             return Reject(NoRole, name, audit, context);
         }
 
+        if (open.Open.Count(other => other.Grant.Subject == user.Grant.Subject) >= ProviderSessionStore.MaxPerUser)
+        {
+            note.Reason = $"The user has {ProviderSessionStore.MaxPerUser} open sessions, which is the limit.";
+            return Reject(NotAccepted, name, audit, context);
+        }
+
         attempts.Refund(limits);
-        return Accept(sessions.Begin(provider, name, groups), audit, context);
+        var session = sessions.Begin(provider, name, groups);
+        open.Apply(new([new(session.Session!, provider.Id, name, [.. groups], user.Grant, open.Now,
+            session.ExpiresAt.ToMicroseconds())], []));
+        return Accept(session, audit, context);
     }
 
     private static Ok<SignInResult> Accept(SignInResult session, AuditLog audit, HttpContext context)

@@ -1,7 +1,5 @@
 using Ha.Api.Access.Audit;
-using Ha.Api.Access.Tokens;
 using Ha.Api.Access.Users;
-using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
@@ -14,11 +12,10 @@ namespace Ha.Api.Access.SignIn;
 /// <param name="Action">One of <see cref="Actions"/>.</param>
 /// <param name="Name">The user name; null for <c>list</c>.</param>
 /// <param name="Role">The role for <c>add</c> and <c>set-role</c>.</param>
-internal sealed record UserCommand(string Action, string? Name = null, UserRole? Role = null)
+internal sealed record UserCommand(string Action, string? Name = null, UserRole? Role = null) : IAccessCommand
 {
     private const string List = "list", Add = "add", SetRole = "set-role";
     private const string ResetPassword = "reset-password", RemoveTotp = "remove-totp";
-    private const int Done = 0, NothingChanged = 1, Incomplete = 3;
 
     private static readonly string[] Actions = [List, Add, SetRole, ResetPassword, RemoveTotp];
 
@@ -35,35 +32,28 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
     /// <param name="input">Standard input; null if it is a terminal.</param>
     /// <param name="output">Receives the list of users.</param>
     /// <param name="errors">Receives prompts and each node's result.</param>
-    public async Task<int> RunAsync(ApiOptions options, Stream? input, TextWriter output, TextWriter errors)
+    public Task<int> RunAsync(ApiOptions options, Stream? input, TextWriter output, TextWriter errors)
     {
-        AccountChange change;
-        try
+        IEnumerable<AccountRecord> shown = [];
+        return AccountChange.Channel.SubmitAsync(options, Prepare, ShowAsync, errors);
+
+        (string, long)? Prepare()
         {
             var accounts = ReadAccounts(options);
-            if (Action == List)
-            {
-                foreach (var account in accounts.Records.OrderBy(other => other.Name, StringComparer.OrdinalIgnoreCase))
-                    await output.WriteLineAsync(Describe(account));
-                return Done;
-            }
+            shown = accounts.Records.OrderBy(static other => other.Name, StringComparer.OrdinalIgnoreCase);
+            if (Action == List) return null;
 
             var (edited, note) = (Edit(accounts, options, () => ReadPasswordHash(input, errors)), new AuditNote());
             AuditAccounts.Record(note, accounts.Records.FirstOrDefault(other => other.Id == edited.Id), edited);
-            change = new($"ha-api user {Action}", edited) { Changes = note.Changes };
-            OwnerOnly.WriteFileForOwnerOf(
-                Directory.Exists(options.OwnDirectory) ? options.OwnDirectory : options.StateDirectory,
-                change.FileIn(options), Encoding.UTF8.GetBytes(change.Serialize()));
-        }
-        catch (Exception error) when (TokenFiles.IsFault(error) || error is JsonException)
-        {
-            await errors.WriteLineAsync($"ha-api: nothing was changed. {error.Message}"
-                + (error is UnauthorizedAccessException ? " Run the command as root." : ""));
-            return NothingChanged;
+            shown = [edited];
+            var change = new AccountChange($"ha-api user {Action}", edited) { Changes = note.Changes };
+            return (change.Serialize(), edited.ChangedAt);
         }
 
-        await output.WriteLineAsync(Describe(change.Account));
-        return await RollOutAsync(change, options, errors);
+        async Task ShowAsync()
+        {
+            foreach (var account in shown) await output.WriteLineAsync(Describe(account));
+        }
     }
 
     private static string Describe(AccountRecord account) => $"{account.Name}: {AuditNote.Word(account.Access.Role)}"
@@ -73,30 +63,8 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
 
     private static Replica<AccountRecord> ReadAccounts(ApiOptions options)
     {
-        // Unlike a test for existence, this fails without the permission to read.
-        try
-        {
-            _ = Directory.GetFiles(options.OwnDirectory);
-        }
-        catch (DirectoryNotFoundException) when (Directory.Exists(options.StateDirectory))
-        {
-            // The service has not stored anything yet.
-        }
-
-        // Pending changes first: the service may move one into its own file meanwhile.
-        List<AccountRecord> pending = [];
-        foreach (var file in AccountChange.Pending(options))
-        {
-            try
-            {
-                pending.Add(AccountChange.Parse(File.ReadAllText(file)).Account);
-            }
-            catch (FileNotFoundException)
-            {
-                // It is in the service's file by now.
-            }
-        }
-
+        var pending = AccountChange.Channel.ReadPending(options)
+            .ConvertAll(static text => AccountChange.Parse(text).Account);
         return AccountStore.Union(AccountStore.ReadFile(options.OwnFile(AccountStore.FileName)), new([.. pending], []));
     }
 
@@ -130,28 +98,4 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
             var password when Passwords.IsValid(password) => Passwords.Hash(password),
             _ => throw new InvalidDataException($"The password is invalid. {Passwords.Rule}"),
         };
-
-    private static async Task<int> RollOutAsync(AccountChange change, ApiOptions options, TextWriter report)
-    {
-        try
-        {
-            var nodes = await RenewalRollout.RunAsync(options, PeerTopics.AccountChange.Message(change.Serialize()),
-                PeerTopics.AccountChanged, () => !File.Exists(change.FileIn(options)));
-            foreach (var (node, confirmed) in nodes)
-                await report.WriteLineAsync(
-                    $"{node.Name}: {(confirmed ? "applied" : $"NOT CONFIRMED. {Cause(node)}")}");
-            return nodes.TrueForAll(static node => node.Confirmed) ? Done : Incomplete;
-        }
-        catch (AgentUnavailableException error)
-        {
-            await report.WriteLineAsync("The change is stored on this node, but no node has confirmed it. "
-                + $"{error.Message} The other nodes apply it once ha-agent and ha-api run on this node.");
-            return Incomplete;
-        }
-    }
-
-    private static string Cause(NodeSnapshot node) =>
-        node.IsLocal ? "Its ha-api is stopped, uses another --state-dir or has a full disk."
-        : !RenewalRollout.IsReachable(node) ? "The node is down or unreachable. It applies the change when it returns."
-        : "Its ha-api is stopped or has a full disk. Correct that.";
 }

@@ -1,3 +1,4 @@
+using Ha.Api.Access.Tokens;
 using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
@@ -14,8 +15,12 @@ internal static class UserEndpoints
 
     public static void MapTokenUsers(this RouteGroupBuilder api)
     {
-        api.MapGet("/session", static (HttpContext context) =>
-                TypedResults.Ok(new Caller(context.User.Identity!.Name!, Rights.Of(context.User))))
+        api.MapGet("/session", static (Administrators administrators, HttpContext context) =>
+                TypedResults.Ok(new Caller(context.User.Identity!.Name!, Rights.Of(context.User))
+                {
+                    IsRestOnly =
+                        context.User.Identity.Name == TokenScope.Api.Actor && administrators.Count > 0 ? true : null,
+                }))
             .WithName("getCaller").WithTags("Users")
             .WithSummary("Get the current user")
             .WithDescription("Returns the name and the permissions of the request's token.");

@@ -13,7 +13,7 @@ internal static class UserParts
         parts.AddSingleton<AuditStore>().AddSingleton<AuditExchange>().AddRunning<AuditReplication>();
         parts.AddRunning<UserReplicator>();
         parts.AddRunning<SignOutStore>().AddRunning<AccountStore>().AddRunning<ProviderStore>();
-        parts.AddSingleton<Sessions>();
+        parts.AddSingleton<Sessions>().AddSingleton<Administrators>().AddRunning<ProviderSessionStore>();
         parts.AddDatabase<AuditContext>("audit.db", AuditMigrations.All);
     }
 }

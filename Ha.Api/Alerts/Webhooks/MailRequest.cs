@@ -46,7 +46,7 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
         }
         catch (Exception error) when (ReplyOf(error) is { Code: >= 400 } reply)
         {
-            return new WebhookResponse(reply.Code, null, Clean(reply.Text, server));
+            return new WebhookResponse(reply.Code, null, Clean(reply.Text, server) + Remedy(reply.Text));
         }
         catch (Exception error) when (error is IOException or SocketException or UnauthorizedAccessException
             or ProtocolException or CommandException or SslHandshakeException or AuthenticationException
@@ -98,10 +98,16 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
         _ => null,
     };
 
+    // The enhanced status code of Exchange Online.
+    private static string Remedy(string reply) => !reply.StartsWith("5.7.30 ", StringComparison.Ordinal) ? ""
+        : " Microsoft 365 no longer accepts passwords for mail. Create a connector for the nodes' addresses, and send "
+            + "to your domain's MX host on port 25 without a user.";
+
     private static string Remedy(Exception error, SmtpClient client, MailServerSettings server) => error switch
     {
         NotSupportedException when !client.IsConnected =>
-            " The mail settings require TLS: enable STARTTLS on the server, or use its port 465.",
+            " The mail settings require TLS: enable STARTTLS on the server, or use its port 465. To send in "
+                + "clear text, turn TLS off in the alert settings, or set Webhooks:MailTls=false for a node's server.",
         NotSupportedException when server.User is not null && !client.IsAuthenticated =>
             " Remove the user from the mail settings if the server needs no login.",
         _ => "",

@@ -116,8 +116,8 @@ internal static partial class Log
     public static partial void ProviderUnavailable(this ILogger log, string issuer, string reason);
 
     [LoggerMessage(48, LogLevel.Error,
-        "Cannot apply a change of 'ha-api user': {Reason} Delete account-change-*.json in {Path} and repeat it.")]
-    public static partial void AccountChangeUnreadable(this ILogger log, string path, string reason);
+        "Cannot apply a change from the command line: {Reason} Delete {Name}-*.json in {Path} and repeat it.")]
+    public static partial void CommandUnreadable(this ILogger log, string reason, string name, string path);
 
     [LoggerMessage(50, LogLevel.Warning, "Webhook {Id}: delivery of {Message} failed, attempt {Attempt}: {Reason}")]
     public static partial void WebhookFailed(this ILogger log, string id, string message, int attempt, string reason);

@@ -1,3 +1,4 @@
+using System.Net;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Infrastructure.Hosting;
@@ -42,8 +43,10 @@ internal sealed class WebhookOptions
     /// <summary>Default: ha-appliance at this node.</summary>
     public string? MailFrom { get; set; }
 
-    /// <summary>Whether STARTTLS is required. It is always required with <see cref="MailUser"/>.</summary>
-    public bool MailTls { get; set; }
+    /// <summary>
+    /// Whether STARTTLS is required, as it always is with <see cref="MailUser"/>. Default: except on loopback.
+    /// </summary>
+    public bool? MailTls { get; set; }
 
     /// <summary>Whether TLS starts with the connection, in place of STARTTLS. Default: on port 465.</summary>
     public bool? MailImplicitTls { get; set; }
@@ -61,9 +64,11 @@ internal sealed class WebhookOptions
     {
         if (MailServer?.Split(':') is not [var host, .. var rest]) return null;
         int? port = rest is [var number] ? int.Parse(number) : null;
+        var isLoopback = IPAddress.TryParse(host, out var address) ? IPAddress.IsLoopback(address)
+            : host.Equals("localhost", StringComparison.OrdinalIgnoreCase);
         // A login never continues without TLS.
         var tls = MailImplicitTls ?? port == MailServerSettings.ImplicitTlsPort ? MailTlsMode.Implicit
-            : MailTls || MailUser is not null ? MailTlsMode.StartTls : MailTlsMode.None;
+            : (MailTls ?? !isLoopback) || MailUser is not null ? MailTlsMode.StartTls : MailTlsMode.None;
         port ??= tls == MailTlsMode.Implicit ? MailServerSettings.ImplicitTlsPort : SmtpPort;
         return new() { Host = host, Port = port, Tls = tls, From = MailFrom, User = MailUser };
     }

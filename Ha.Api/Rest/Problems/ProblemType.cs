@@ -37,6 +37,10 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "The token is valid but lacks the required permission. Fencing a node or confirming that it is off requires " +
         "the permission 'fence'. To create a token that has it, run 'ha-api token --new --scope fencing' on any node.");
 
+    public static readonly ProblemType NotAdmitted = new("network-not-admitted", 403, "Network not admitted",
+        "The API admits private networks, the nodes' own, and those that root has named. Run 'ha-api network add " +
+        "NETWORK' on any node.");
+
     public static readonly ProblemType NotFound = new("not-found", 404, "Not found",
         "Check the path. Percent-encode slashes in ids: 192.168.1.100%2F24%2Feth0:0. /swagger lists all endpoints.");
 
@@ -213,6 +217,6 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         UnsupportedMediaType, KeyReused, Busy, TooManyRequests, InternalError, NotReloaded, AgentRefused,
         AgentNotRunning, NoState, StorageUnavailable, NotInRole, AgentNoAnswer, BackupFailed, OtherError,
         InvalidChange, PreconditionFailed, ChangeUnavailable, RolloutRejected, RolledBack,
-        SessionEnded, SignInFailed, ProviderUnavailable,
+        SessionEnded, SignInFailed, ProviderUnavailable, NotAdmitted,
     ];
 }

@@ -30,11 +30,9 @@ internal sealed class MockProvider : IAsyncDisposable
         var (x, y) = (Base64UrlEncoder.Encode(point.X), Base64UrlEncoder.Encode(point.Y));
         object[] keys = [new { kty = "EC", crv = "P-256", x, y }];
         app.MapGet("/keys", () => Results.Json(new { keys = PublishesKey ? keys : [] }));
-        app.MapPost("/token", (HttpRequest request) => RawSecret is null || request.Headers.Authorization
-            == $"Basic {Convert.ToBase64String(System.Text.Encoding.UTF8.GetBytes($"{ClientId}:{RawSecret}"))}"
-                ? Results.Json(new { id_token = idToken, access_token = UserInfo is null ? null : "access" })
-                : Results.Json(new { error = "invalid_client" }, statusCode: 401));
-        app.MapGet("/user", () => Results.Text(UserInfo, "application/jwt"));
+        app.MapPost("/token", IssueTokens);
+        app.MapGet("/user", () =>
+            UserInfo is null ? Results.Unauthorized() : Results.Text(UserInfo, "application/jwt"));
     }
 
     public string Issuer => app.Urls.First();
@@ -45,6 +43,11 @@ internal sealed class MockProvider : IAsyncDisposable
     public string? RawSecret { get; set; }
 
     public string? UserInfo { get; set; }
+
+    /// <summary>The only valid refresh token, which each use replaces; null if the provider issues none.</summary>
+    public string? RefreshToken { get; set; }
+
+    public int Refreshes { get; private set; }
 
     public string LastToken => idToken;
 
@@ -78,5 +81,23 @@ internal sealed class MockProvider : IAsyncDisposable
     {
         await app.DisposeAsync();
         key.Dispose();
+    }
+
+    private IResult IssueTokens(HttpRequest request)
+    {
+        if (RawSecret is not null && request.Headers.Authorization
+            != $"Basic {Convert.ToBase64String(System.Text.Encoding.UTF8.GetBytes($"{ClientId}:{RawSecret}"))}")
+            return Results.Json(new { error = "invalid_client" }, statusCode: 401);
+        if (request.Form["grant_type"] == "refresh_token")
+        {
+            if (request.Form["refresh_token"] != RefreshToken)
+                return Results.Json(new { error = "invalid_grant" }, statusCode: 400);
+            RefreshToken = $"refresh-{++Refreshes}";
+        }
+
+        return Results.Json(new
+        {
+            id_token = idToken, access_token = UserInfo is null ? null : "access", refresh_token = RefreshToken,
+        });
     }
 }

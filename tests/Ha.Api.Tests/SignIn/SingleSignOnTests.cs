@@ -1,5 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
+using System.Text.Json;
+using Ha.Api.Access.SignIn;
+using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Storage;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.IdentityModel.Tokens;
 using static Ha.Api.Tests.SignIn.SignInSteps;
 
@@ -164,6 +169,7 @@ public sealed class SingleSignOnTests : IAsyncLifetime
         Assert.Equal(200, await s1.SendAsync(s1.Token, "POST", $"{Path}/test").StatusAsync());
 
         await provider.StopAsync();
+        await RecheckAsync(s1, minutes: 6);
 
         Assert.Equal(503, await s1.SendAsync(null, "GET", "/auth/v1/provider").StatusAsync());
         Assert.Equal(503, await s1.SendAsync(s1.Token, "POST", $"{Path}/test").StatusAsync());
@@ -194,6 +200,97 @@ public sealed class SingleSignOnTests : IAsyncLifetime
 
         Assert.Contains(" 404 ", await response.Content.ReadAsStringAsync());
     }
+
+    [Fact]
+    public async Task EmailAddress_GrantsARoleOnlyIfItIsVerified()
+    {
+        const string Address = "olga@example.test";
+        await Configure(s1, settings with { GroupsClaim = "email", Groups = [new(Address, UserRole.Administrator)] })
+            .ReadAsync<SingleSignOnStatus>();
+
+        foreach (var (verified, status) in ((object?, int)[])
+            [(null, 403), (false, 403), ("false", 403), (true, 200), ("true", 200)])
+            Assert.Equal(status, await Redeem(s1, Grant(Address, verified)).StatusAsync());
+
+        // UserInfo vouches only for the address that it names itself.
+        foreach (var (address, status) in ((string, int)[])[("other@example.test", 403), (Address, 200)])
+        {
+            Grant(address, true);
+            provider.UserInfo = provider.LastToken;
+            Assert.Equal(status, await Redeem(s1, Grant(Address, null)).StatusAsync());
+        }
+
+        ProviderSignIn Grant(string address, object? verified) => provider.Grant([], token =>
+        {
+            token.Claims["email"] = address;
+            if (verified is not null) token.Claims["email_verified"] = verified;
+        });
+    }
+
+    [Theory]
+    [InlineData("olga@example.test", null, 0)]
+    [InlineData("olga@example.test", "example.test", 1)]
+    [InlineData("olga@gmail.com", null, 1)]
+    public void EmailAddressAtGoogle_CountsOnlyIfGoogleHostsIt(string email, string? hd, int groups)
+    {
+        var google = ProviderRecord.Create("https://accounts.google.com", "ha", "", 1)
+            .With(settings with { GroupsClaim = "email" }, fencing: false, "s1", 1);
+        var claims = JsonSerializer.SerializeToElement(new { sub = "u1", email, email_verified = true, hd });
+
+        Assert.Equal(groups, ProviderClaims.Describe(google, new("u1", null, false, true), claims, null).Groups.Length);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task UserWhoIsDisabledOrLeavesAGroup_IsSignedOutOnEveryNode_ByWhicheverNodeRuns(bool isDisabled)
+    {
+        await using var s2 = await StartNodeAsync("s2");
+        Connect(s1, s2, view: 2);
+        await ConvergeAsync(s1, s2);
+        provider.RefreshToken = "first";
+        var session = await Redeem(s1, provider.Grant(["staff", "ops"])).ReadAsync<SignInResult>();
+
+        await RecheckAsync(s1, minutes: 4);
+        Assert.Equal(0, provider.Refreshes);
+        await RecheckAsync(s1, minutes: 5);
+        await Until.TrueAsync(() => s2.Parts.GetRequiredService<ProviderSessionStore>().Open
+            .Any(open => open.Grant.Token == provider.RefreshToken), "s2 has the new refresh token");
+        await RecheckAsync(s2, minutes: 10);
+        Assert.Equal(1, provider.Refreshes);
+        await RecheckAsync(s2, minutes: 11);
+        Assert.Equal(2, provider.Refreshes);
+        Assert.Contains(Right.Operate, await s2.RightsAsync(session.Token));
+
+        if (isDisabled) provider.RefreshToken = null;
+        else provider.Grant(["staff"]);
+        await RecheckAsync(s2, minutes: 17);
+
+        Assert.Empty(await s2.RightsAsync(session.Token));
+        await Until.TrueAsync(async () => await s1.RightsAsync(session.Token) is [], "s1 rejects the session");
+        Assert.Empty(s2.Parts.GetRequiredService<ProviderSessionStore>().All.Records);
+        Assert.Contains(await s2.AuditAsync(),
+            static entry => entry is { Actor: "(single sign-on)", Target.Name: "olga (sso)", Reason: not null });
+    }
+
+    [Fact]
+    public async Task WithoutARefreshToken_TheSessionLastsWhileUserInfoAcceptsTheAccessToken()
+    {
+        provider.Grant([], static token => token.Claims.Remove("groups"));
+        provider.UserInfo = provider.LastToken;
+        var session = await Redeem(s1, provider.Grant(["ops"])).ReadAsync<SignInResult>();
+        await s1.RestartProgramAsync();
+
+        await RecheckAsync(s1, minutes: 5);
+        Assert.NotEmpty(await s1.RightsAsync(session.Token));
+        provider.UserInfo = null;
+        await RecheckAsync(s1, minutes: 10);
+        Assert.Empty(await s1.RightsAsync(session.Token));
+    }
+
+    private static Task RecheckAsync(ApiApplication node, int minutes) =>
+        node.Parts.GetRequiredService<ProviderRechecks>()
+            .RecheckDueAsync(DateTimeOffset.UtcNow.AddMinutes(minutes).ToMicroseconds(), CancellationToken.None);
 
     private static Task<HttpResponseMessage> Configure(ApiApplication node, SingleSignOnSettings settings) =>
         node.SendAsync(node.Token, "PUT", Path, settings);

@@ -57,7 +57,7 @@ public sealed class UserCommandTests
         using var reader = new MemoryStream(Encoding.UTF8.GetBytes(OtherPassword + "\n"));
         await Startup.RunAsync(CommandLine.Parse(["user", "reset-password", anna.Name, "--state-dir",
             copy.StateDirectory, "--runtime-dir", api.RuntimeDirectory]), TextWriter.Null, TextWriter.Null, reader);
-        var file = AccountChange.Pending(copy).Single();
+        var file = AccountChange.Channel.Pending(copy).Single();
 
         accounts.Apply(new([AccountChange.Parse(await File.ReadAllTextAsync(file)).Account], []));
         File.Move(file, api.StateFile(Path.GetFileName(file)));
@@ -94,7 +94,7 @@ public sealed class UserCommandTests
         Assert.Equal(3, await RunAsync(api, OtherPassword, "reset-password", "anna"));
 
         await Until.TrueAsync(
-            () => !AccountChange.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
+            () => !AccountChange.Channel.Pending(new() { StateDirectory = api.StateDirectory }).Any(),
             "the API has taken both changes");
         Assert.NotNull((await api.SignInAsync("anna", OtherPassword)).Token);
     }
