@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Primitives;
 using static Ha.Web.Model.ConfigurationTree;
 
@@ -37,6 +38,18 @@ public sealed class ResourceDraft(JsonObject? original) : ItemDraft(Resources, o
     }
 
     public bool TakesArguments => Class is "heartbeat" or "exec";
+
+    public bool IsSafeWithoutFencing
+    {
+        get => (bool?)Json["safeWithoutFencing"] == true;
+        set
+        {
+            if (value) Json["safeWithoutFencing"] = true;
+            else Json.Remove("safeWithoutFencing");
+        }
+    }
+
+    public bool UsesStorage => SharedStorage.IsAgent(Type);
 
     private bool IsAddress => IsVirtualIp(Json);
 

@@ -53,6 +53,8 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public SessionPersistence Persistence { get; set; } = service.Persistence ?? SessionPersistence.None;
     public CheckDraft Check { get; private set; } =
         new(service.Check ?? new() { Type = DefaultCheck(service.Protocol) });
+    public WritableServers? Writes { get; set; } = service.Writes;
+    public string? CheckPassword { get; set; } = service.CheckPassword;
     public string? ConnectTimeout { get; set; } = service.Timeouts?.Connect;
     public string? ClientTimeout { get; set; } = service.Timeouts?.Client;
     public string? ServerTimeout { get; set; } = service.Timeouts?.Server;
@@ -97,6 +99,9 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public bool CanRedirect => IsHttp && Certificates.Count > 0;
     public bool HasServers => !(IsHttp && Redirects);
     public bool ForwardsHttp => IsHttp && !Redirects;
+    public bool MayBeDatabase => !IsHttp && Protocol != ForwardedProtocol.Udp;
+    public bool HasCheckPassword => MayBeDatabase && Writes == WritableServers.Primary
+        && Check.Type is ServerCheckType.Postgresql or ServerCheckType.Redis;
 
     private ServiceTimeouts Timeouts => (service.Timeouts ?? new()) with
     {
@@ -139,6 +144,8 @@ public sealed class ServiceDraft(ServiceDefinition service)
             Protocol = IsForwarded && Protocol != ForwardedProtocol.Tcp ? Protocol : null,
             Mirror = IsForwarded && !Mirror ? false : null,
             PreserveClientAddress = IsForwarded && PreserveClientAddress ? true : null,
+            Writes = MayBeDatabase ? Writes : null,
+            CheckPassword = HasCheckPassword && !string.IsNullOrEmpty(CheckPassword) ? CheckPassword : null,
             RedirectTo = url, RedirectStatus = status, RedirectExact = isExact,
             PathRules = IsHttp ? [.. PathRules.Select((row, index) => row.ToRule($"/pathRules/{index}", errors))] : [],
             ErrorPages = IsHttp ? [.. ErrorPages.Select(static row => row.ToPage())] : [],

@@ -113,7 +113,7 @@ public sealed class CheckDraft(ServerCheck? check)
     public string? Fall { get; set; } = check?.Fall?.ToString();
 
     public bool IsHttp => Type == ServerCheckType.Http;
-    public bool HasUser => Type is ServerCheckType.Mysql or ServerCheckType.Postgresql;
+    public bool HasUser => Type is ServerCheckType.Mysql or ServerCheckType.Postgresql or ServerCheckType.Redis;
 
     /// <summary>Builds the check; null for the default one.</summary>
     public ServerCheck? ToCheck(List<ProblemError> errors, ServerCheckType preset)

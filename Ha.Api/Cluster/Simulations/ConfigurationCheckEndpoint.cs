@@ -84,7 +84,8 @@ internal static class ConfigurationCheckEndpoint
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         if (HiddenSecrets.MayHide(text.Span)) text = HiddenSecrets.Restore(text, cluster.Text.Span, errors);
-        var reading = ConfigurationReader.Read(text, cluster.Facts);
+        var reading = DataRisks.RejectNew(
+            ConfigurationReader.Read(text, cluster.Facts), cluster.Document, cluster.Facts.Nodes);
         ImmutableArray<DocumentRemark> remarks =
         [
             .. errors.Select(error =>
