@@ -40,7 +40,8 @@ for script in preinst postinst prerm postrm; do
 done
 (cd "$root" && find etc -type f -printf '/%p\n' | sort) >"$root/DEBIAN/conffiles"
 (cd "$root" && find usr -type f -print0 | sort -z | xargs -0 md5sum) >"$root/DEBIAN/md5sums"
-chmod 644 "$root"/DEBIAN/{control,conffiles,md5sums}
+echo 'interest-noawait /usr/sbin/logrotate' >"$root/DEBIAN/triggers"
+chmod 644 "$root"/DEBIAN/{control,conffiles,md5sums,triggers}
 # Tests and benchmarks install the one package in this folder.
 rm -f "$folder"/ha-appliance_*_"$architecture".deb
 dpkg-deb --root-owner-group "-Z${PACKAGE_COMPRESSION:-xz}" --build "$root" \

@@ -23,8 +23,6 @@ for program in ha-agent ha-witness ha-api/ha-api ha-web/ha-web; do
     mkdir -p "$(dirname "$root/usr/lib/ha-appliance/$program")"
     ln -sr "$root/usr/libexec/ha-appliance/$program" "$root/usr/lib/ha-appliance/$program"
 done
-# This option requires logrotate 3.21; RHEL 9 has 3.18, and no Heartbeat package whose rule it would resolve.
-sed -i '1,/^ignoreduplicates$/d' "$root/etc/logrotate.d/ha-appliance"
 (cd "$root" && find etc -type f -printf '%%config(noreplace) "/%p"\n' &&
     find usr \( -type f -o -type l \) -printf '"/%p"\n' &&
     find usr/{lib,libexec,share/doc}/ha-appliance -type d -printf '%%dir "/%p"\n') | sort >"$work/files"
