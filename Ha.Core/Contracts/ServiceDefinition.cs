@@ -48,7 +48,7 @@ public sealed record ServiceDefinition
     /// <summary>Headers to set or remove in responses.</summary>
     public ImmutableArray<ServiceHeader> ResponseHeaders { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Whether clients must send the PROXY protocol.</summary>
+    /// <summary>Whether senders must use the PROXY protocol, and be among <see cref="TrustedProxies"/>.</summary>
     public bool? AcceptProxy { get; init; }
 
     /// <summary>The PROXY protocol version that the servers get.</summary>
@@ -99,7 +99,7 @@ public sealed record ServiceDefinition
     /// <summary>The PEM certificates of the authorities that must have issued each client's certificate.</summary>
     public string? ClientAuthorities { get; init; }
 
-    /// <summary>The proxies whose forwarding headers name the client.</summary>
+    /// <summary>The proxies that may name the client, in headers or with the PROXY protocol.</summary>
     public TrustedProxies? TrustedProxies { get; init; }
 
     /// <summary>The names for which browsers must use only HTTPS, for one year. Default: none.</summary>

@@ -88,6 +88,7 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public string? ClientAuthorities { get; set; } = service.ClientAuthorities;
     public string? TrustedProxies { get; set; } = string.Join('\n', service.TrustedProxies?.Networks ?? []);
     public string? ProxyHeader { get; set; } = service.TrustedProxies?.Header;
+    public bool HasProxies => IsHttp || AcceptProxy;
     public HstsScope? Hsts { get; set; } = service.Hsts;
     public RequestLogMode RequestLog { get; set; } = service.RequestLog ?? RequestLogMode.On;
 
@@ -186,8 +187,11 @@ public sealed class ServiceDraft(ServiceDefinition service)
         ServerProtocol = ForwardsHttp && ServerProtocol != ServerProtocol.Http1 ? ServerProtocol : null,
         // Even without a certificate, which is then an error: omitting it would open the service to everyone.
         ClientAuthorities = string.IsNullOrWhiteSpace(ClientAuthorities) ? null : ClientAuthorities,
-        TrustedProxies = !IsHttp || Items(TrustedProxies) is not [_, ..] networks ? null
-            : (service.TrustedProxies ?? new()) with { Networks = networks, Header = Optional(ProxyHeader) },
+        TrustedProxies = !HasProxies || Items(TrustedProxies) is not [_, ..] networks ? null
+            : (service.TrustedProxies ?? new()) with
+            {
+                Networks = networks, Header = IsHttp ? Optional(ProxyHeader) : null,
+            },
         ServerAuthorities = string.IsNullOrWhiteSpace(ServerAuthorities) ? null : ServerAuthorities,
         RestorePath = RestorePath,
         ForwardHeaders = ForwardHeaders,

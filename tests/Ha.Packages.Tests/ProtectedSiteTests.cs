@@ -26,7 +26,7 @@ public sealed class ProtectedSiteTests : PackageScenario
             $"--http-address={Lab.Client.Address}:4180", "--reverse-proxy", "--set-xauthrequest", "--provider=oidc",
             "--oidc-issuer-url=http://localhost:9000", "--client-id=ha-appliance", $"--client-secret={Secret}",
             $"--cookie-secret={Secret}{Secret}", "--email-domain=*", "--oidc-email-claim=sub",
-            "--code-challenge-method=S256", "--request-logging=false");
+            "--code-challenge-method=S256", "--request-logging=false", "--ping-user-agent=probe");
         SiteResponse.WaitFor(Lab, $"http://{Lab.Client.Address}:4180/ping", static _ => true);
         S1.Shell($"""
             set -e
@@ -36,8 +36,9 @@ public sealed class ProtectedSiteTests : PackageScenario
             ha-agent service set-path shop '/admin/*' --access-list staff --server {WebServers.Address(2)} --wait
             ha-agent service set-path shop /files --basic-auth - --wait <<<anna:secret
             """);
-        Assert.Equal([200, 302, 400, 401, 200],
+        Assert.Equal([200, 401, 400, 401, 200],
             [Status("/"), Status("/admin"), Status("//admin"), Status("/files"), Status("/files", "-uanna:secret")]);
+        Assert.NotEqual(200, Status("/admin", "-Aprobe"));
 
         await using var browser = await ClientBrowser.StartAsync(Lab);
         var page = await browser.NewWindowAsync();
@@ -56,7 +57,7 @@ public sealed class ProtectedSiteTests : PackageScenario
         WaitUntilReadyForFailover(standby);
         active.Host.Die();
         Eventually(() => standby.Placement().EndsWith($"vip: {standby.Host.Name}"), standby.StatusText);
-        Assert.Equal((200, 302), (await FetchAsync(), Status("/admin")));
+        Assert.Equal((200, 302), (await FetchAsync(), Status("/admin", "-HAccept: text/html")));
 
         Lab.Client.Run("nft", "table ip down { chain input { type filter hook input priority 0; "
             + "tcp dport 4180 reject with tcp reset; }; }");

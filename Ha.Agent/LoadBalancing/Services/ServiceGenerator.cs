@@ -72,6 +72,7 @@ internal sealed class ServiceGenerator(
                 "enter the passwords themselves, or use `htpasswd -B` without `-C`, and share them in access lists");
         }
 
+        foreach (var finding in TrustChecks.Run(document, earlier)) yield return finding;
         foreach (var services in document.Services.Where(service => !unchanged.ContainsKey(service.Id))
             .GroupBy(service => topology.HaproxyOf(service)!))
         {
@@ -135,6 +136,7 @@ internal sealed class ServiceGenerator(
             MaxConnections = user.MaxConnections,
             LimitsOldWorkers = user.LimitsOldWorkers,
             LimitsCheckSpread = user.LimitsCheckSpread,
+            ConfiguresLua = user.ConfiguresLua,
             BufferSize = user.BufferSize,
             Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],

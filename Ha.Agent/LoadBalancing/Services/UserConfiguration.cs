@@ -30,6 +30,9 @@ internal sealed class UserConfiguration
     /// <summary>Whether it sets <c>max-spread-checks</c>.</summary>
     public bool LimitsCheckSpread { get; private set; }
 
+    /// <summary>Whether it loads Lua, or sets how that gets boolean samples.</summary>
+    public bool ConfiguresLua { get; private set; }
+
     /// <summary>The value of <c>maxconn</c>.</summary>
     public int? MaxConnections { get; private set; }
 
@@ -96,6 +99,7 @@ internal sealed class UserConfiguration
             ForbidsTickets |= words[0] == "ssl-default-bind-options" && words.Contains("no-tls-tickets");
             LimitsOldWorkers |= words[0] == "mworker-max-reloads";
             LimitsCheckSpread |= words[0] == "max-spread-checks";
+            ConfiguresLua |= words[0] is "lua-load" or "lua-load-per-thread" or "tune.lua.bool-sample-conversion";
             if (words is ["localpeer", var name]) LocalPeer = name;
             if (words is ["tune.bufsize", var size])
                 BufferSize = Unsigned.Parse<int>(size) ?? (Unsigned.Parse<int>(size.TrimEnd('k', 'K')) << 10);

@@ -31,8 +31,10 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
     public void WriteAdmission()
     {
         output.Networks($"ha_denied{suffix}", Access.Deny);
+        if (ProxySenders.AreUnnamed(service)) ProxySenders.WriteCondition($"ha_denied{suffix}", Access.Deny, output);
         if (!Access.Deny.IsEmpty) Deny(RequestRule.DenyList, 403, $"ha_denied{suffix}");
-        output.Networks($"ha_allowed{suffix}", Access.Allow);
+        if (ProxySenders.AreUnnamed(service) && !Access.Allow.IsEmpty) WriteAllowedSender();
+        else output.Networks($"ha_allowed{suffix}", Access.Allow);
         if (!Access.Allow.IsEmpty && !zone.AddressSuffices) Deny(RequestRule.AllowList, 403, $"!ha_allowed{suffix}");
         if (zone.ClientAuthorities is { } authorities) WriteClientCertificate(new(authorities));
     }
@@ -65,6 +67,16 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
     }
 
     private void Deny(int status, string condition) => output.Line(Reject(service, status) + If(inZone, condition));
+
+    // Without named proxies, a stated address must not admit a sender that the list itself would reject.
+    private void WriteAllowedSender()
+    {
+        output.Networks($"ha_stated{suffix}", Access.Allow);
+        ProxySenders.WriteCondition($"ha_stating{suffix}", Access.Allow, output);
+        output.Line($"{RequestRules(service.Mode)} set-var(txn.ha_allowed{suffix}) int(1)"
+            + If($"ha_stated{suffix}", $"ha_stating{suffix}"));
+        output.Line($"acl ha_allowed{suffix} var(txn.ha_allowed{suffix}) -m found");
+    }
 
     // A connection remembers the credentials that it has proved, which spares it the script (password-turns.lua).
     private void WritePassword(string needed)

@@ -12,7 +12,10 @@ internal sealed record AuthPreset(string Endpoint, string? HealthPath, Immutable
     };
 
     private static readonly AuthPreset Authelia =
-        new("/api/authz/forward-auth", "/api/health", Headers("remote-", "user groups name email"));
+        new("/api/authz/forward-auth", "/api/health", Headers("remote-", "user groups name email"))
+        {
+            NeedsHttps = true,
+        };
 
     private static readonly AuthPreset Authentik = new("/outpost.goauthentik.io/auth/traefik",
         "/outpost.goauthentik.io/ping", Headers("x-authentik-", "username groups entitlements email name uid jwt "
@@ -29,6 +32,27 @@ internal sealed record AuthPreset(string Endpoint, string? HealthPath, Immutable
 
     /// <summary>Where a browser goes after status 401, followed by the requested path.</summary>
     public string? SignIn { get; init; }
+
+    /// <summary>Whether the server rejects the requests of a site without HTTPS.</summary>
+    public bool NeedsHttps { get; init; }
+
+    /// <summary>
+    /// The statuses that admit a request, as a pattern of Lua. Before 7.15.2, oauth2-proxy can respond with 200 to
+    /// anyone who has the user agent of a health check.
+    /// </summary>
+    public string Admission(HttpUrl url) =>
+        Endpoint == Oauth2Proxy.Endpoint || url.Path == Oauth2Proxy.Endpoint ? "202" : "2..";
+
+    /// <summary>
+    /// The endpoint to use in place of one for Envoy or nginx; null if the URL names no such one. Those read the
+    /// requested URL from elsewhere, so they would reject every request, or judge it as one for the site's root.
+    /// </summary>
+    public static string? CorrectEndpoint(HttpUrl url) => url.Path.Split('/') switch
+    {
+        ["", "api", "authz", "ext-authz" or "auth-request", ..] => Authelia.Endpoint,
+        ["", "outpost.goauthentik.io", "auth", "nginx" or "envoy", ..] => Authentik.Endpoint,
+        _ => null,
+    };
 
     /// <summary>Null if the URL implies none. A guess could select a start page, which admits everyone.</summary>
     public static AuthPreset? Of(AuthProvider? provider, HttpUrl url) => (provider ?? Implied(url)) switch

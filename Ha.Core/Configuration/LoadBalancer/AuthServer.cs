@@ -36,7 +36,10 @@ public sealed class AuthServer
         BackendLines = [$"default-server maxconn {MaxRequests}", "timeout queue 3s"],
     }, path);
 
-    private string Endpoint => url.Path.Length == 0 ? preset.Endpoint + url.Target.TrimStart('/') : url.Target;
+    internal bool NeedsHttps => preset.NeedsHttps;
+
+    private string Endpoint => AuthPreset.CorrectEndpoint(url)
+        ?? (url.Path.Length == 0 ? preset.Endpoint + url.Target.TrimStart('/') : url.Target);
 
     private string Backend => ProxyNames.Backend(service) + ProxyNames.AuthSuffix;
 
@@ -56,7 +59,7 @@ public sealed class AuthServer
         // Each waiting request may hold one of HAProxy's connections.
         var waiting = Math.Clamp((context.MaxConnections ?? int.MaxValue) / 2, 1, MaxWaiting);
         output.Line($"http-request lua.ha_authenticate abns@{Relay} {waiting} {Quote(Endpoint)} "
-            + $"{string.Join(',', identity)} {Quote(preset.SignIn ?? "-")}{If(condition)}");
+            + $"{preset.Admission(url)} {string.Join(',', identity)} {Quote(preset.SignIn ?? "-")}{If(condition)}");
         output.Line($"http-request deny deny_status 503{If(condition, "!{ var(txn.ha_admitted) -m found }")}");
     }
 

@@ -40,9 +40,9 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
 
     /// <summary>Writes a backend to which no client is routed.</summary>
     public static void WriteAlone(ServiceDefinition settings, RenderContext context, HaproxyWriter output) =>
-        new BackendSection(new(settings, settings), context, output).Write(new([]), new([]));
+        new BackendSection(new(settings, settings), context, output).Write(new([]), new([]), new([]));
 
-    public void Write(GuardedPaths guarded, IdentityHeaders identities)
+    public void Write(GuardedPaths guarded, IdentityHeaders identities, ClientHeaders headers)
     {
         output.Begin("backend", ProxyNames.Backend(service));
         if (!IsHttp) output.Line("mode tcp");
@@ -50,7 +50,8 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         if (service.Timeouts?.Connect is { } connect) output.Line($"timeout connect {Duration(connect)}");
         output.Line($"timeout server {Duration(service.Timeouts?.Server ?? ClientTimeout(service))}");
         if (IsHttp) output.Line($"timeout tunnel {Duration(service.Timeouts?.Tunnel ?? StreamTimeout)}");
-        WriteAccess(guarded, identities);
+        if (IsHttp && service.RequestLog == RequestLogMode.Full) output.Line(RequestLogFormat.ShowQuery);
+        WriteAccess(guarded, identities, headers);
         WriteMaintenance();
         if (IsHttp) WriteHttp();
         output.ClearMark();
@@ -119,7 +120,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         if (SticksBySource) output.Line("stick on src");
         if (service.RateLimit is not { } limit) return;
         // An IPv6 host can use any address of its /64.
-        output.Line($"{(IsHttp ? "http-request" : "tcp-request content")} track-sc2 src,ipmask(32,64)"
+        output.Line($"{RequestRules(service.Mode)} track-sc2 src,ipmask(32,64)"
             + (backend.Path is null ? "" : $" table {ProxyNames.Backend(backend.Owner)}"));
         output.Mark(RequestRule.RateLimit, service.Mode);
         output.Line($"{AccessLines.Reject(service, 429)} if {{ sc_{rate}(2) gt {limit.Limit} }}");
@@ -145,11 +146,12 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         output.Line($"{AccessLines.Reject(service, 503)} if TRUE");
     }
 
-    private void WriteAccess(GuardedPaths guarded, IdentityHeaders identities)
+    private void WriteAccess(GuardedPaths guarded, IdentityHeaders identities, ClientHeaders headers)
     {
+        ProxySenders.WriteRejection(backend.Owner, output);
         if (IsHttp)
         {
-            forwarding.WriteClient();
+            forwarding.WriteClient(headers);
             guarded.Write(backend, output);
             identities.WriteRemoval(backend.Owner, output);
         }
@@ -158,6 +160,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
         foreach (var zone in zones) zone.WriteSelection();
         foreach (var zone in zones) zone.WriteAdmission();
         if (ServiceRenderer.HasTable(service)) WriteTable();
+        ProxySenders.WriteUnnamed(backend.Owner, output);
         foreach (var zone in zones) zone.WriteCredentials(context);
     }
 

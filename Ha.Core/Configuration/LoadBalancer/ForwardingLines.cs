@@ -13,9 +13,6 @@ internal sealed class ForwardingLines(ServiceBackend backend, HaproxyWriter outp
     /// <summary>The longest chain of trusted proxies. HAProxy has no loops.</summary>
     private const int MaxProxies = 4;
 
-    private static readonly string[] ForwardingHeaders =
-        ["Forwarded", "X-Forwarded-Host", "X-Forwarded-Port", "X-Real-IP"];
-
     private readonly ServiceDefinition service = backend.Settings;
 
     /// <summary>The condition for a response that may be sent only over HTTPS; empty if all are.</summary>
@@ -27,8 +24,10 @@ internal sealed class ForwardingLines(ServiceBackend backend, HaproxyWriter outp
     public static string RedirectToHttps(int port) => "http-request redirect code 308 prefix "
         + $@"'https://%[req.hdr(host),regsub(:\d+$,)]{(port == ServiceListener.HttpsPort ? "" : $":{port}")}'";
 
-    public void WriteClient()
+    public void WriteClient(ClientHeaders headers)
     {
+        output.Networks("ha_proxy", service.TrustedProxies?.Networks ?? []);
+        headers.WriteBackend(backend.Owner, output);
         if (service.TrustedProxies is { } proxies) WriteTrustedProxies(proxies);
     }
 
@@ -39,7 +38,6 @@ internal sealed class ForwardingLines(ServiceBackend backend, HaproxyWriter outp
         // With trusted proxies, only theirs are left.
         output.Line("http-request set-header X-Forwarded-Host %[req.fhdr(host)]"
             + (service.TrustedProxies is null ? "" : " unless { req.fhdr(x-forwarded-host) -m found }"));
-        if (service.TrustedProxies is null) output.Line("http-request del-header X-Forwarded-Prefix");
     }
 
     private void WriteRedirects()
@@ -58,11 +56,9 @@ internal sealed class ForwardingLines(ServiceBackend backend, HaproxyWriter outp
     private void WriteTrustedProxies(TrustedProxies proxies)
     {
         var header = proxies.Header ?? ForwardedFor;
-        output.Networks("ha_proxy", proxies.Networks);
         WriteRedirects();
-        if (service.ForwardHeaders != false) output.Line("http-request del-header X-Forwarded-Prefix unless ha_proxy");
-        foreach (var name in ForwardingHeaders.Union([header], StringComparer.OrdinalIgnoreCase))
-            output.Line($"http-request del-header {name} unless ha_proxy");
+        if (proxies.Header is not null)
+            output.Line($"{ClientHeaders.RemovalOf(ClientHeaders.PatternOf(header))} unless ha_proxy");
         output.Line($"http-request set-header X-Forwarded-Proto %[var({ProtocolVariable})] "
             + $"if ha_proxy {{ var({ProtocolVariable}) -m str http https }}");
         // HAProxy reads a port only after an IPv4 address.
@@ -77,5 +73,6 @@ internal sealed class ForwardingLines(ServiceBackend backend, HaproxyWriter outp
 
         // The frontend's option forwardfor then adds the client.
         output.Line($"http-request del-header {ForwardedFor}");
+        ClientHeaders.WriteOtherSpellings(output);
     }
 }

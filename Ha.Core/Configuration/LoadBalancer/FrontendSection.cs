@@ -90,6 +90,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         WriteLogging();
         output.Line($"timeout client {timeout}");
         if (IsOuter) WriteLimits(relays);
+        if (AcceptsProxy) WriteSender();
         if (IsHttp) WriteHttp(timeout);
         foreach (var line in listeners.Where(static listener => listener.RedirectPort is null)
             .SelectMany(static listener => listener.Service.FrontendLines)) output.Line(line);
@@ -122,9 +123,17 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
             : $"bind {bound}{last} transparent{(AcceptsProxy ? " accept-proxy" : "")}{tls}");
     }
 
+    private void WriteSender()
+    {
+        if (IsOuter) ProxySenders.WriteOuter(output);
+        ProxySenders.WriteFrontend(
+            [.. listeners.Concat(neighbours).Select(static listener => listener.Service)], IsInner, output);
+    }
+
     private void WriteLogging()
     {
-        if (context.HasLog) output.Line(IsHttp ? "option httplog" : "option tcplog");
+        if (context.HasLog)
+            output.Line(IsHttp ? $"log-format {Quote(RequestLogFormat.HttpLine)}" : "option tcplog");
         if (!LogsRequests) return;
         // Without a format for the message, HAProxy sends nothing.
         if (!context.HasLog) output.Line("log-format -");
@@ -151,7 +160,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         // Without a known limit, only the end of abandoned relays frees a full HAProxy.
         output.Line($"timeout server-fin {(context.MaxConnections is null ? "2s" : "30s")}");
         output.Line("tcp-request content set-log-level silent");
-        output.Line($"server tls {RelaySocket} send-proxy-v2");
+        output.Line($"server tls {RelaySocket} send-proxy-v2{(AcceptsProxy ? ProxySenders.RelayOptions : "")}");
     }
 
     private void WriteHttp(string clientTimeout)
@@ -161,6 +170,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         // Otherwise a reload closes idle connections, which fails the requests that are on their way.
         output.Line("option idle-close-on-response");
         output.Line("option forwardfor");
+        if (context.HasLog || LogsRequests) output.Line(RequestLogFormat.MaskQuery);
         WriteGuards();
         if (!isTls && context.Acme is { } acme && acme.Addresses.Contains(address))
         {
@@ -172,11 +182,8 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
 
         if (LogsRequests)
             output.Line($"http-request set-var({RequestLogFormat.HostVariable}) req.hdr(host),bytes(0,255)");
-        if (listeners.Any(static listener => listener.Service.TrustedProxies is not null))
-            output.Line($"http-request set-var({ForwardingLines.ProtocolVariable}) req.hdr(x-forwarded-proto)");
-        // An upstream proxy knows better how the client has connected.
-        output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}"
-            + (AcceptsProxy ? " unless { req.hdr(x-forwarded-proto) -m found }" : ""));
+        ClientHeaders.WriteFrontend(listeners, output);
+        output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}");
         // Browsers send the dashboard's cookies to every port of its address, all in one header.
         output.Line("http-request set-header Cookie "
             + $"'%[req.fhdr(cookie),regsub(\"{DashboardCookie}\",,g),ltrim(\"; \")]' "

@@ -31,6 +31,10 @@ internal sealed class HaproxyWriter(string directory)
     public static string Longest(params IEnumerable<string> durations) =>
         Duration(durations.MaxBy(DurationText.TryParse)!);
 
+    /// <summary>The directive of the rules for a request, or in other modes than HTTP for a connection.</summary>
+    public static string RequestRules(ServiceMode? mode) =>
+        mode is null or ServiceMode.Http ? "http-request" : "tcp-request content";
+
     public void Begin(string keyword, string sectionName = "")
     {
         EndSection();
@@ -43,7 +47,7 @@ internal sealed class HaproxyWriter(string directory)
     /// <summary>Names the rule of the following lines, for the log entry of a request that they end.</summary>
     public void Mark(RequestRule rule, ServiceMode? mode = null)
     {
-        markDirective = mode is null or ServiceMode.Http ? "http-request" : "tcp-request content";
+        markDirective = RequestRules(mode);
         Line($"{markDirective} set-var({RequestLogFormat.MarkVariable}) str({rule})");
     }
 
@@ -79,10 +83,10 @@ internal sealed class HaproxyWriter(string directory)
 
     public string AddAuthorities(string pem) => AddSharedFile("lists/authorities", "pem", pem.Trim() + "\n");
 
-    /// <summary>Defines a named condition for the client's address.</summary>
-    public void Networks(string acl, ImmutableArray<string> networks)
+    /// <summary>Defines a named condition for an address, by default the client's.</summary>
+    public void Networks(string acl, ImmutableArray<string> networks, string sample = "src")
     {
-        foreach (var chunk in networks.Chunk(NetworksPerLine)) Line($"acl {acl} src {string.Join(' ', chunk)}");
+        foreach (var chunk in networks.Chunk(NetworksPerLine)) Line($"acl {acl} {sample} {string.Join(' ', chunk)}");
     }
 
     public RenderedServices Finish()

@@ -1,10 +1,8 @@
-using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
-
 namespace Ha.Core.Configuration.LoadBalancer;
 
 /// <summary>
 /// A server that gets identities in headers trusts them in every request. Each service that leads to it therefore
-/// removes those of clients, also in the spellings that CGI treats as equal.
+/// removes those that arrive, even from a trusted proxy.
 /// </summary>
 internal sealed class IdentityHeaders(IEnumerable<ServiceDefinition> services)
 {
@@ -20,8 +18,7 @@ internal sealed class IdentityHeaders(IEnumerable<ServiceDefinition> services)
     public void WriteRemoval(ServiceDefinition service, HaproxyWriter output)
     {
         var names = NamesOf(service).Union(trusted.Count == 0 ? [] : ServersOf(service).SelectMany(at => trusted[at]));
-        if (string.Join('|', names).Replace("-", "[^a-z0-9]", StringComparison.Ordinal) is [_, ..] pattern)
-            output.Line($"http-request del-header {Quote($"^({pattern})$")} -m reg");
+        if (string.Join('|', names) is [_, ..] pattern) output.Line(ClientHeaders.RemovalOf(pattern));
     }
 
     private static IEnumerable<HostPort> ServersOf(ServiceDefinition service) =>
@@ -35,6 +32,6 @@ internal sealed class IdentityHeaders(IEnumerable<ServiceDefinition> services)
 
         // Servers verify credentials themselves, and passwords and the authentication server need the client's.
         foreach (var name in server.OwnHeaders.Except(["Authorization", "Cookie"], StringComparer.OrdinalIgnoreCase))
-            yield return name.ToLowerInvariant().Replace('_', '-').Replace('.', '-');
+            yield return ClientHeaders.PatternOf(name);
     }
 }

@@ -21,6 +21,9 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
     /// <summary>Whether the user's <c>global</c> section sets <c>max-spread-checks</c>.</summary>
     public bool LimitsCheckSpread { get; init; }
 
+    /// <summary>Whether the user's <c>global</c> section loads Lua, or sets how it gets boolean samples.</summary>
+    public bool ConfiguresLua { get; init; }
+
     /// <summary>The <c>maxconn</c> of the user's <c>global</c> section; null if HAProxy derives it.</summary>
     public int? MaxConnections { get; init; }
 

@@ -31,6 +31,20 @@ public static class RequestLogFormat
     /// <summary>Rules and samples exclude each other, and each further field would cost every request.</summary>
     internal const string MarkVariable = "txn.ha_mark";
 
+    /// <summary>The format of <c>option httplog</c>, whose request line would have the query string.</summary>
+    internal const string HttpLine = "%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %B %CC %CS %tsc "
+        + $"%ac/%fc/%bc/%sc/%rc %sq/%bq %hr %hs \"%HM %HP%{{-M}}[var({QueryVariable})] %HV\"";
+
+    /// <summary>The rule of a frontend. A user's target in the format rfc5424 also gets the structured data.</summary>
+    internal const string MaskQuery = $"http-request set-var({QueryVariable}) str(?***) if {{ query -m found }}";
+
+    /// <summary>The rule of a backend that logs query strings. HAProxy neither shortens nor encodes a variable.
+    /// </summary>
+    internal const string ShowQuery = $"http-request set-var({QueryVariable}) "
+        + @"'pathq,bytes(0,1024),regsub(^[^?]*,),regsub(\x22,#22,g),regsub([^!-~],_,g)' if { query -m found }";
+
+    private const string QueryVariable = "txn.ha_query";
+
     /// <summary>Requests a second of one backend. The receiver takes twice as many, which leaves room for errors.
     /// </summary>
     private const int SampledFrom = 1000;
@@ -49,6 +63,7 @@ public static class RequestLogFormat
     ];
 
     internal static string Fields(bool isHttp) => isHttp
-        ? $"{Start}%b %s %ci %ST %B %Tc %Tr %Ta %ts %HM %{{+E}}HPO%{{+E}}HQ {Host}{Mark}"
+        ? $"{Start}%b %s %ci %ST %B %Tc %Tr %Ta %ts %HM "
+            + $"%{{+E}}HPO%{{+E,-M}}[var({QueryVariable})] {Host}{Mark}"
         : $"{Start}%b %s %ci - %B %Tc - %Tt %ts - - {Host}{Mark}";
 }

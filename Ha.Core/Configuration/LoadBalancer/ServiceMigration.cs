@@ -10,8 +10,6 @@ public enum EarlierRelease
 /// <summary>Writes the defaults of the release that has stored a service into its fields.</summary>
 public static class ServiceMigration
 {
-    private const string ProtocolHeader = "X-Forwarded-Proto";
-
     /// <summary>A field that is set keeps its value, so migrated services stay as they are.</summary>
     /// <param name="releases">The services to migrate, by id.</param>
     public static ImmutableArray<ServiceDefinition> Apply(ImmutableArray<ServiceDefinition> services,
@@ -20,9 +18,6 @@ public static class ServiceMigration
     {
         var listeners = services.SelectMany(ServiceListener.Of).ToList();
         var borrowed = BorrowedCertificates(listeners, certificates);
-        var settingProtocol = listeners.Where(static listener => listener.Service.FrontendLines.Any(static line =>
-            line.Contains(ProtocolHeader, StringComparison.OrdinalIgnoreCase)))
-            .Select(static listener => listener.Address).ToHashSet();
         return [.. services.Select(Migrate)];
 
         ServiceDefinition Migrate(ServiceDefinition service)
@@ -30,9 +25,6 @@ public static class ServiceMigration
             if (service.Mode == ServiceMode.Forward || !releases.TryGetValue(service.Id, out var release))
                 return service;
             if (release == EarlierRelease.Version03) return WithoutForwarding(service);
-            // A header of the service would override the raw frontend lines.
-            if (!ServiceListener.Of(service).Any(listener => settingProtocol.Contains(listener.Address)))
-                service = WithOwnProtocol(service);
             return WithoutForwarding(WithPlainFirst(WithCheck(service))) with
             {
                 RequestLog = service.RequestLog ?? RequestLogMode.Off,
@@ -69,16 +61,6 @@ public static class ServiceMigration
         from certificate in served
         select (owner.Id, Certificate: certificate))
         .ToLookup(static entry => entry.Id, static entry => entry.Certificate, StringComparer.Ordinal);
-
-    // In 0.2.0, the header of an upstream proxy was replaced.
-    private static ServiceDefinition WithOwnProtocol(ServiceDefinition service) =>
-        service is { Mode: null or ServiceMode.Http, AcceptProxy: true, RedirectTo: null, TrustedProxies: null }
-        && !Sets(service, ProtocolHeader)
-            ? service with
-            {
-                RequestHeaders = service.RequestHeaders.Add(
-                    new() { Name = ProtocolHeader, Value = service.Certificates.IsEmpty ? "http" : "https" }),
-            } : service;
 
     private static ServiceDefinition WithCheck(ServiceDefinition service)
     {

@@ -108,6 +108,7 @@ public static class ServiceRenderer
         }
 
         var (guarded, identities) = (new GuardedPaths(services), new IdentityHeaders(services));
+        var headers = new ClientHeaders(services);
         foreach (var service in services)
         {
             if (service.Mode == ServiceMode.Forward)
@@ -119,7 +120,7 @@ public static class ServiceRenderer
 
             var authentication = AuthServer.Of(service);
             foreach (var backend in ServiceBackend.Of(service).Append(authentication?.SignIn).OfType<ServiceBackend>())
-                new BackendSection(backend, context, output).Write(guarded, identities);
+                new BackendSection(backend, context, output).Write(guarded, identities, headers);
             authentication?.WriteRelay(context, output);
         }
     }
@@ -142,6 +143,14 @@ public static class ServiceRenderer
         {
             output.Line($"tune.bufsize {(context.BufferSize ?? DefaultBufferSize) + HeaderReserve}");
             output.Line($"tune.maxrewrite {HeaderReserve}");
+        }
+
+        if (access.Count > 0 && !context.ConfiguresLua)
+        {
+            // Without it, HAProxy warns of each script. No script reads a boolean sample, so either value would do.
+            output.Line(".if version_atleast(3.1) && feature(LUA)");
+            output.Line("tune.lua.bool-sample-conversion pre-3.1-bug");
+            output.Line(".endif");
         }
 
         if (access.Exists(static rule => rule.ForwardAuth is not null)) output.LoadScript("forward-auth");

@@ -52,6 +52,8 @@ public sealed class ServiceTopology(ConfigurationDocument document)
         configuration.Services.Any(static service => service.Writes is not null) ? "the service setting `writes`"
         : configuration.Resources.Any(static resource => resource.SafeWithoutFencing is not null)
             ? "the resource setting `safeWithoutFencing`"
+        : configuration.Services.Any(static one => one is { Mode: > ServiceMode.Http, TrustedProxies: not null })
+            ? "`trustedProxies` in another mode than `http`"
         : null;
 
     /// <summary>The services as the cluster's state lists them.</summary>

@@ -35,12 +35,6 @@ public sealed class ServiceWarnings(
                 + "client's address and the host name in X-Real-IP, X-Forwarded-For and X-Forwarded-Host.";
         }
 
-        if (service.AcceptProxy == true)
-        {
-            yield return "With the PROXY protocol, any client can claim any address, and so pass address lists and "
-                + "rate limits. Let only the upstream proxy reach this port.";
-        }
-
         if (service is { RedirectTo: { } url, RedirectExact: null }
             && HttpUrl.TryParse(url)?.Path.Split('/')[^1].Contains('.', StringComparison.Ordinal) == true)
             yield return $"The redirect appends each path, so / leads to {url}/. For one page, make it exact.";
@@ -48,6 +42,8 @@ public sealed class ServiceWarnings(
 
     private static string? FindAllowedProxy(ServiceDefinition service)
     {
+        // The PROXY protocol names every client.
+        if (service.AcceptProxy == true) return null;
         return service.TrustedProxies?.Networks.FirstOrDefault(proxy => ServiceZone.Of(service)
             .Exists(zone => Lists(zone.Access.Allow, proxy) && !Lists(zone.Access.Deny, proxy)));
 
@@ -75,6 +71,15 @@ public sealed class ServiceWarnings(
 
     public static IEnumerable<string> OfAccess(ServiceDefinition service)
     {
+        if (ProxySenders.AreUnnamed(service))
+        {
+            yield return "The service accepts the PROXY protocol, but names no trusted proxy. Any private host can "
+                + "state a client's address, and allow lists must contain the proxy too. Add it with --trusted-proxy.";
+        }
+
+        if (service is { Certificates.IsEmpty: true, TrustedProxies: null }
+            && AuthServer.Of(service)?.NeedsHttps == true)
+            yield return "Authelia rejects every request of a site without HTTPS. Add a certificate.";
         if (FindAllowedProxy(service) is { } proxy)
         {
             yield return $"The trusted proxy {proxy} is in an allow list, so a request for which it names no client "

@@ -87,14 +87,21 @@ local function escape(text)
     return (text:gsub("[^%w/._-]", function(c) return string.format("%%%02X", c:byte()) end))
 end
 
-core.register_action("ha_authenticate", { "http-req" }, function(txn, relay, limit, path, identity, sign_in)
+-- Each sign-in replaces the CSRF cookie of the one before, so a page's background request must not begin one.
+local function is_navigation(txn)
+    local mode = txn.sf:req_fhdr("sec-fetch-mode")
+    return mode == "navigate" or (mode == "" and txn.sf:req_fhdr("accept"):find("text/html", 1, true))
+end
+
+core.register_action("ha_authenticate", { "http-req" }, function(txn, relay, limit, path, admission, identity, sign_in)
     local requests = enter(relay, tonumber(limit))
     if not requests then return end
     local status, headers, body = ask(txn, relay, path)
     requests.count = requests.count - 1
     if not status or status < 200 or status >= 500 then return end
-    if status < 300 then return admit(txn, headers, identity) end
-    if status == 401 and sign_in ~= "-" and not txn.sf:req_fhdr("accept"):find("application/json", 1, true) then
+    if tostring(status):match(admission) then return admit(txn, headers, identity) end
+    if status < 300 then return end
+    if status == 401 and sign_in ~= "-" and is_navigation(txn) then
         status, body, headers.location = 302, "", { sign_in .. escape(txn.sf:pathq()) }
     end
     local reply = txn:reply()
@@ -105,4 +112,4 @@ core.register_action("ha_authenticate", { "http-req" }, function(txn, relay, lim
     end
     reply:set_body(body)
     txn:done(reply)
-end, 5)
+end, 6)

@@ -133,10 +133,13 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             ("/maintenancePage", service.MaintenancePage is not null), ("/redirectTo", service.RedirectTo is not null),
             ("/stripPath", service.StripPath == true), ("/addPath", service.AddPath is not null),
             ("/serverProtocol", service.ServerProtocol is not null), ("/basicAuth", service.BasicAuth is not null),
-            ("/trustedProxies", service.TrustedProxies is not null), ("/hsts", service.Hsts is not null),
+            ("/trustedProxies/header", service is { AcceptProxy: true, TrustedProxies.Header: not null }),
+            ("/hsts", service.Hsts is not null),
             ("/forwardAuth", service.ForwardAuth is not null), ("/allowPreflight", service.AllowPreflight == true),
             ("/pathRules", !service.PathRules.IsEmpty), ("/compression", service.Compression == true),
             ("/errorPages", !service.ErrorPages.IsEmpty));
+        RejectSet("the mode `http`, or `acceptProxy`",
+            ("/trustedProxies", service is { AcceptProxy: not true, TrustedProxies: not null }));
         if (service.Mode == ServiceMode.Passthrough)
             RejectSet("the mode `http` or `tcp`", ("/certificates", !service.Certificates.IsEmpty));
         else if (service.Certificates.IsEmpty && !service.Hosts.IsEmpty)

@@ -13,9 +13,10 @@ public sealed class ForwardAuthTests : HaproxyScenario
     private const string Servers = """
         underscores_in_headers on;
         location ~ ^/(oauth2/auth|api/authz/forward-auth|outpost.goauthentik.io/auth/traefik)$ {
-          add_header Remote-User anna; add_header X-Authentik-Username anna; add_header X-Auth-Request-User anna;
-          add_header Set-Cookie a=1; add_header Set-Cookie b=2;
-          if ($cookie_s = good) { return 200; }
+          add_header Remote-User anna always; add_header X-Authentik-Username anna always;
+          add_header X-Auth-Request-User anna always;
+          add_header Set-Cookie a=1 always; add_header Set-Cookie b=2 always;
+          if ($cookie_s = good) { return 202; }
           if ($cookie_s = broken) { return 500; }
           if ($cookie_s = other) { return 403 "$http_x_forwarded_method $http_x_forwarded_for"; }
           if ($uri ~ oauth2) { return 401; }
@@ -40,7 +41,8 @@ public sealed class ForwardAuthTests : HaproxyScenario
             PathRules = [new() { Path = "/app/hook", Public = true }],
         });
 
-        Assert.Equal(signIn, Haproxy.Get("http://a.test/app/x?a=1&b", "-H", "X-Forwarded-Uri: /").Header("location"));
+        Assert.Equal(signIn, Haproxy.Get("http://a.test/app/x?a=1&b", "-H", "X-Forwarded-Uri: /", "-H",
+            "Accept: text/html").Header("location"));
         var admitted = Haproxy.Get("http://a.test/app/", ["-b", "s=good", "--http2-prior-knowledge", .. Forged]).Text;
         Assert.EndsWith("set-cookie: a=1\r\nset-cookie: b=2\r\n\r\nuser=anna", admitted);
         Assert.All(["/app/hook", ":81/", page ?? ":81/"],
@@ -48,6 +50,57 @@ public sealed class ForwardAuthTests : HaproxyScenario
         Assert.EndsWith("POST 127.0.1.1", Haproxy.Get("http://a.test/app/", "-b", "s=other", "-d", "x",
             "--interface", "127.0.1.1", "-H", "X-Forwarded-For: 10.0.0.1").Text);
         Assert.Equal(503, Status("/app/", "-b", "s=broken"));
+    }
+
+    [Fact]
+    public void Oauth2Proxy_AdmitsOnlyWith202_AndOnlyANavigationBeginsASignIn()
+    {
+        StartNginx(9600, "location / { if ($http_user_agent = ping) { return 200; } return 401; }");
+        Start(Site("app") with { ForwardAuth = new() { Url = "http://127.0.0.1:9600/oauth2/auth" } });
+
+        Assert.Equal(503, Status("/", "-A", "ping"));
+        Assert.Equal([401, 401, 302, 302], [Status("/"),
+            Status("/", "-H", "Accept: text/html", "-H", "Sec-Fetch-Mode: cors"),
+            Status("/", "-H", "Accept: text/html"), Status("/", "-H", "Sec-Fetch-Mode: navigate")]);
+    }
+
+    [Fact]
+    public void StoredEndpointForEnvoy_IsReplacedByTheOneThatLearnsThePath()
+    {
+        StartNginx(9600, "location /api/authz/ext-authz { return 200; } location / { return 403; }");
+        var access = new AccessRule { ForwardAuth = new() { Url = "http://127.0.0.1:9600/api/authz/ext-authz/" } };
+        Cluster.Adopt(Cluster.Document with { AccessLists = [new() { Id = "staff", Access = access }] });
+        Start(Site("app") with { AccessList = "staff" });
+
+        Assert.Equal(403, Status("/admin"));
+        Assert.Equal("/access/forwardAuth/url", Cluster.Send(new()
+        {
+            Action = ServiceAction.AddAccess, AccessList = new() { Id = "new", Access = access },
+        }).Rejection?.Errors.Single().Pointer);
+    }
+
+    [Fact]
+    public void Authelia_IsWarnedOf_OnlyWithoutHttps()
+    {
+        var site = Site("app") with { ForwardAuth = new() { Url = "http://127.0.0.1:9091" } };
+
+        Assert.Single(ServiceWarnings.OfAccess(site));
+        Assert.Empty(ServiceWarnings.OfAccess(site with { Certificates = ["c"] }));
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("tune.lua.bool-sample-conversion normal", false)]
+    [InlineData("lua-load /etc/haproxy/own.lua", false)]
+    public void BooleanSamples_AreSetBeforeTheScripts_UnlessTheUserConfiguresLua(string own, bool isSet)
+    {
+        File.AppendAllText(Cluster.MainFile, $"global\n {own}\n");
+        Cluster.Put(Site("app") with { BasicAuth = User("anna") });
+
+        Cluster.Generate();
+
+        Assert.Equal(isSet, Cluster.TextOf(Cluster.Layout.ServicesFile).Split("lua-load")[0]
+            .Contains("tune.lua.bool-sample-conversion"));
     }
 
     [Fact]
@@ -71,9 +124,9 @@ public sealed class ForwardAuthTests : HaproxyScenario
         File.WriteAllText(body, new string('b', 400_000));
         StartNginx(9600, $$"""
             location /oauth2/auth {
-                add_header X-Auth-Request-User {{value}};
-                add_header Set-Cookie a={{value}}; add_header Set-Cookie b={{value}};
-                return 200;
+                add_header X-Auth-Request-User {{value}} always;
+                add_header Set-Cookie a={{value}} always; add_header Set-Cookie b={{value}} always;
+                return 202;
             }
             location /body { alias {{body}}; }
             location /upload { return 200 $http_x_auth_request_user; }

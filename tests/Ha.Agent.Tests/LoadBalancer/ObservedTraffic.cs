@@ -86,7 +86,7 @@ internal sealed class ObservedTraffic : IDisposable
             });
             var stream = tls ?? (Stream)plain;
             stream.Write(Encoding.ASCII.GetBytes($"GET {service.Paths.FirstOrDefault("/")} HTTP/1.1\r\n"
-                + $"Host: {host}\r\nCookie: a=b; c=d\r\nX-Forwarded-For: 192.0.2.9\r\nConnection: close\r\n\r\n"));
+                + $"Host: {host}\r\nCookie: a=b; c=d\r\nConnection: close\r\n\r\n"));
             using var reader = new StreamReader(stream);
             return presented + reader.ReadToEnd();
         }

@@ -53,6 +53,7 @@ internal sealed class RunningServices : IDisposable
                 bind 127.0.0.1:9441-9442 ssl crt {{cluster.Layout.Certificate("server.test")}} alpn http/1.1
                 bind 127.0.0.1:9443 ssl crt {{cluster.Layout.Certificate("server.test")}} alpn h2
                 bind 127.0.0.1:9500 accept-proxy
+                http-request set-var(txn.claim) int(1) if { req.hdrs -m sub claimed }
                 http-request return status 500 if { path /health } { dst_port 9001 }
                 http-request return status 401 if { path /private }
                 http-request return status 426 unless { req.ver 1.1 2.0 } { req.hdr(host) -m found }
@@ -70,7 +71,7 @@ internal sealed class RunningServices : IDisposable
         + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)] hdr sni %[ssl_fc_sni] "
         + "hdr cookies %[req.fhdr(cookie)] hdr target %[pathq] hdr version %[req.ver] "
         + "hdr credentials %[req.fhdr(authorization)] hdr subject %[req.fhdr(x-client-subject)] "
-        + "hdr real %[req.fhdr(x-real-ip)]";
+        + "hdr real %[req.fhdr(x-real-ip)] hdr claim %[var(txn.claim)]";
 
     /// <summary>Starts a node's HAProxy, or restarts it with the current services.</summary>
     public void Start(string node = "s1")

@@ -62,7 +62,7 @@ public sealed class ServiceMigrationTests : IDisposable
         using var traffic = new ObservedTraffic(cluster);
         cluster.AddCertificate("shop", ["shop.x.test"]);
         cluster.AddCertificate("wild", ["*.x.test"]);
-        cluster.Put(Served("bare", 8101, 11) with { Check = Http with { Path = "/up" } },
+        Adopt(Served("bare", 8101, 11) with { Check = Http with { Path = "/up" } },
             Served("inner", 8102, 12) with
             {
                 Hosts = ["a.test"], Check = Http, RequestHeaders = [new() { Name = "Host", Value = "inner.test" }],
@@ -154,11 +154,8 @@ public sealed class ServiceMigrationTests : IDisposable
     public async Task ListOfRelease04_DecidesWhichServicesAreMigrated()
     {
         ServiceServer named = new() { Address = "app.x.test:443", Tls = ServerTls.Unverified };
-        ServiceDefinition proxied = Site("behind", 8104) with
-        {
-            AcceptProxy = true, FrontendLines = ["http-request set-header X-Forwarded-Proto https"],
-        };
-        cluster.Put(Site("two", 8101) with { Servers = [named], ForwardHeaders = true },
+        var proxied = Site("behind", 8104) with { AcceptProxy = true };
+        Adopt(Site("two", 8101) with { Servers = [named], ForwardHeaders = true },
             Site("three", 8102) with { Paths = ["/a"], StripPath = true }, Site("four", 8103), proxied);
         cluster.Generate();
         cluster.AddFile(ListPath, "behind\nthree 0.3.0\ntwo\n", FileOrigin.Services);
@@ -245,7 +242,7 @@ public sealed class ServiceMigrationTests : IDisposable
     public async Task Export_BeforeAndAfterTheMigration_GivesABlankClusterTheSameFile()
     {
         Store(App, Site("db", 3306) with { Mode = ServiceMode.Tcp, Balance = BalanceMethod.First },
-            Site("proxied", 8102) with { AcceptProxy = true, Hosts = ["a.test"], Check = Http });
+            Site("named", 8102) with { Hosts = ["a.test"], Check = Http });
         var early = Declared(cluster).Export(cluster.Document);
         await MigrateAsync();
 
@@ -287,9 +284,13 @@ public sealed class ServiceMigrationTests : IDisposable
         .Replace("192.168.1.100:", $"{Vip}:").Replace("192.168.1.20", "127.0.0.")
         .Replace(Generated, cluster.Layout.Directory);
 
+    // Without the checks of a change, which a stored service need not pass.
+    private void Adopt(params ServiceDefinition[] services) =>
+        cluster.Adopt(cluster.Document with { Services = [.. services] });
+
     private void Store(params ServiceDefinition[] services)
     {
-        cluster.Put(services);
+        Adopt(services);
         cluster.AddFile(cluster.Layout.ServicesFile,
             string.Concat(services.Select(static service => $"backend ha.{service.Id}\n")), FileOrigin.Services);
     }

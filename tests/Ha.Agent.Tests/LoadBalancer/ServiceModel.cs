@@ -13,6 +13,12 @@ internal sealed record ClientRequest(string Client, int Port, string Host, strin
     /// <summary>The address in <c>X-Forwarded-For</c>.</summary>
     public string? ForwardedFor { get; init; }
 
+    /// <summary>A further header that names a client. Its value is "claimed".</summary>
+    public string? Claim { get; init; }
+
+    /// <summary>The address that connects, and states the client's with the PROXY protocol.</summary>
+    public string? Sender { get; init; }
+
     /// <summary>Whether the client has a certificate of the authority, and sends it when it is asked.</summary>
     public bool HasCertificate { get; init; }
 }
@@ -34,6 +40,9 @@ internal sealed record Outcome(string? Certificate, int Status, string? Server =
 
     /// <summary>The first <c>X-Forwarded-For</c> that the server has received.</summary>
     public string? Client { get; init; }
+
+    /// <summary>Whether the server has received the request's claim.</summary>
+    public bool HasClaim { get; init; }
 
     public bool UsesHttp2 { get; init; }
 
@@ -74,7 +83,7 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
             .Where(candidate => HostRank(candidate, request.Host) > 0 && PathRank(candidate, request.Path) >= 0)
             .MaxBy(candidate => (HostRank(candidate, request.Host), PathRank(candidate, request.Path)));
         var responses = service is null ? [new(null, mode == ServiceMode.Http ? 404 : 0)]
-            : redirecting.Contains(service) ? [Redirect(service, request)]
+            : redirecting.Contains(service) && !RejectsSender(service, request) ? [Redirect(service, request)]
             : IsPassthrough(service) && !isPassedThrough ? [new(null, 421)]
             : Responses(service, request).Select(response => response with { HasHsts = service.Hsts is not null });
         return responses.SelectMany(
@@ -83,6 +92,12 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
                     .DefaultIfEmpty(),
             static (response, certificate) => response with { Certificate = certificate });
     }
+
+    public static bool RejectsSender(ServiceDefinition service, ClientRequest request) =>
+        request.Sender is { } sender && !Has(service.TrustedProxies!.Networks, sender);
+
+    private static bool Has(IEnumerable<string> networks, string address) =>
+        networks.Any(network => IPNetwork.Parse(network).Contains(IPAddress.Parse(address)));
 
     private static bool IsPassthrough(ServiceDefinition service) => service.Mode == ServiceMode.Passthrough;
 
@@ -113,13 +128,13 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
 
     private static IEnumerable<Outcome> Responses(ServiceDefinition service, ClientRequest request)
     {
-        static bool Has(IEnumerable<string> networks, string address) =>
-            networks.Any(network => IPNetwork.Parse(network).Contains(IPAddress.Parse(address)));
-        var client = Has(service.TrustedProxies?.Networks ?? [], request.Client)
-            ? request.ForwardedFor ?? request.Client : request.Client;
+        var isHttp = service.Mode is null or ServiceMode.Http;
+        var isTrusted = isHttp && Has(service.TrustedProxies?.Networks ?? [], request.Client);
+        var client = isTrusted ? request.ForwardedFor ?? request.Client : request.Client;
         bool Lists(IEnumerable<string> networks) => Has(networks, client);
-        Outcome Error(int status) => new(null, service.Mode is null or ServiceMode.Http ? status : 0);
+        Outcome Error(int status) => new(null, isHttp ? status : 0);
 
+        if (RejectsSender(service, request)) return [Error(403)];
         if (Lists(service.Deny) || (!service.Allow.IsEmpty && !Lists(service.Allow))) return [Error(403)];
         if (service.ClientAuthorities is not null && !request.HasCertificate) return [Error(403)];
         if (service.BasicAuth is not null && request.Password != Password) return [Error(401)];
@@ -133,13 +148,20 @@ internal sealed class ServiceModel(IReadOnlyList<ServiceDefinition> services, IR
             .GroupBy(static server => server.Backup == true).MinBy(static servers => servers.Key);
         if (service.Maintenance == true || usable is null) return [Error(503)];
         var chosen = usable.Take(service.Balance == BalanceMethod.First ? 1 : int.MaxValue);
-        var isHttp = service.Mode is null or ServiceMode.Http;
+        var isReplaced = request.Claim switch
+        {
+            "X-Real-IP" => service.ForwardHeaders != false,
+            "X-Forwarded-Prefix" =>
+                service is { ForwardHeaders: not false, StripPath: true } && PathRank(service, request.Path) > 0,
+            _ => request.Claim.AsSpan().ContainsAny("_."),
+        };
         var keepsPort = service.Listen.Any(static address => address.Contains('-'));
         var ports = keepsPort ? [request.Port] : Ports(chosen.Select(static server => server.Address));
         return ports.Select(port => new Outcome(null, 200, $"{port}")
         {
             Path = path, UsesHttp2 = service.ServerProtocol == ServerProtocol.Http2,
-            Client = service.TrustedProxies is not null ? client : request.ForwardedFor ?? (isHttp ? client : null),
+            Client = isHttp ? client : request.ForwardedFor,
+            HasClaim = request.Claim is not null && (!isHttp || (isTrusted && !isReplaced)),
             Protocol = !isHttp ? null : service.Certificates.IsEmpty ? "http" : "https",
             Header = service.RequestHeaders.FirstOrDefault()?.Value,
         });

@@ -79,13 +79,16 @@ public sealed class ServiceOracleTests : IDisposable
         foreach (var seed in Rounds.Seeds(20))
         {
             var random = new Random(seed);
-            var services = ApplyChanges(random);
+            // The services of a port must agree on the PROXY protocol.
+            var isProxied = seed % 3 == 0;
+            var services = ApplyChanges(random, isProxied);
             var requests = Enumerable.Range(0, Requests).Select(_ => new ClientRequest(
                 One(random, Clients), One(random, random.Next(10) == 0 ? RangePorts : Ports), One(random, Hosts),
                 One(random, Paths))
             {
                 Password = One(random, [null, "wrong", ServiceModel.Password, ServiceModel.Password]),
                 ForwardedFor = One(random, [null, .. Clients]), HasCertificate = random.Next(3) > 0,
+                Claim = One(random, ClientTrustTests.Claims), Sender = isProxied ? One(random, Clients) : null,
             });
             if (FindMismatch(services, requests) is not { } mismatch) continue;
 
@@ -173,7 +176,7 @@ public sealed class ServiceOracleTests : IDisposable
             BasicAuth = !Rarely() ? null
                 : new() { Users = [new() { Name = ServiceModel.User, Password = ServiceModel.Password }] },
             TrustedProxies = Rarely() ? new() { Networks = Some(random, Networks, 1, 2) } : null,
-            RequestLog = One(random, Enum.GetValues<RequestLogMode>()),
+            RequestLog = One(random, Enum.GetValues<RequestLogMode>()), ForwardHeaders = Rarely() ? false : null,
         };
         return random.Next(6) == 0
             ? service with
@@ -200,7 +203,8 @@ public sealed class ServiceOracleTests : IDisposable
         service with { RateLimit = null }, service with { RequestHeaders = [] }, service with { Hsts = null },
         service with { StripPath = null }, service with { AddPath = null }, service with { ServerProtocol = null },
         service with { BasicAuth = null }, service with { ClientAuthorities = null },
-        service with { TrustedProxies = null }, service with { RequestLog = null },
+        service.AcceptProxy == true ? service : service with { TrustedProxies = null },
+        service with { RequestLog = null }, service with { ForwardHeaders = null },
         .. Shorter(service.Listen).Select(rest => service with { Listen = rest }),
         .. Shorter(service.Hosts).Select(rest => service with { Hosts = rest }),
         .. Shorter(service.Paths).Select(rest => service with { Paths = rest }),
@@ -213,12 +217,20 @@ public sealed class ServiceOracleTests : IDisposable
         items.Length > 1 ? items.Select(item => items.Remove(item)) : [];
 
     // The planner rejects invalid and conflicting changes, as it does for users.
-    private ImmutableArray<ServiceDefinition> ApplyChanges(Random random)
+    private ImmutableArray<ServiceDefinition> ApplyChanges(Random random, bool isProxied)
     {
         cluster.Adopt(cluster.Document with { Services = [] });
         for (var change = 0; change < Changes; change++)
         {
             var service = AddSettings(random, Draw(random));
+            if (isProxied)
+            {
+                service = service with
+                {
+                    AcceptProxy = true, TrustedProxies = new() { Networks = Some(random, Networks, 1, 3) },
+                };
+            }
+
             cluster.Send(random.Next(8) == 0 ? new() { Action = ServiceAction.Remove, Id = service.Id }
                 : new() { Action = ServiceAction.Put, Service = service });
         }
@@ -249,7 +261,12 @@ public sealed class ServiceOracleTests : IDisposable
         return requests.Select(request => new Mismatch(request,
                 haproxy.Host.Run(() => Send(request, model.UsesTls(request.Port))), [.. model.Allowed(request)],
                 Predict(request, model.UsesTls(request.Port))))
-            .FirstOrDefault(static result => !result.Allowed.Contains(result.Actual) || !IsAsPredicted(result));
+            .FirstOrDefault(result => !result.Allowed.Contains(result.Actual)
+                || !(IsAsPredicted(result) || IsFromAStranger(result)));
+
+        // The URL test assumes a trusted sender.
+        bool IsFromAStranger(Mismatch result) => services.Any(service =>
+            service.Id == result.Predicted.Service && ServiceModel.RejectsSender(service, result.Request));
     }
 
     // Behind a trusted proxy, users test the address that it names.
@@ -257,7 +274,9 @@ public sealed class ServiceOracleTests : IDisposable
     {
         var url = $"{(usesTls ? "https" : "http")}://{request.Host}:{request.Port}{request.Path}";
         var route = cluster.Test(url, request.Client)[0];
-        var proxies = cluster.Document.Services.FirstOrDefault(service => service.Id == route.Service)?.TrustedProxies;
+        var proxies = cluster.Document.Services
+            .FirstOrDefault(service => service.Id == route.Service && service.Mode is null or ServiceMode.Http)
+            ?.TrustedProxies;
         return request.ForwardedFor is { } named
             && proxies?.Networks.Any(network =>
                 IPNetwork.Parse(network).Contains(IPAddress.Parse(request.Client))) == true
@@ -283,13 +302,15 @@ public sealed class ServiceOracleTests : IDisposable
     private Outcome Send(ClientRequest request, bool usesTls)
     {
         string? certificate = null;
-        using var client = new TcpClient(new IPEndPoint(IPAddress.Parse(request.Client), 0))
+        using var client = new TcpClient(new IPEndPoint(IPAddress.Parse(request.Sender ?? request.Client), 0))
         {
             ReceiveTimeout = 60_000, NoDelay = true,
         };
         try
         {
             client.Connect(IPAddress.Parse(Vip), request.Port);
+            if (request.Sender is not null)
+                client.GetStream().Write(Encoding.ASCII.GetBytes($"PROXY TCP4 {request.Client} {Vip} 1024 443\r\n"));
             using var tls = usesTls ? new SslStream(client.GetStream()) : null;
             tls?.AuthenticateAsClient(new SslClientAuthenticationOptions
             {
@@ -305,6 +326,7 @@ public sealed class ServiceOracleTests : IDisposable
             stream.Write(Encoding.ASCII.GetBytes($"GET {request.Path} HTTP/1.1\r\nHost: {request.Host}\r\n"
                 + (request.Password is null ? "" : $"Authorization: Basic {user}\r\n")
                 + (request.ForwardedFor is null ? "" : $"X-Forwarded-For: {request.ForwardedFor}\r\n")
+                + (request.Claim is null ? "" : $"{request.Claim}: claimed\r\n")
                 + "Connection: close\r\n\r\n"));
             using var reader = new StreamReader(stream);
             var response = Response.Parse(reader.ReadToEnd());
@@ -312,7 +334,7 @@ public sealed class ServiceOracleTests : IDisposable
             {
                 Protocol = response.Header("proto"), Header = response.Header("test"),
                 Path = response.Header("target"), Client = response.Header("for"),
-                UsesHttp2 = response.Header("version") == "2.0",
+                UsesHttp2 = response.Header("version") == "2.0", HasClaim = response.Header("claim") is not null,
                 HasHsts = response.Header("strict-transport-security") is not null,
             };
         }

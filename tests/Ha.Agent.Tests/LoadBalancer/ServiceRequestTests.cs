@@ -94,6 +94,7 @@ public sealed class ServiceRequestTests : IDisposable
     public void RestrictedUser_ChangesOnlyListedFieldsOfAProtectedService(string fields, string? denied)
     {
         var open = Ordinary with { Allow = ["10.0.0.0/8"], Deny = ["10.0.0.1"] };
+        if (denied == "/acceptProxy") open = open with { TrustedProxies = new() { Networks = ["192.0.2.7"] } };
         ServiceDefinition[] protectedServices =
         [
             open with { BackendLines = ["http-request deny"] }, open with { FrontendLines = ["http-request deny"] },

@@ -40,6 +40,9 @@ public sealed class ServiceSettingTests : IDisposable
     [InlineData("'trustedProxies':{}", "/trustedProxies/networks")]
     [InlineData("'trustedProxies':{'networks':['10.0.0.0/33']}", "/trustedProxies/networks/0")]
     [InlineData("'trustedProxies':{'networks':['10.0.0.1'],'header':'host'}", "/trustedProxies/header")]
+    [InlineData("'mode':'tcp','trustedProxies':{'networks':['10.0.0.1']}", "/trustedProxies")]
+    [InlineData("'mode':'tcp','acceptProxy':true,'trustedProxies':{'networks':['10.0.0.1'],'header':'X-Real-IP'}",
+        "/trustedProxies/header")]
     [InlineData("'basicAuth':{}", "/basicAuth/users")]
     [InlineData("'basicAuth':{'users':[{'name':'a'}]}", "/basicAuth/users/0/password")]
     [InlineData("'basicAuth':{'users':[{'name':'a','password':'canary\\n'}]}", "/basicAuth/users/0/password")]
@@ -59,6 +62,9 @@ public sealed class ServiceSettingTests : IDisposable
     [InlineData("'allow':['10.0.0.1'],'satisfy':'any'", "/satisfy")]
     [InlineData("'forwardAuth':{'url':'http://10.0.0.1:9000'}", "/forwardAuth/provider")]
     [InlineData("'forwardAuth':{'url':'http://127.0.0.100/verify'}", "/forwardAuth/url")]
+    [InlineData("'forwardAuth':{'url':'http://10.0.0.1/api/authz/ext-authz/'}", "/forwardAuth/url")]
+    [InlineData("'forwardAuth':{'url':'http://10.0.0.1/api/authz/auth-request'}", "/forwardAuth/url")]
+    [InlineData("'forwardAuth':{'url':'http://10.0.0.1/outpost.goauthentik.io/auth/nginx'}", "/forwardAuth/url")]
     [InlineData("'errorPages':[{'status':418,'html':'x'}]", "/errorPages/0/status")]
     public void InvalidSetting_IsRejectedAtItsField_WithoutQuotingASecret(string fields, string pointer)
     {
@@ -73,7 +79,8 @@ public sealed class ServiceSettingTests : IDisposable
     [InlineData($"{Tls},'hosts':['a.test'],'paths':['/a']", $"{Passthrough},'hosts':['A.test']", false)]
     [InlineData($"{Tls},'paths':['/a']", Passthrough, false)]
     [InlineData("'listen':['127.0.0.100:443'],'hosts':['a.test']", Passthrough, false)]
-    [InlineData($"{Tls},'hosts':['a.test'],'acceptProxy':true", Passthrough, false)]
+    [InlineData($"{Tls},'hosts':['a.test'],'acceptProxy':true,'trustedProxies':{{'networks':['::1']}}", Passthrough,
+        false)]
     [InlineData("'mode':'tcp','listen':['127.0.0.100:9000-9010']", "'listen':['127.0.0.100:9010']", false)]
     [InlineData("'mode':'tcp','listen':['127.0.0.100:9000-9010']", "'listen':['127.0.0.100:9011']", true)]
     [InlineData($"{Tls},'hosts':['a.test'],{Authority}1'", $"{Tls},'hosts':['b.test'],{Authority}2'", true)]

@@ -160,7 +160,10 @@ public sealed class ServiceTrafficTests : IDisposable
         var tls = new ServiceServer { Address = "127.0.0.1:9441", Tls = ServerTls.Verified, TlsName = "server.test" };
         Start(Site("verified", 81) with { Servers = [tls] },
             Site("wrong", 82) with { Servers = [tls with { TlsName = "other.test" }] },
-            Site("proxied", 83, 9500) with { AcceptProxy = true, SendProxy = ProxyProtocol.V2 },
+            Site("proxied", 83, 9500) with
+            {
+                AcceptProxy = true, SendProxy = ProxyProtocol.V2, TrustedProxies = new() { Networks = ["127.0.0.7"] },
+            },
             Site("spare", 84) with
             {
                 Servers = [new() { Address = "127.0.0.1:9001" }, new() { Address = "127.0.0.1:9002", Backup = true },
@@ -274,9 +277,13 @@ public sealed class ServiceTrafficTests : IDisposable
     }
 
     [Fact]
-    public void BehindAProxy_ItsProtocolHeaderStays_AndAnIpv6NetworkHasOneRateLimit()
+    public void BehindTheProxyProtocol_AClientStatesNoScheme_AndAnIpv6NetworkHasOneRateLimit()
     {
-        Start(Site("shop") with { AcceptProxy = true, RateLimit = new() { Limit = 2, Period = "1h" } });
+        Start(Site("shop") with
+        {
+            AcceptProxy = true, TrustedProxies = new() { Networks = ["127.0.0.0/8"] },
+            RateLimit = new() { Limit = 2, Period = "1h" },
+        });
         Response From(string client)
         {
             using var connection = haproxy.Host.Run(() => new TcpClient(Vip, 80) { ReceiveTimeout = 60_000 });
@@ -286,7 +293,7 @@ public sealed class ServiceTrafficTests : IDisposable
             return Response.Parse(reader.ReadToEnd());
         }
 
-        Assert.Equal("https", From("fd00:1::1").Header("proto"));
+        Assert.Equal("http", From("fd00:1::1").Header("proto"));
         Assert.Equal((200, 429, 200), (From("fd00:1::2").Status, From("fd00:1::3").Status, From("fd00:2::1").Status));
     }
 

@@ -40,7 +40,7 @@ internal static class RequestLogBenchmark
 
         foreach (var id in (string[])["on", "off"]) s1.Run("ha-agent", "service", "remove", id, "--wait");
         AddServices(s1);
-        s1.Run("grep", "-q", "option httplog", "/etc/haproxy/ha-appliance/services.cfg");
+        s1.Run("grep", "-q", "log global", "/etc/haproxy/ha-appliance/services.cfg");
         MeasureThroughput(lab, "HAProxy logs to the journal, as in Debian", runs, results);
     }
 

@@ -1,0 +1,39 @@
+using Ha.Core.Configuration.LoadBalancer;
+
+namespace Ha.Core.Configuration.Reading;
+
+/// <summary>
+/// Rejects a changed service or access list that would believe the wrong party about its clients. The reader cannot,
+/// because it must accept what earlier releases have stored.
+/// </summary>
+public static class TrustChecks
+{
+    public static IEnumerable<DocumentFinding> Run(ConfigurationDocument document, ConfigurationDocument? earlier)
+    {
+        var unchanged = ServiceEquality.Unchanged(earlier, document);
+        var services = document.Services.Index().Where(entry => !unchanged.ContainsKey(entry.Item.Id))
+            .SelectMany(static entry => OfService(Pointer.To("/services", entry.Index), entry.Item));
+        var lists = document.AccessLists.Index().Where(entry => earlier?.AccessLists.Any(known =>
+                known.Id == entry.Item.Id && ServiceEquality.AreEqual(known.Access, entry.Item.Access)) != true)
+            .SelectMany(static entry => OfRule(Pointer.To("/accessLists", entry.Index) + "/access", entry.Item.Access));
+        return services.Concat(lists).Take(DocumentFindings.Limit);
+    }
+
+    private static IEnumerable<DocumentFinding> OfService(string at, ServiceDefinition service)
+    {
+        var findings = AccessRules.In(service).SelectMany(rule => OfRule(at + rule.Field, rule.Access));
+        return !ProxySenders.AreUnnamed(service) ? findings : findings.Prepend(new(FindingSeverity.Error,
+            at + "/trustedProxies/networks", "with the PROXY protocol and no trusted proxy, any sender could state a "
+                + "client's address", "name the networks of the proxies, for example with `--trusted-proxy`"));
+    }
+
+    private static IEnumerable<DocumentFinding> OfRule(string at, AccessRule access)
+    {
+        if (access.ForwardAuth is { } auth && AuthPreset.CorrectEndpoint(HttpUrl.TryParse(auth.Url)!) is { } endpoint)
+        {
+            yield return new(FindingSeverity.Error, at + "/forwardAuth/url",
+                "this endpoint is for another proxy, and would not learn the requested URL",
+                $"use the path `{endpoint}`");
+        }
+    }
+}
