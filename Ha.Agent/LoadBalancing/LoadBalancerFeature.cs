@@ -34,6 +34,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly PeerWatch peerWatch;
     private readonly TicketKeys tickets;
     private readonly PendingMigration migration;
+    private readonly BlockedClients blocked;
     private readonly ServicePlanner planner;
     private readonly GeneratedFiles generated;
     private readonly OnDemandThread merges;
@@ -85,6 +86,7 @@ internal sealed class LoadBalancerFeature : Feature
             TimeProvider.System);
         tickets = new(host, TimeProvider.System);
         migration = new(host, Generator, editor, facts, agent.Reports.Warn);
+        blocked = new(editor.InUse, agent.Reports.Warn);
         Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files);
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         Files.Changed += Certificates.Wake;
@@ -128,6 +130,7 @@ internal sealed class LoadBalancerFeature : Feature
     {
         if (Files.IsLeader) FileErrors.Ignore(() => tickets.Rotate(Files.Overview.Sets.Keys));
         FileErrors.Ignore(() => _ = migration.Poll(PendingMigration.CompleteView(Files.Overview)));
+        blocked.Poll(editor.InUse);
         return Files.Findings.Concat(Certificates.Findings)
             .Concat(FindConflicts()).Concat(local.Cluster()?.View is { } view
                 ? peerWatch.Poll(Migrated(editor.Current), view, local.NodesRunning) : []);

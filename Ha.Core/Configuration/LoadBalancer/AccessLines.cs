@@ -6,6 +6,7 @@ namespace Ha.Core.Configuration.LoadBalancer;
 internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWriter output)
 {
     private const string ZoneVariable = "txn.ha_zone";
+    private const int SerialsPerLine = 8;
 
     private readonly ServiceDefinition service = backend.Owner;
     private readonly ServiceZone zone = backend.Zones[index];
@@ -59,6 +60,13 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
     }
 
     private static string Verdict(string words) => $"{{ var(txn.ha_verdict) -m str {words} }}";
+
+    // The issuer precedes the first two dates.
+    private static string IssuedBy(string issuer)
+    {
+        const string Validity = "30..(170D|180F)3";
+        return $"ssl_c_der,bytes(0,2048),hex -m reg '^((?!{Validity})..)*?{issuer}{Validity}'";
+    }
 
     private void Deny(RequestRule rule, int status, string condition)
     {
@@ -118,16 +126,26 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
         Deny(RequestRule.ClientCertificate, 403, "!{ ssl_c_used }");
         Deny(403, "!{ ssl_c_verify 0 }");
         if (authorities.HasIntermediate) WriteIssuers(authorities);
+        WriteRevocations(authorities);
         if (service.Mode is null or ServiceMode.Http)
             output.Line($"http-request set-header X-Client-Subject '%[ssl_c_s_dn(,0,rfc2253)]'{If(inZone)}");
     }
 
-    // The root also verifies the clients of its other intermediates. The issuer precedes the first two dates.
+    // The root also verifies the clients of its other intermediates.
     private void WriteIssuers(AuthorityFile authorities)
     {
-        const string Validity = "30..(170D|180F)3";
-        foreach (var issuer in authorities.Subjects)
-            output.Line($"acl ha_issuer ssl_c_der,bytes(0,2048),hex -m reg '^((?!{Validity})..)*?{issuer}{Validity}'");
+        foreach (var issuer in authorities.Issuers) output.Line($"acl ha_issuer {IssuedBy(issuer)}");
         Deny(403, "!ha_issuer");
+    }
+
+    // HAProxy's crl-file would reject all clients once a list expires, and needs one from every authority of a chain.
+    private void WriteRevocations(AuthorityFile authorities)
+    {
+        foreach (var (number, (issuer, serials)) in authorities.Revocations.Index())
+        {
+            foreach (var chunk in serials.Chunk(SerialsPerLine))
+                output.Line($"acl ha_revoked{number} ssl_c_serial -m bin {string.Join(' ', chunk)}");
+            Deny(403, $"ha_revoked{number} {{ {IssuedBy(issuer)} }}");
+        }
     }
 }

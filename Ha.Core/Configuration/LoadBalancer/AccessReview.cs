@@ -6,8 +6,8 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
 {
     private const int MaxWarnings = 5;
 
-    private const string LateRevocation = "A client that loses access keeps its TCP and WebSocket connections until "
-        + "they close, and can send one more request on each idle HTTP connection.";
+    private const string LateRevocation = "A client that loses access keeps its TCP and WebSocket connections, and can "
+        + "send one more request on each idle HTTP connection, unless a list blocks its own address from all paths.";
 
     private readonly List<Entrance> entrances =
     [

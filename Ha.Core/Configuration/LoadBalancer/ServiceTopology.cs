@@ -54,6 +54,8 @@ public sealed class ServiceTopology(ConfigurationDocument document)
             ? "the resource setting `safeWithoutFencing`"
         : configuration.Services.Any(static one => one is { Mode: > ServiceMode.Http, TrustedProxies: not null })
             ? "`trustedProxies` in another mode than `http`"
+        : configuration.Services.Select(ClientVerification.AuthoritiesOf).Any(AuthorityFile.HasList)
+            ? "a revocation list in `clientAuthorities`"
         : null;
 
     /// <summary>The services as the cluster's state lists them.</summary>

@@ -205,7 +205,7 @@ internal static class ServiceShapes
         Public("serverProtocol", EnumShape.Of<ServerProtocol>(), "HTTP version of the servers. gRPC needs `http2`",
             "`http1`"),
         new("basicAuth", BasicAuth, "Password protection"),
-        Public("clientAuthorities", Authorities, "PEM certificates of the authorities that issue client certificates",
+        Public("clientAuthorities", Authorities, "PEM certificates and revocation lists of the clients' authorities",
             "clients need no certificate"),
         new("trustedProxies", Proxies, "Proxies that may name the client, in headers or with `acceptProxy`"),
         Public("hsts", EnumShape.Of<HstsScope>(), "Names for which browsers must use HTTPS for one year", "none"),

@@ -21,10 +21,28 @@ public static class TrustChecks
 
     private static IEnumerable<DocumentFinding> OfService(string at, ServiceDefinition service)
     {
-        var findings = AccessRules.In(service).SelectMany(rule => OfRule(at + rule.Field, rule.Access));
+        var findings = AccessRules.In(service).SelectMany(rule => OfRule(at + rule.Field, rule.Access))
+            .Concat(OfRevocations(at, service));
         return !ProxySenders.AreUnnamed(service) ? findings : findings.Prepend(new(FindingSeverity.Error,
             at + "/trustedProxies/networks", "with the PROXY protocol and no trusted proxy, any sender could state a "
                 + "client's address", "name the networks of the proxies, for example with `--trusted-proxy`"));
+    }
+
+    // The operator would take a certificate for revoked that is not.
+    private static IEnumerable<DocumentFinding> OfRevocations(string at, ServiceDefinition service)
+    {
+        if (ClientVerification.AuthoritiesOf(service) is { } pem && new AuthorityFile(pem).HasUnusableList)
+        {
+            yield return new(FindingSeverity.Error, at + "/clientAuthorities",
+                "a revocation list is damaged, or from none of these authorities",
+                "append the complete list as PEM to the certificate of its authority");
+        }
+
+        if (AuthorityFile.HasList(service.ServerAuthorities))
+        {
+            yield return new(FindingSeverity.Error, at + "/serverAuthorities",
+                "revocation lists apply only to clients", "remove the list");
+        }
     }
 
     private static IEnumerable<DocumentFinding> OfRule(string at, AccessRule access)
