@@ -30,7 +30,7 @@ internal static class Startup
             case Verb.NewToken or Verb.NewFencingToken or Verb.User or Verb.Serve:
                 break;
         }
-        var (builder, options) = Configure(line, output);
+        var (builder, options) = Configure(line);
         string[] wrong = [.. options.Errors()];
         if (wrong.Length > 0)
         {
@@ -62,7 +62,7 @@ internal static class Startup
     }
 
     /// <summary>The command line overrides the environment, which overrides the files.</summary>
-    internal static (WebApplicationBuilder Builder, ApiOptions Options) Configure(CommandLine line, TextWriter output)
+    internal static (WebApplicationBuilder Builder, ApiOptions Options) Configure(CommandLine line)
     {
         var builder = WebApplication.CreateSlimBuilder(
             new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
@@ -81,7 +81,7 @@ internal static class Startup
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning);
         // RefusedTokens already logs these failures.
         builder.Logging.AddFilter(typeof(BearerAuthentication).FullName, LogLevel.Warning);
-        builder.Services.AddSingleton(options).AddSingleton(TimeProvider.System).AddSingleton(output);
+        builder.Services.AddSingleton(options).AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<IHostLifetime, StopSignals>();
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
         return (builder, options);
@@ -97,7 +97,7 @@ internal static class Startup
 
     internal static async Task StartAsync(WebApplication app)
     {
-        // Resolved early to print a new token, and to fail the start if none is available.
+        // Resolved early to create a first token, and to fail the start if none is available.
         _ = app.Services.GetRequiredService<TokenStore>();
         await app.StartAsync();
         foreach (var address in app.Urls.Where(url => url.StartsWith("http://", StringComparison.Ordinal)))

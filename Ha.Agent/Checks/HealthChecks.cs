@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Catalog;
 using Ha.Core.Driver;
+using Ha.Core.Masking;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Checks;
@@ -92,8 +93,8 @@ internal sealed class HealthChecks : IDisposable
         Forget(child);
         completed(new CheckCompleted
         {
-            Number = request.Number, IsGood = finding.IsGood, Output = finding.Text,
-            Duration = Stopwatch.GetElapsedTime(begin),
+            Number = request.Number, IsGood = finding.IsGood, Duration = Stopwatch.GetElapsedTime(begin),
+            Output = ProgramOutput.Mask(finding.Text, request.Check.Parameters, request.Check.Arguments),
         });
     }
 

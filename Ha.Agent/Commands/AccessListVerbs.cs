@@ -3,6 +3,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 
@@ -18,12 +19,12 @@ internal static class AccessListVerbs
             Verb("set", "Create or change an access list; a repeatable option replaces its list", (paths, line) =>
                 fields.AreAbsent(line) ? throw UsageError("name a setting; --help lists them")
                     : Services(paths, line).Retry(() => Put(Client(paths, line), line)),
-                [.. fields.All, fields.Unset, DryRun, .. RolloutOptions, name]),
+                [.. fields.All, fields.Unset, DryRun, WithSecrets, .. RolloutOptions, name]),
             Verb("remove", "Remove an access list that is not in use", (paths, line) => Services(paths, line)
                     .Change(new() { Action = ServiceAction.RemoveAccess, Id = line.GetRequiredValue(name) }),
                 [DryRun, .. RolloutOptions, name]),
-            Verb("list", "List the access lists", static (paths, line) => Client(paths, line)
-                .Print(Read(Client(paths, line)), HaJson.Default.ImmutableArrayAccessListStatus, Table), AsJson),
+            Verb("list", "List the access lists", static (paths, line) => List(Client(paths, line)), AsJson,
+                WithSecrets),
         ]);
 
         ServiceRequest Put(RolloutClient client, ParseResult line)
@@ -37,6 +38,12 @@ internal static class AccessListVerbs
                 ExpectedTag = current?.Tag,
             };
         }
+    }
+
+    private static int List(RolloutClient client)
+    {
+        var (lists, type) = (Read(client), HaJson.Default.ImmutableArrayAccessListStatus);
+        return client.Print(client.WithSecrets ? lists : HiddenSecrets.HideAll(lists, type), type, Table);
     }
 
     private static ServiceCommand Services(AgentPaths paths, ParseResult line) =>

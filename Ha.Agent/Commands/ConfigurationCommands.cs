@@ -15,6 +15,7 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;
 
@@ -23,10 +24,11 @@ namespace Ha.Agent.Commands;
 /// <summary>The commands below <c>config</c>, except <c>edit</c>, <c>resolve</c> and <c>rollback</c>.</summary>
 internal static class ConfigurationCommands
 {
-    public static int Show(AgentPaths paths, string? version, bool json)
+    public static int Show(AgentPaths paths, string? version, bool json, bool withSecrets)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var shown = ReadVersion(agent, version);
+        if (!withSecrets) shown = shown with { Document = Masked(shown.Document!.Value.Span) };
         if (json)
         {
             Console.Out.WriteLine(JsonSerializer.Serialize(shown, HaJson.Default.ConfigurationView));
@@ -38,6 +40,12 @@ internal static class ConfigurationCommands
         output.Write("\n"u8);
         return ExitCode.Done;
     }
+
+    public static byte[] Masked(ReadOnlySpan<byte> document) => HiddenSecrets.Write(HiddenSecrets.HideAll(document));
+
+    public static ConfigurationDifference Masked(ConfigurationDifference one) => new(one.Pointer,
+        one.Old is null ? null : HiddenSecrets.HideAll(one.Pointer, one.Old, ScriptIds.None),
+        one.New is null ? null : HiddenSecrets.HideAll(one.Pointer, one.New, ScriptIds.None));
 
     public static byte[] Present(AgentPaths paths)
     {
@@ -51,10 +59,17 @@ internal static class ConfigurationCommands
         ControlClient.Request(paths, new(ControlMethod.Snapshot)).Snapshot is { HasConfigurationConflict: true }
             ? throw new CommandException(MergeMessages.MergeInProgress().Text, ExitCode.Refused) : Present(paths);
 
-    public static int Conflicts(AgentPaths paths, bool json)
+    public static int Conflicts(AgentPaths paths, bool json, bool withSecrets)
     {
-        var conflicts = ControlClient.Request(paths, new(ControlMethod.ConfigurationConflicts)).Conflicts ??
+        var conflicts = ControlClient
+            .Request(paths, new(ControlMethod.ConfigurationConflicts) { WithSecrets = withSecrets }).Conflicts ??
             throw new RequestFailedException("the agent's response has no conflicts");
+        if (!withSecrets)
+        {
+            conflicts =
+                [.. conflicts.Select(static one => one with { Differences = [.. one.Differences.Select(Masked)] })];
+        }
+
         if (json)
         {
             Console.Out.WriteLine(JsonSerializer.Serialize(conflicts, HaJson.Default.ImmutableArrayObjectConflict));
@@ -90,12 +105,13 @@ internal static class ConfigurationCommands
         return ExitCode.Done;
     }
 
-    public static int Diff(AgentPaths paths, string from, string? to, bool json)
+    public static int Diff(AgentPaths paths, string from, string? to, bool json, bool withSecrets)
     {
         var reply = ControlClient.Request(paths,
-            new(ControlMethod.ConfigurationDifferences) { Version = from, ToVersion = to });
+            new(ControlMethod.ConfigurationDifferences) { Version = from, ToVersion = to, WithSecrets = withSecrets });
         var changes = reply.Differences ??
             throw new RequestFailedException("the agent's response has no differences");
+        if (!withSecrets) changes = [.. changes.Select(Masked)];
         if (json)
         {
             Console.Out.WriteLine(
@@ -120,7 +136,7 @@ internal static class ConfigurationCommands
             return ExitCode.Configuration;
         }
 
-        if (ReadFile(file, errors) is not { } text) return ExitCode.Failed;
+        if (ReadFile(paths, file, errors) is not { } text) return ExitCode.Failed;
         var reading = ConfigurationReader.Read(text, FactsOf(known));
         List<DocumentFinding> found =
             [.. reading.Findings, .. reading.Document is { } document ? Lacks(paths, bootstrap, document, errors) : []];
@@ -193,7 +209,7 @@ internal static class ConfigurationCommands
         }
     }
 
-    private static string Line(ConfigurationDifference one) =>
+    public static string Line(ConfigurationDifference one) =>
         $"{one.Pointer}: {one.Old ?? "nothing"} -> {one.New ?? "nothing"}";
 
     private static ClusterFacts FactsOf(BootstrapConfiguration known) =>
@@ -239,7 +255,7 @@ internal static class ConfigurationCommands
     /// <summary>Replaces the active configuration with a file.</summary>
     public static int Set(AgentPaths paths, string file, string? expected, string reason, bool force, TimeSpan? wait)
     {
-        if (ReadFile(file, Console.Error) is not { } text) return ExitCode.Failed;
+        if (ReadFile(paths, file, Console.Error) is not { } text) return ExitCode.Failed;
         if (text.Length <= ConfigurationReader.MaxBytes && UserText.Decode(text) is null)
             throw CommandInput.NotText(file, ExitCode.Configuration);
         if ((expected ?? VersionIn(text)) is { } version)
@@ -288,13 +304,13 @@ internal static class ConfigurationCommands
         agent.Request(new(ControlMethod.Configuration) { Version = version })
             .Configuration ?? throw new RequestFailedException("the agent's response has no configuration");
 
-    private static byte[]? ReadFile(string file, TextWriter errors)
+    private static byte[]? ReadFile(AgentPaths paths, string file, TextWriter errors)
     {
         try
         {
             // Reads one byte over the limit, so that the parser reports the size.
             if (StateFile.Read(file, ConfigurationReader.MaxBytes) is { } text)
-                return ConfigurationReader.ToUtf8(text);
+                return MaskedFile.Restore(paths, file, ConfigurationReader.ToUtf8(text));
             errors.WriteLine($"ha-agent: {file} does not exist");
         }
         catch (StateException e)

@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 
@@ -9,7 +10,7 @@ namespace Ha.Agent.Commands;
 /// <c>ha-agent config edit</c>: opens the cluster configuration in an editor, validates and previews the result, and
 /// applies it on confirmation. Edits are never lost.
 /// </summary>
-internal sealed class ConfigurationEdit(TextReader responses, TextWriter output, TextWriter errors)
+internal sealed class ConfigurationEdit(TextReader responses, TextWriter output, TextWriter errors, bool withSecrets)
 {
     private const string FileName = "cluster.json";
 
@@ -18,22 +19,26 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
     public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
     {
         var before = ConfigurationCommands.PresentForChange(paths);
-        return new EditorSession(responses, output, errors).Run(FileName, [.. before, (byte)'\n'],
+        var shown = withSecrets ? before : ConfigurationCommands.Masked(before);
+        return new EditorSession(responses, output, errors).Run(FileName, [.. shown, (byte)'\n'],
             draft => Preview(paths, before, draft),
             draft => ConfigurationCommands.Submit(
-                paths, Read(draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));
+                paths, Read(paths, draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));
     }
 
-    private static byte[] Read(string draft) => ConfigurationReader.ToUtf8(File.ReadAllBytes(draft));
+    private static byte[] Read(AgentPaths paths, string draft) =>
+        MaskedFile.Restore(paths, draft, ConfigurationReader.ToUtf8(File.ReadAllBytes(draft)));
 
     private int Preview(AgentPaths paths, byte[] before, string file)
     {
         var code = ConfigurationCommands.Check(paths, file, json: false, output, errors);
         if (code != ExitCode.Done) return code;
         foreach (var change in ConfigurationDiff.Between(
-            ConfigurationText.Read(before), ConfigurationText.Read(Read(file))))
+            ConfigurationText.Read(before), ConfigurationText.Read(Read(paths, file)), withSecrets))
         {
-            output.WriteLine($"{change.Pointer}: {change.Old ?? "nothing"} -> {change.New ?? "nothing"}");
+            var difference = new ConfigurationDifference(change.Pointer, change.Old, change.New);
+            output.WriteLine(
+                ConfigurationCommands.Line(withSecrets ? difference : ConfigurationCommands.Masked(difference)));
         }
 
         var simulation = new SimulateOptions

@@ -43,18 +43,21 @@ internal static class ConfigurationVerbs
     {
         var version = Valued("--version", "VERSION", "Print this version. Default: the active one");
         yield return Verb("show", "Print this node's active cluster configuration",
-            (paths, line) => ConfigurationCommands.Show(paths, line.GetValue(version), line.GetValue(AsJson)),
-            version, AsJson);
+            (paths, line) => ConfigurationCommands.Show(
+                paths, line.GetValue(version), line.GetValue(AsJson), line.GetValue(WithSecrets)),
+            version, AsJson, WithSecrets);
         yield return Verb("history", "List stored versions, newest first, with time, user and reason",
             static (paths, line) => ConfigurationCommands.History(paths, line.GetValue(AsJson)), AsJson);
         var from = Required("A", "Version, for example 3.0");
         var to = Optional("B", "Other version. Default: the active one");
         yield return Verb("diff", "Compare two versions",
-            (paths, line) => ConfigurationCommands.Diff(
-                paths, line.GetRequiredValue(from), line.GetValue(to), line.GetValue(AsJson)),
-            AsJson, from, to);
+            (paths, line) => ConfigurationCommands.Diff(paths, line.GetRequiredValue(from), line.GetValue(to),
+                line.GetValue(AsJson), line.GetValue(WithSecrets)),
+            AsJson, WithSecrets, from, to);
         yield return Verb("conflicts", "Compare the versions of objects that nodes changed while out of contact",
-            static (paths, line) => ConfigurationCommands.Conflicts(paths, line.GetValue(AsJson)), AsJson);
+            static (paths, line) =>
+                ConfigurationCommands.Conflicts(paths, line.GetValue(AsJson), line.GetValue(WithSecrets)),
+            AsJson, WithSecrets);
     }
 
     private static IEnumerable<Command> ChangingConfiguration()
@@ -74,9 +77,9 @@ internal static class ConfigurationVerbs
             [expected, force, .. ChangeOptions, file]);
         yield return Verb("edit",
             "Edit the cluster configuration, preview the effect, and apply it on confirmation",
-            (paths, line) => new ConfigurationEdit(Console.In, Console.Out, Console.Error).Run(
-                paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
-            [force, .. ChangeOptions]);
+            (paths, line) => new ConfigurationEdit(Console.In, Console.Out, Console.Error, line.GetValue(WithSecrets))
+                .Run(paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
+            [force, WithSecrets, .. ChangeOptions]);
 
         var kept = Required("NODE", "Node whose version to keep");
         var name = Optional("OBJECT", "Object to decide, for example services/shop. Default: all");

@@ -79,7 +79,7 @@ internal static class FileVerbs
             var content = CommandInput.Read(file);
             return line.GetValue(DryRun) ? files.Check(target, content)
                 : files.Put(target, content, line.GetValue(expected)?.ToLowerInvariant(), CommandInput.IsPrivate(file));
-        }, [expected, DryRun, .. RolloutOptions, path, source]);
+        }, [expected, DryRun, WithSecrets, .. RolloutOptions, path, source]);
         yield return Verb("edit", "Edit a file, validate it, and roll it out on confirmation",
             (paths, line) => new FilesCommand(Client(paths, line), line.GetValue(FileSetName))
                 .Edit(FullPath(line.GetRequiredValue(path)), new(Console.In, Console.Out, Console.Error)),
@@ -95,7 +95,7 @@ internal static class FileVerbs
         var only = Valued("--set", "NAME", "List only this file set");
         yield return Verb("list", "List the file sets, their files, and the state of each node",
             (paths, line) => new FilesCommand(Client(paths, line), line.GetValue(only)).List(line.GetValue(verbose)),
-            only, verbose, AsJson);
+            only, verbose, AsJson, WithSecrets);
         var from = Valued<long?>("--from", "VERSION", "Compare from this version. Default: the previous one");
         var to = Valued<long?>("--to", "VERSION", "Compare with this version. Default: the current one");
         var drift = Valued("--drift", "NODE", "Compare the current version with this node's disk");
@@ -104,7 +104,7 @@ internal static class FileVerbs
                 ? throw UsageError("--drift cannot be combined with --from or --to")
                 : files.Diff(OptionalPath(line.GetValue(anyPath)), line.GetValue(from), line.GetValue(to),
                     line.GetValue(drift)?.ToLowerInvariant()),
-            from, to, drift, AsJson, anyPath);
+            from, to, drift, AsJson, WithSecrets, anyPath);
         yield return FileVerb("history", "List a set's versions, newest first, with time, user and reason",
             static (files, _) => files.History(), AsJson);
     }

@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.Commands;
 
@@ -10,7 +11,7 @@ internal sealed class FilesCommand(RolloutClient client, string? set)
 {
     public int List(bool verbose)
     {
-        ImmutableArray<FileSet> sets = [.. AllSets().Where(known => set is null || known.Name == set)];
+        ImmutableArray<FileSet> sets = [.. AllSets().Where(known => set is null || known.Name == set).Select(Shown)];
         return set is not null && sets.IsEmpty
             ? throw new CommandException($"there is no file set {set}; see 'ha-agent files list'", ExitCode.Refused)
             : client.Print(sets, HaJson.Default.ImmutableArrayFileSet, found => FilesText.Sets(found, verbose));
@@ -35,14 +36,14 @@ internal sealed class FilesCommand(RolloutClient client, string? set)
         HaJson.Default.ImmutableArrayFileSetVersion, FilesText.History);
 
     public int Diff(string? path, long? from, long? to, string? node) => client.Print(
-        Query(new() { Action = FileAction.Diff, Path = path, Version = from, ToVersion = to, Node = node }).Differences,
+        Shown(Query(new() { Action = FileAction.Diff, Path = path, Version = from, ToVersion = to, Node = node })),
         HaJson.Default.ImmutableArrayFileDifference, FilesText.Differences);
 
     /// <summary>Validates new content on this node, and prints what it would change.</summary>
     public int Check(string path, byte[] content)
     {
         var reply = Query(new() { Action = FileAction.Validate, Path = path, Content = content });
-        client.Print(new FileValidation { Errors = reply.Errors, Differences = reply.Differences },
+        client.Print(new FileValidation { Errors = reply.Errors, Differences = Shown(reply) },
             HaJson.Default.FileValidation, static result => FilesText.Differences(result.Differences));
         return client.Report(reply.Errors);
     }
@@ -83,11 +84,25 @@ internal sealed class FilesCommand(RolloutClient client, string? set)
             throw new CommandException($"{path} is generated; change it with 'ha-agent {command}'", ExitCode.Refused);
         }
 
-        return editor.Run(Path.GetFileName(path), content,
-            draft => Check(path, CommandInput.Read(draft)), draft => Put(path, CommandInput.Read(draft), file.Hash));
+        // The editor has shown the whole file.
+        var unmasked = new FilesCommand(client with { WithSecrets = true }, set);
+        return editor.Run(Path.GetFileName(path), content, draft => unmasked.Check(path, CommandInput.Read(draft)),
+            draft => Put(path, CommandInput.Read(draft), file.Hash));
     }
 
     public int Change(FileRequest request) => client.Follow(client.Send(request with { Set = set }));
+
+    private FileSet Shown(FileSet known) => client.WithSecrets ? known : known with
+    {
+        Definition = known.Definition with
+        {
+            Validate = SafeValues.Command(known.Definition.Validate),
+            Reload = SafeValues.Command(known.Definition.Reload),
+        },
+    };
+
+    private ImmutableArray<FileDifference> Shown(FileReply reply) =>
+        client.WithSecrets ? reply.Differences : [.. reply.Differences.Select(HaproxyLines.Mask)];
 
     private ImmutableArray<FileSet> AllSets() =>
         FilesOf(client.Send(new FileRequest { Action = FileAction.List })).Sets;

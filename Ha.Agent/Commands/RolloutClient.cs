@@ -22,6 +22,9 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 
     public bool Json { get; init; }
 
+    /// <summary>Whether the user has asked for the values that are not known to be safe.</summary>
+    public bool WithSecrets { get; init; }
+
     public ControlReply Send(FileRequest request) =>
         Send(new ControlRequest(ControlMethod.Files) { Files = request with { Reason = Reason } });
 

@@ -3,6 +3,7 @@ using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.Commands;
 
@@ -12,10 +13,11 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
     // Of concurrent commands, one succeeds in each round.
     private const int MaxAttempts = 100, MaxRetryDelayMs = 200;
 
-    public int List() => client.Print(All(), HaJson.Default.ImmutableArrayServiceStatus, Table);
+    public int List() =>
+        client.Print([.. All().Select(Shown)], HaJson.Default.ImmutableArrayServiceStatus, Table);
 
-    public int Show(string id) =>
-        client.Print(Find(id), HaJson.Default.ServiceStatus, static status => ServiceFileJson.Write(status.Service));
+    public int Show(string id) => client.Print(
+        Shown(Find(id)), HaJson.Default.ServiceStatus, static status => ServiceFileJson.Write(status.Service));
 
     public int Templates() => client.Print(ServiceTemplates.All, HaJson.Default.ImmutableArrayServiceTemplate,
         static templates => new StringBuilder().AppendTable(["TEMPLATE", "PORT", "SETTINGS"], templates.Select(
@@ -92,11 +94,14 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 
     public int Edit(string id, EditorSession editor)
     {
-        var status = Find(id);
+        var status = Shown(Find(id));
         return editor.Run($"{id}.json", Encoding.UTF8.GetBytes(ServiceFileJson.Write(status.Service)),
             draft => Preview(Replacement(ServiceFileJson.Read(draft, id), tag: null)),
             draft => Put(ServiceFileJson.Read(draft, id), status.Tag));
     }
+
+    private ServiceStatus Shown(ServiceStatus status) => client.WithSecrets ? status
+        : status with { Service = HiddenSecrets.HideAll(status.Service, HaJson.Default.ServiceDefinition) };
 
     private static string TextOf(UrlRoute route) => new StringBuilder().AppendLine(route.Summary)
         .AppendJoin("", route.Describe().Select(static line => $"  {line.Label,-20}{line.Text}\n"))
@@ -112,7 +117,7 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
 
     private int Preview(ServiceRequest request)
     {
-        var preview = client.Send(request with { Preview = true }).Preview
+        var preview = client.Send(request with { Preview = true, WithSecrets = client.WithSecrets }).Preview
             ?? throw new RequestFailedException("the agent's response has no preview");
         client.Print(preview, HaJson.Default.ServicePreview, Describe);
         return client.Report(preview.Errors);

@@ -38,13 +38,13 @@ internal static class ServiceVerbs
                 ({ } json, null) => ServiceFileJson.Read(json, id),
                 _ => throw UsageError("--file cannot be combined with --template"),
             }));
-        }, [.. fields.All, template, file, DryRun, .. RolloutOptions, name]);
+        }, [.. fields.All, template, file, DryRun, WithSecrets, .. RolloutOptions, name]);
         yield return ServiceVerb("set", "Change a service's settings; a repeatable option replaces its list",
             (services, line) => line.GetValue(file) is { } json
                 ? services.Put(fields.Apply(line, ServiceFileJson.Read(json, line.GetRequiredValue(name))), tag: null)
                 : fields.AreAbsent(line) ? throw UsageError("name a setting; 'ha-agent service set --help' lists them")
                 : services.Update(line.GetRequiredValue(name), status => fields.Apply(line, status.Service)),
-            [.. fields.All, fields.Unset, file, DryRun, .. RolloutOptions, name]);
+            [.. fields.All, fields.Unset, file, DryRun, WithSecrets, .. RolloutOptions, name]);
     }
 
     private static IEnumerable<Command> ChangingServices(Argument<string> name)
@@ -52,16 +52,16 @@ internal static class ServiceVerbs
         yield return Verb("edit", "Edit a service as JSON, and roll it out on confirmation",
             (paths, line) => new ServiceCommand(Client(paths, line), dryRun: false)
                 .Edit(line.GetRequiredValue(name), new(Console.In, Console.Out, Console.Error)),
-            Reason, Wait, WaitTimeout, name);
+            WithSecrets, Reason, Wait, WaitTimeout, name);
         var added = Required("SERVER", ServiceOptions.ServerSyntax);
         yield return ServiceVerb("add-server", "Add a backend server to a service",
             (services, line) => services.AddServer(
                 line.GetRequiredValue(name), ServiceOptions.ParseServer(line.GetRequiredValue(added))),
-            [DryRun, .. RolloutOptions, name, added]);
+            [DryRun, WithSecrets, .. RolloutOptions, name, added]);
         var removed = Required("SERVER", "Address or name of the server");
         yield return ServiceVerb("remove-server", "Remove a backend server from a service",
             (services, line) => services.RemoveServer(line.GetRequiredValue(name), line.GetRequiredValue(removed)),
-            [DryRun, .. RolloutOptions, name, removed]);
+            [DryRun, WithSecrets, .. RolloutOptions, name, removed]);
         yield return ServiceVerb("remove", "Remove a service",
             (services, line) => services.Remove(line.GetRequiredValue(name)), [DryRun, .. RolloutOptions, name]);
         var (from, to) = (Required("OLD", "Virtual IP of the services"), Required("NEW", "New virtual IP"));
@@ -75,7 +75,7 @@ internal static class ServiceVerbs
                     From = line.GetRequiredValue(from), To = line.GetRequiredValue(to),
                     CloseOld = line.GetValue(closeOld),
                 },
-            }), [closeOld, DryRun, .. RolloutOptions, from, to]);
+            }), [closeOld, DryRun, WithSecrets, .. RolloutOptions, from, to]);
     }
 
     private static IEnumerable<Command> PathRules(Argument<string> name)
@@ -85,10 +85,10 @@ internal static class ServiceVerbs
             (services, line) => fields.AreAbsent(line) ? throw UsageError("name a setting; --help lists them")
                 : services.SetPath(
                     line.GetRequiredValue(name), line.GetRequiredValue(path), rule => fields.Apply(line, rule)),
-            [.. fields.All, fields.Unset, DryRun, .. RolloutOptions, name, path]);
+            [.. fields.All, fields.Unset, DryRun, WithSecrets, .. RolloutOptions, name, path]);
         yield return ServiceVerb("remove-path", "Remove the rule of a path",
             (services, line) => services.RemovePath(line.GetRequiredValue(name), line.GetRequiredValue(path)),
-            [DryRun, .. RolloutOptions, name, path]);
+            [DryRun, WithSecrets, .. RolloutOptions, name, path]);
     }
 
     private static IEnumerable<Command> Deploying(Argument<string> name)
@@ -172,9 +172,10 @@ internal static class ServiceVerbs
 
     private static IEnumerable<Command> ReadingServices(Argument<string> name)
     {
-        yield return ServiceVerb("list", "List the services", static (services, _) => services.List(), AsJson);
+        yield return ServiceVerb("list", "List the services", static (services, _) => services.List(), AsJson,
+            WithSecrets);
         yield return ServiceVerb("show", "Print a service's definition in the format of --file",
-            (services, line) => services.Show(line.GetRequiredValue(name)), AsJson, name);
+            (services, line) => services.Show(line.GetRequiredValue(name)), AsJson, WithSecrets, name);
         yield return ServiceVerb("templates", "List the templates for new services",
             static (services, _) => services.Templates(), AsJson);
     }

@@ -3,6 +3,7 @@ using Ha.Agent.Node.Control;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;
@@ -55,6 +56,9 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         if (options.Configuration is { } name)
         {
             if (ReadFile(name, ConfigurationReader.MaxBytes) is not { } text) return ExitCode.Failed;
+            // A mask would count as a changed parameter, and so as a restart.
+            text = HiddenSecrets.Restore(ConfigurationReader.ToUtf8(text), Text(situation.Configuration),
+                ImmutableArray.CreateBuilder<ProblemError>()).ToArray();
             if (!Read(name, text, facts, out configuration)) return ExitCode.Configuration;
         }
 

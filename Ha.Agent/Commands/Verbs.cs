@@ -34,6 +34,9 @@ internal static class Verbs
         CustomParser = static result => Time(result),
     };
 
+    public static readonly Option<bool> WithSecrets =
+        Flag("--secrets", "Show all values. Default: *** for each that is not known to be safe");
+
     public static readonly Option<bool> DryRun =
         Flag("--dry-run", "Validate on all nodes and print the effect; change nothing");
 
@@ -100,6 +103,7 @@ internal static class Verbs
         {
             Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = !line.GetValue(NoWait),
             Timeout = TimeSpan.FromSeconds(line.GetValue(WaitTimeout)), Json = line.GetValue(AsJson),
+            WithSecrets = line.GetValue(WithSecrets),
         };
 
     private static AgentPaths Paths(ParseResult line) => new(line.GetValue(ConfigDirectory)!,

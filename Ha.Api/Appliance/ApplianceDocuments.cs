@@ -1,11 +1,11 @@
 using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
-using Ha.Api.Cluster.Configuration;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Appliance;
 

@@ -1,10 +1,7 @@
 using Ha.Api.Alerts.CheckIns;
-using Ha.Api.Cluster.Configuration;
-using Ha.Api.LoadBalancing.Haproxy;
 using Ha.Core.Appliance;
-using Ha.Core.Configuration.LoadBalancer;
-using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using static Ha.Core.Masking.SafeValues;
 
 namespace Ha.Api.Appliance;
@@ -12,28 +9,29 @@ namespace Ha.Api.Appliance;
 /// <summary>Masks what must not be kept in Git. The result differs from the document only in its strings.</summary>
 internal static class ApplianceMasks
 {
-    /// <summary>The keywords of raw lines that hold no value which a client could send or match.</summary>
-    private static readonly string[] Settings =
-        ["balance", "fullconn", "hash-type", "http-reuse", "maxconn", "retries", "retry-on", "timeout"];
-
     public static ApplianceDocument Hide(ApplianceDocument document) => document with
     {
         Configuration = JsonElement.Parse(
             HiddenSecrets.HideAll(Encoding.UTF8.GetBytes(document.Configuration!.Value.GetRawText())).ToJsonString()),
-        Services = document.Services?.Select(Hide).ToImmutableArray(),
-        AccessLists = document.AccessLists?.Select(static list => list with
+        Services = document.Services?.Select(static service =>
+            HiddenSecrets.HideAll(service, HaJson.Default.ServiceDefinition)).ToImmutableArray(),
+        AccessLists = document.AccessLists?.Select(static list =>
+            HiddenSecrets.HideAll(list, HaJson.Default.AccessList)).ToImmutableArray(),
+        FileSets = document.FileSets?.Select(static set => set with
         {
-            Access = AccessRules.Of(ServiceMasks.Hide(ServiceMasks.AsService(list))),
+            Validate = Command(set.Validate), Reload = Command(set.Reload),
         }).ToImmutableArray(),
         Certificates = document.Certificates?.Select(static certificate => certificate with
         {
-            Pem = Hide(certificate.Pem), Acme = certificate.Acme is { } acme ? ApplianceReview.Masked(acme) : null,
+            Pem = Hide(certificate.Pem), Key = Hide(certificate.Key), Password = Hide(certificate.Password),
+            Acme = certificate.Acme is { } acme ? ApplianceReview.Masked(acme) : null,
         }).ToImmutableArray(),
         Files = document.Files?.Select(static file => IsPublic(file) ? file
             : file with { Content = Hide(file.Content), Base64 = Hide(file.Base64) }).ToImmutableArray(),
         Users = document.Users?.Select(static user => user with
         {
-            PasswordHash = Hide(user.PasswordHash), AuthenticatorKey = Hide(user.AuthenticatorKey),
+            Password = Hide(user.Password), PasswordHash = Hide(user.PasswordHash),
+            AuthenticatorKey = Hide(user.AuthenticatorKey),
         }).ToImmutableArray(),
         SignIn = document.SignIn?.SingleSignOn is { } provider
             ? new(provider with { ClientSecret = Hide(provider.ClientSecret) }) : document.SignIn,
@@ -50,27 +48,12 @@ internal static class ApplianceMasks
     };
 
     /// <summary>The output of a dry run ends up in the logs of CI jobs.</summary>
-    public static ObjectChange Hide(ObjectChange change) => change.File is not { } file ? change : change with
-    {
-        File = file with
-        {
-            Lines = [.. file.Lines.Select(static line => line with { Text = LineRedaction.Hide(line.Text) })],
-        },
-    };
+    public static ObjectChange Hide(ObjectChange change) =>
+        change.File is { } file ? change with { File = HaproxyLines.Mask(file) } : change;
 
     private static string? Hide(string? secret) => secret is null ? null : Mask;
 
-    // Every client sees the response headers.
-    private static ServiceDefinition Hide(ServiceDefinition service) => ServiceMasks.Hide(service) with
-    {
-        ResponseHeaders = service.ResponseHeaders,
-        FrontendLines = [.. service.FrontendLines.Select(HideRaw)],
-        BackendLines = [.. service.BackendLines.Select(HideRaw)],
-    };
-
-    private static string HideRaw(string line) =>
-        line.Split(' ') is var words && (words is ["option", _] || Settings.Contains(words[0])) ? line : Mask;
-
+    // A file is masked whole, because an edit would leave the masks of single lines without their place.
     private static bool IsPublic(DeclaredFile file) => file is { Content: { } text, IsSecret: false }
-        && file.Mode is null or [.., >= '4'] && text.Split('\n').All(static line => LineRedaction.Hide(line) == line);
+        && file.Mode is null or [.., >= '4'] && text.Split('\n').All(HaproxyLines.IsSafe);
 }

@@ -23,19 +23,6 @@ public sealed class ApplianceReview(bool prunes)
     /// <summary>A secret as the single requests take it: null keeps the stored one.</summary>
     public static string? Unmasked(string? secret) => secret == SecretParameters.Hidden ? null : secret;
 
-    /// <summary>
-    /// Masks stand for the stored lines that are not spelled out, in their order. If a line was edited instead, each
-    /// keeps its position. Otherwise they stay.
-    /// </summary>
-    public static ImmutableArray<string> Unmasked(ImmutableArray<string> given, ImmutableArray<string> stored)
-    {
-        var hidden = new Queue<string>(stored.Where(line => !given.Contains(line)));
-        return hidden.Count == given.Count(static line => Unmasked(line) is null)
-            ? [.. given.Select(line => Unmasked(line) ?? hidden.Dequeue())]
-            : given.Length == stored.Length ? [.. given.Zip(stored, static (line, old) => Unmasked(line) ?? old)]
-            : given;
-    }
-
     public static AcmeSettings Masked(AcmeSettings acme) => acme with
     {
         DnsCredentials = [.. acme.DnsCredentials.Select(static _ => SecretParameters.Hidden)],

@@ -90,6 +90,10 @@ public sealed record ControlRequest()
     /// <summary>For settings.</summary>
     public SettingsRequest? Settings { get; init; }
 
+    /// <summary>For differences and conflicts: whether they show passwords, keys, header values and raw lines.
+    /// </summary>
+    public bool? WithSecrets { get; init; }
+
     /// <summary>For tell.</summary>
     public PeerMessage? Message { get; init; }
 

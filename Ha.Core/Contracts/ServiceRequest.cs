@@ -21,6 +21,9 @@ public sealed record ServiceRequest
     /// <summary>Whether the caller lacks the permission <c>configure</c>.</summary>
     public bool Restricted { get; init; }
 
+    /// <summary>Whether a preview shows the values that are not known to be safe.</summary>
+    public bool WithSecrets { get; init; }
+
     /// <summary>The <see cref="ServiceStatus.Tag"/> that the service must still have.</summary>
     public string? ExpectedTag { get; init; }
 

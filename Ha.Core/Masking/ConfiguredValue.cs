@@ -29,16 +29,21 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
 
     public string Value { get; } = Node.GetValue<string>();
 
+    // The header's name is read now, because setting a value detaches its node.
+    private bool IsBrowserPolicy { get; } = Container == "responseHeaders"
+        && SafeValues.IsBrowserPolicy($"{(Node.Parent as JsonObject)?["name"]}");
+
     /// <summary>Whether its name marks it as a secret, which no token may read.</summary>
     public bool IsSecret => SecretParameters.IsSecret(Name);
 
-    /// <summary>The value as a token without the permission <c>configure</c> sees it.</summary>
+    /// <summary>The value, as far as it is known to be safe.</summary>
     public string Masked => Container switch
     {
         Parameters => SafeValues.Parameter(Name, Value),
         Arguments => SafeValues.Argument(Value),
         Endpoints => SafeValues.Url(Value),
-        _ => SafeValues.Mask,
+        "frontendLines" or "backendLines" when HaproxyLines.IsSafe(Value) => Value,
+        _ => IsBrowserPolicy ? Value : SafeValues.Mask,
     };
 
     public bool IsMask => SecretParameters.IsMask(Value);
@@ -88,7 +93,8 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
         _ => [],
     };
 
-    private static bool IsUnusual(string part) =>
+    /// <summary>Whether a word is unlikely to occur in an ordinary message.</summary>
+    internal static bool IsUnusual(string part) =>
         part.Length >= (part.All(char.IsAsciiLetterLower) ? MinPathWord : MinServicePart)
             && !SafeValues.IsAddress(part);
 

@@ -26,6 +26,20 @@ public static partial class SafeValues
 
     public static string Argument(string value) => IsAddress(value) ? value : Mask;
 
+    /// <summary>Keeps the program of a file set's command, its options without values, and the usual verbs.</summary>
+    public static ImmutableArray<string> Command(ImmutableArray<string> words) =>
+    [
+        .. words.Select((word, index) => index == 0 || IsAddress(word) || IsSystemPath(word)
+            || CommandWord().IsMatch(word)
+            || (words[0].Split('/')[^1] is "systemctl" or "service" && Word().IsMatch(word)) ? word : Mask),
+    ];
+
+    /// <summary>Whether a response header only instructs browsers, and so holds no credential.</summary>
+    public static bool IsBrowserPolicy(string header) => BrowserPolicy().IsMatch(header);
+
+    /// <summary>The path of a file, as opposed to that of a URL, or Base64 that begins with a slash.</summary>
+    public static bool IsSystemPath(string value) => SystemPath().IsMatch(value);
+
     /// <summary>Keeps scheme, host and port. User, path and query can each hold a credential.</summary>
     public static string Url(string value) => UrlParts().Match(value) is { Success: true } url
         ? $"{url.Groups["scheme"]}{(url.Groups["user"].Success ? $"{Mask}@" : "")}{url.Groups["host"]}"
@@ -38,6 +52,18 @@ public static partial class SafeValues
 
     [GeneratedRegex(@"^(?<ip>\d+(\.\d+){3}|[0-9a-f]*:[0-9a-f:.]+)(/\d{1,3})?\z", Options, TimeoutMs)]
     private static partial Regex AddressForm();
+
+    [GeneratedRegex(@"^(-[a-z]|--[a-z-]+|reload|restart|graceful|configtest|check|validate)\z", Options, TimeoutMs)]
+    private static partial Regex CommandWord();
+
+    [GeneratedRegex(@"^(access-control-[a-z-]+|cross-origin-[a-z]+-policy|(content-security|permissions|referrer)"
+        + @"-policy|strict-transport-security|x-(content-type-options|frame-options|robots-tag|xss-protection)"
+        + @"|cache-control|content-(language|type)|expires|pragma|vary|alt-svc)\z", Options, TimeoutMs)]
+    private static partial Regex BrowserPolicy();
+
+    [GeneratedRegex(@"^/(bin|data|dev|etc|home|lib|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)(/[\w.+@-]*)*\z",
+        Options, TimeoutMs)]
+    private static partial Regex SystemPath();
 
     // An @ after the host may be part of a password that contains a slash: such a URL does not match.
     [GeneratedRegex(@"^(?<scheme>[a-z][a-z0-9+.-]*://)(?<user>[^/?#]*@)?(?<host>([a-z0-9.-]+|\[[0-9a-f:.]+\])"

@@ -13,8 +13,13 @@ public sealed partial class ScriptIds
     public static readonly ScriptIds None = new([]);
 
     private readonly Dictionary<string, string> ids;
+    private readonly Replacements aliases = new();
 
-    private ScriptIds(Dictionary<string, string> ids) => this.ids = ids;
+    private ScriptIds(Dictionary<string, string> ids)
+    {
+        this.ids = ids;
+        foreach (var (alias, id) in ids) aliases.Add(id, alias);
+    }
 
     public IReadOnlyDictionary<string, string> ByAlias => ids;
 
@@ -34,6 +39,13 @@ public sealed partial class ScriptIds
     public static string MaskUnknown(string text) => !text.Contains("::", StringComparison.Ordinal) ? text
         : CallInText().Replace(text, static call =>
             HasPrivateArguments(call.Value) ? call.Groups["script"].Value + Marker : call.Value);
+
+    /// <summary>Replaces the ids in a text by their aliases.</summary>
+    public string WithAliases(string text) =>
+        text.Contains("::", StringComparison.Ordinal) ? aliases.Apply(text) : text;
+
+    /// <summary>Masks the arguments of every id in a text.</summary>
+    public string Mask(string text) => MaskUnknown(WithAliases(text));
 
     /// <summary>Replaces the aliases in a text by the real ids.</summary>
     public string Resolve(string text) => !text.Contains(Marker, StringComparison.Ordinal) ? text

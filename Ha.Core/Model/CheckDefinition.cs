@@ -114,7 +114,7 @@ public sealed record CheckDefinition
 
     public bool IsFor(string node) => Nodes.IsEmpty || Nodes.Contains(node);
 
-    /// <summary>For display; contains no secrets.</summary>
+    /// <summary>For display. Only a URL can contain a secret.</summary>
     public string Target => Kind switch
     {
         CheckKind.Ping => Parameter(CheckParameters.Address),

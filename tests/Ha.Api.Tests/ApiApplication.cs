@@ -48,8 +48,6 @@ internal sealed class ApiApplication : IAsyncDisposable
 
     public string Token { get; private set; } = "";
 
-    public StringWriter Output { get; } = new();
-
     public Uri Address => new(app.Urls.First());
 
     public string RuntimeDirectory => Path.Combine(directory, "run");
@@ -160,7 +158,7 @@ internal sealed class ApiApplication : IAsyncDisposable
         ];
         var line = CommandLine.Parse(arguments);
         Assert.Equal("", line.Error);
-        var (builder, options) = Startup.Configure(line, Output);
+        var (builder, options) = Startup.Configure(line);
         Assert.Empty(options.Errors());
         builder.Logging.ClearProviders().AddProvider(new LogLines(logged));
         return Program.Compose(builder, options);
@@ -172,9 +170,8 @@ internal sealed class ApiApplication : IAsyncDisposable
         await OpenAsync<HistoryContext>();
         await OpenAsync<OperationsContext>();
         await OpenAsync<WebhooksContext>();
-        var shown = Output.ToString();
-        if (Token.Length == 0 && shown.Contains("API token ", StringComparison.Ordinal))
-            Token = shown.Split("API token ")[1].Split(' ')[0];
+        if (Token.Length == 0 && File.Exists(StateFile("first-token")))
+            Token = (await File.ReadAllTextAsync(StateFile("first-token"))).Trim();
         Client = NewClient(Token);
         Anonymous = NewClient(null);
     }

@@ -3,13 +3,14 @@ using System.Text.Json;
 using Ha.Api.Tests.LoadBalancer;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
+using Ha.Tests;
 
 namespace Ha.Api.Tests;
 
 /// <summary>A cluster with a different secret in each place that can hold one. Each contains "kanar".</summary>
 internal static class CanaryCluster
 {
-    public const string Marker = "kanar";
+    public const string Marker = Canaries.Marker;
     public const string Script = "backup::nightly::kanarId";
 
     public const string Document =

@@ -55,7 +55,7 @@ public sealed class HaproxyFilesTests : IDisposable
 
         Assert.Equal((file, "s1", null, null),
             (difference.Path, difference.Node, difference.ComparedWith, difference.Remark));
-        Assert.Equal(new ComparedLine(null, 7, "    stats auth anna:***"), difference.Lines[^1]);
+        Assert.Equal(new ComparedLine(null, 7, "    stats auth ***"), difference.Lines[^1]);
     }
 
     [Fact]
@@ -94,20 +94,25 @@ public sealed class HaproxyFilesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("    user anna password $5$salt$hash groups admins", "    user anna password ***")]
-    [InlineData("    user anna insecure-password hunter2", "    user anna insecure-password ***")]
-    [InlineData("    stats auth anna:hunter2", "    stats auth anna:***")]
-    [InlineData("    setenv DB_PASS hunter2", "    setenv DB_PASS ***")]
-    [InlineData("    http-request set-header X-Api-Key 123", "    http-request set-header X-Api-Key ***")]
-    [InlineData("    http-check send hdr Host a hdr Authorization \"Basic YTpi\"",
-        "    http-check send hdr Host a hdr Authorization ***")]
-    [InlineData("    acl in req.hdr(authorization) -m str \"Bearer abc\"", "    acl in req.hdr(authorization)***")]
-    [InlineData("    http-request redirect location http://anna:hunter2@host/",
-        "    http-request redirect location http://***@host/")]
-    [InlineData("    bind *:443 ssl crt /etc/ssl/www.pem ca-sign-pass hunter2",
-        "    bind *:443 ssl crt /etc/ssl/www.pem ca-sign-pass ***")]
+    [InlineData("    user anna password $5$salt$hash groups admins", "    user ***")]
+    [InlineData("    stats auth anna:hunter2", "    stats auth ***")]
+    [InlineData("    setenv DB_PASS hunter2", "    setenv ***")]
+    [InlineData("    http-request set-header X-Origin-Auth 123", "    http-request set-header ***")]
+    [InlineData("    http-check send hdr Host a hdr Authorization \"Basic YTpi\"", "    http-check send ***")]
+    [InlineData("    acl in req.hdr(authorization) -m str \"Bearer abc\"", "    acl ***")]
+    [InlineData("    http-request redirect location http://anna:hunter2@host/", "    http-request redirect ***")]
+    [InlineData("    bind *:443 ssl crt /etc/ssl/www.pem ca-sign-pass hunter2", "    bind *:443 ssl ***")]
     [InlineData("    server web1 10.0.0.1:80 check", "    server web1 10.0.0.1:80 check")]
-    public void Secrets_AreHidden(string line, string shown) => Assert.Equal(shown, LineRedaction.Hide(line));
+    [InlineData("MC4CAQAwBQYDK2VwBCIEIHunter2", "***")]
+    public void LineThatDiffers_ShowsOnlyWhatIsKnownToBeSafe(string line, string shown)
+    {
+        var difference = new HaproxyDifference { Resource = "haproxy", Node = "s1", Path = "f" };
+
+        var found =
+            FilesOfNode.Compare(new([new("f", [line + " old"])], null), new([new("f", [line])], null), difference);
+
+        Assert.Equal(new ComparedLine(null, 1, shown), Assert.Single(found).Lines[^1]);
+    }
 
     [Fact]
     public void Difference_HasTheLinesAroundIt_AndLeavesOutTheRest()

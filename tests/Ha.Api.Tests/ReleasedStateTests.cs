@@ -26,7 +26,7 @@ public sealed class ReleasedStateTests
             before: api => Restore(api, "046c8d14"));
         using var client = api.NewClient(Token);
 
-        Assert.DoesNotContain("API token", api.Output.ToString(), StringComparison.Ordinal);
+        Assert.False(File.Exists(api.StateFile("first-token")));
         var events = await ReadAsync(client, "/api/v1/events?limit=500", HaJson.Default.PageClusterEvent);
         Assert.Equal(134, events.Items.Length);
         var operations = await ReadAsync(client, "/api/v1/operations", HaJson.Default.PageCommandSnapshot);

@@ -12,17 +12,19 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
     private const string Cluster = "/api/v1/cluster";
 
     [Fact]
-    public async Task FirstStart_PrintsTheTokenOnceAndKeepsOnlyItsHash()
+    public async Task FirstStart_WritesTheTokenToOnePrivateFile_AndLogsOnlyItsPath()
     {
         await using var api = await ApiApplication.StartAsync();
         await api.RestartProgramAsync();
         await api.StateIsKnownAsync();
 
-        Assert.Matches("^first start: API token ha_[A-Za-z0-9_-]{43} ", api.Output.ToString());
-        Assert.Single(api.Output.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        var first = api.StateFile("first-token");
+        Assert.Matches("^ha_[A-Za-z0-9_-]{43}$", api.Token);
+        Assert.Single(api.Logged, line => line.Contains(first, StringComparison.Ordinal));
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(first));
         Assert.Equal(HttpStatusCode.OK, (await api.Client.GetAsync(Cluster)).StatusCode);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(api.StateFile("token.json")));
-        foreach (var file in Directory.GetFiles(api.StateDirectory, "*", SearchOption.AllDirectories))
+        foreach (var file in Directory.GetFiles(api.StateDirectory, "*", SearchOption.AllDirectories).Except([first]))
         {
             // A database at work makes files and removes them again.
             if (Path.GetExtension(file) is not (".lock" or ".sock") && ReadIfThere(file) is { } content)
@@ -116,7 +118,7 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
         await using var api = await ApiApplication.StartAsync(["--token-file", file]);
         using var client = api.NewClient("shared-token-of-both-nodes");
 
-        Assert.Equal("", api.Output.ToString());
+        Assert.False(File.Exists(api.StateFile("first-token")));
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync(Cluster)).StatusCode);
         await File.WriteAllTextAsync(file, "another-token-of-both-nodes");
         using var other = api.NewClient("another-token-of-both-nodes");
@@ -169,6 +171,7 @@ public sealed class SecurityTests(SharedApi shared) : IClassFixture<SharedApi>
         Assert.Equal(fingerprint, second.GetCertHashString(HashAlgorithmName.SHA256));
         Assert.Contains(api.Logged, line =>
             line.Replace(":", "", StringComparison.Ordinal).Contains(fingerprint, StringComparison.Ordinal));
+        Assert.Equal(first.ExportCertificatePem() + "\n", await File.ReadAllTextAsync(api.StateFile("tls.crt")));
         Assert.True(first.MatchesHostname("localhost"));
         Assert.True(first.MatchesHostname("127.0.0.1"));
         Assert.InRange(first.NotAfter, DateTime.Now.AddYears(9), DateTime.Now.AddYears(11));

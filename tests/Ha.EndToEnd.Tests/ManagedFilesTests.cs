@@ -71,7 +71,7 @@ public sealed class ManagedFilesTests(ITestOutputHelper output) : IDisposable
         cluster.WaitUntilStable();
         Lab.S2.Write(HaproxyFile, Haproxy(release));
         WaitForNode(cluster.S1, node => node is { Node: "s2", State: FileSetState.Drifted, Drifted: [HaproxyFile] });
-        Assert.Contains(release, Lab.S1.Try("ha-agent", "files", "diff", "--drift", "s2").Output,
+        Assert.Contains(release, Lab.S1.Try("ha-agent", "files", "diff", "--drift", "s2", "--secrets").Output,
             StringComparison.Ordinal);
     }
 

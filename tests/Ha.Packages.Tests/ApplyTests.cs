@@ -26,14 +26,15 @@ public sealed class ApplyTests : PackageScenario
             { "files": [{ "path": "{{Main}}", "content": { "$file": "haproxy.cfg" } }],
               "services": [{ "id": "www", "listen": ["{{Vip}}:80"], "servers": [{ "address": "192.168.1.11:8000" }] }] }
             """;
-        var before = S2.Run("ha-agent", "export");
+        string Export() => S2.Run("ha-agent", "export", "--secrets", "/run/before");
+        var (before, haproxy) = (Export(), S2.Host.Read(Main));
 
         using (var clients = Wrk.Start(Lab, $"http://{Vip}/", pauseMs: 100, keepAlive: false))
         {
             Assert.StartsWith("/run/appliance.json:2: ",
                 Apply(Rejected, document.Replace("\"id\"", "\"backendLines\": [\"bogus\"], \"id\""), "--dry-run"));
             Apply(Changed, document, "--dry-run");
-            Assert.Equal(before, S2.Run("ha-agent", "export"));
+            Assert.Equal((before, haproxy), (Export(), S2.Host.Read(Main)));
             Apply(Changed, document);
             var traffic = clients.Stop();
             Assert.True(traffic is { Requests: > 0, Failed: 0 }, traffic.Output);
@@ -99,7 +100,7 @@ public sealed class ApplyTests : PackageScenario
             { "services": [{{chosen}}],
               "accessLists": [{{(chosen.Contains("staff", StringComparison.Ordinal) ? staff : Some(staff))}}],
               "certificates": [{ "name": "portal", {{certificate}}, {{Some("\"dashboard\": true")}} }],
-              "files": [{ "path": "/etc/haproxy/round", "content": "{{round}} ü\r\n" }, {{Some(
+              "files": [{ "path": "/etc/haproxy/round", "content": "{{round}} ü {{Canary}}\r\n" }, {{Some(
                 """{ "path": "/etc/haproxy/a.pem", "content": { "$file": "a.pem" } }""",
                 """{ "path": "/etc/haproxy/binary", "base64": "AP8K", "owner": "root:haproxy" }""",
                 $$"""{ "path": "/etc/haproxy/tokens.map", "content": "{{Canary}}", "mode": "0640" }""")}}],

@@ -158,7 +158,7 @@ public sealed class WitnessTests : PackageScenario
 
     private static JsonNode List(Server server) => JsonNode.Parse(server.Run("ha-agent", "witness", "list", "--json"))!;
 
-    private JsonNode Configuration() => JsonNode.Parse(S1.Run("ha-agent", "config", "show"))!;
+    private JsonNode Configuration() => JsonNode.Parse(S1.Run("ha-agent", "config", "show", "--secrets"))!;
 
     private void Follow(string title, string page = "witness.md") => new RecipeRunner(
         (node, line) => Both.Append(s3).Single(server => server.Host.Name == node).Start("bash", "-c", line),

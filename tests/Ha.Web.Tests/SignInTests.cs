@@ -37,8 +37,8 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
         // The first API is dead, as after a node failure.
         dashboard = await DashboardProcess.StartAsync(
             new($"https://127.0.0.1:{DashboardProcess.FreePort()}"), apiAddress);
-        token = (await api.ReadAfterAsync("API token ")).Split(' ')[0];
         await api.ReadAfterAsync("Now listening on");
+        token = (await File.ReadAllTextAsync(Path.Combine(directory, "state", "api", "first-token"))).Trim();
     }
 
     Task IAsyncLifetime.DisposeAsync() => DisposeAsync().AsTask();

@@ -115,7 +115,7 @@ internal sealed partial class BundleMask
     private static string Lines(string text, Func<string, string> mask) =>
         string.Join('\n', text.Split('\n').Select(mask));
 
-    // API tokens and webhook keys: ha-api logs its first token once, and stores only the hash.
+    // API tokens and webhook keys: the journal can still have the token that an earlier release logged.
     [GeneratedRegex(@"\b(ha|whsec)_[a-z0-9+/=_-]{20,}", SafeValues.Options, SafeValues.TimeoutMs)]
     private static partial Regex Token();
 }

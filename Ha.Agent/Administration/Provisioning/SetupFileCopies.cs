@@ -20,7 +20,7 @@ internal sealed class SetupFileCopies(AgentPaths paths, params string[] dashboar
     private static readonly string[] Installed =
     [
         "/etc/ha-appliance/api-token", "/etc/ha-appliance/tls.pfx", "/etc/ha-appliance/ha-api.env",
-        "/etc/ha-appliance/ha-web.env", "/var/lib/ha-web/tls.pfx",
+        "/etc/ha-appliance/ha-web.env", "/var/lib/ha-web/tls.pfx", "/etc/ha-appliance/tls.crt",
     ];
 
     private readonly BlobStore blobs = new(Path.Join(paths.StateDirectory, DirectoryName, "blobs"));

@@ -110,6 +110,8 @@ internal sealed partial class DashboardFiles(
             Directory.CreateDirectory(one, PrivateFile.DirectoryMode);
         Write(TokenFile, keys.Token + "\n");
         StateFile.Replace(CertificateFile, keys.Certificate, PrivateFile.Mode);
+        // For `curl --cacert`.
+        Write(Path.ChangeExtension(CertificateFile, "crt"), certificate.ExportCertificatePem() + "\n");
         Write(ApiSettings, $"""
             {ClusterTexts.Mark}; settings in /etc/default/ha-api take precedence.
             {ApiUrls}{keys.Ports.Api}

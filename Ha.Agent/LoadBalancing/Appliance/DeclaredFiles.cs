@@ -5,6 +5,7 @@ using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Appliance;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 
@@ -102,12 +103,19 @@ internal sealed class DeclaredFiles(FileSets sets, ApplianceReview review)
 
     private void Define(DeclaredFileSet declared, ConfigurationDocument next)
     {
+        var known = all.FirstOrDefault(set => set.Name == declared.Name);
         var definition = new FileSetDefinition
         {
             Resource = declared.Resource, Directories = declared.Directories, Validate = declared.Validate,
             Reload = declared.Reload,
         };
-        var known = all.FirstOrDefault(set => set.Name == declared.Name);
+        definition = definition with
+        {
+            Validate = ServiceMasks.Restore(definition.Validate, known?.Definition.Validate ?? []),
+            Reload = ServiceMasks.Restore(definition.Reload, known?.Definition.Reload ?? []),
+        };
+        if (definition.Validate.Concat(definition.Reload).Contains(SecretParameters.Hidden))
+            throw RequestedSet.Invalid(ApplianceReview.NothingStored("").Detail);
         if (known is not null && Text(known.Definition) == Text(definition)) return;
 
         // The same document may add the resource.

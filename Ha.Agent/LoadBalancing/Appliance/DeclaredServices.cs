@@ -113,11 +113,7 @@ internal sealed class DeclaredServices(
         {
             if (review.Reject(at, ServicePasswords.FindErrors(service))) return service;
 
-            service = ServiceMasks.Restore(ServicePasswords.Hash(service, stored), stored) with
-            {
-                FrontendLines = ApplianceReview.Unmasked(service.FrontendLines, stored?.FrontendLines ?? []),
-                BackendLines = ApplianceReview.Unmasked(service.BackendLines, stored?.BackendLines ?? []),
-            };
+            service = ServiceMasks.Restore(ServicePasswords.Hash(service, stored), stored);
             if (ServiceMasks.Secrets(service).Contains(SecretParameters.Hidden))
                 review.Errors.Add(ApplianceReview.NothingStored(at));
             return service;

@@ -55,7 +55,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         if (end.Failure is { } failure) return new(failure, 0, 0);
         if (end.Code != 0)
         {
-            var error = HaproxyFileMessages.HaproxyStartFailed(HaproxyFilesCheck.FirstError(end.Output));
+            var error = HaproxyFileMessages.HaproxyStartFailed(FirstError(end.Output));
             return new(OperationResult.Failed(error.Text), 0, 0);
         }
 
@@ -120,7 +120,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         var response = RuntimeSocket.QueryMaster(settings.Socket, call.Left, "reload");
         // From 2.7 on it answers when it is done, with what went wrong; before it just closes.
         if (response.Text.Contains("Success=0", StringComparison.Ordinal))
-            return before with { Result = ReloadFailed(HaproxyFilesCheck.FirstError(response.Text)) };
+            return before with { Result = ReloadFailed(FirstError(response.Text)) };
         return AwaitResponse(call, before.Worker, "HAProxy was reloaded");
     }
 
@@ -244,4 +244,6 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
         // A socket without a listener is harmless: the next start replaces it.
         FileErrors.Ignore(() => File.Delete(settings.Socket));
     }
+
+    private string FirstError(string output) => HaproxyFilesCheck.FirstError(HaproxyFilesCheck.Mask(output, settings));
 }

@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -40,6 +41,7 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         var problem = Check(settings, programs, environment, call, out var wasRun);
         var output = problem is null ? "" : call.Program?.Output ?? "";
         var version = output.Split("haproxy version is ", 2) is [_, var rest] ? rest.Split('-', '\n')[0] : null;
+        output = Mask(output, settings);
         return new HaproxyFilesCheck(files, hash, problem, at)
         {
             WasRun = wasRun, Alerts = [.. output.Split(Alert).Skip(1).Select(static text => FirstError(Alert + text)),
@@ -47,6 +49,10 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
             Version = Version.TryParse(version, out var parsed) ? parsed : null,
         };
     }
+
+    /// <summary>HAProxy's output without the values that it quotes from its files.</summary>
+    public static string Mask(string output, HaproxySettings settings) => output.Length == 0 ? output
+        : ProgramOutput.Mask(output, HaproxyFiles.Lines(HaproxyFiles.Parsed(settings.Config)));
 
     /// <summary>The first ALERT line, without its prefix.</summary>
     public static string FirstError(string output)
@@ -117,7 +123,7 @@ internal sealed record HaproxyFilesCheck(HaproxyFiles Files, string? Hash, Opera
         }
 
         if (end.Code == 0) return null;
-        var error = FirstError(end.Output);
+        var error = FirstError(Mask(end.Output, settings));
         return OperationResult.Waiting(
             Condition(settings.ConfigPaths[0], error),
             HaproxyFileMessages.HaproxyValidationFailed(settings.Config, error).Text);

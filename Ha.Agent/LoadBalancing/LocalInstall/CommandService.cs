@@ -1,17 +1,21 @@
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.LoadBalancing.LocalInstall;
 
 /// <summary>A service whose files are validated and loaded by the commands of its set.</summary>
-internal sealed class CommandService(FileSetDefinition definition, LocalServices host) : IFileService
+internal sealed class CommandService(FileSetContent set, LocalServices host) : IFileService
 {
     private const int KeptOutput = 16 * 1024;
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromSeconds(50);
 
     private static readonly string[] SearchPath =
         ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
+
+    private readonly FileSetDefinition definition = set.Definition;
 
     /// <summary>The executable that a command's first word names; null if there is none.</summary>
     public static string? FindProgram(string name) => (name.StartsWith('/') ? [name]
@@ -40,7 +44,10 @@ internal sealed class CommandService(FileSetDefinition definition, LocalServices
         var end = host.Programs.Run(
             call, program, arguments, host.Environment, arguments.FirstOrDefault(""), new OutputExcerpt(KeptOutput));
         if (end.Failure is { } failure) return [new() { Node = host.Node, Message = failure.Output }];
-        return end.Code == 0 ? [] : ValidatorOutput.Parse(host.Node,
-            [$"{program} exited with {end.Code}", .. end.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)]);
+        if (end.Code == 0) return [];
+        var output = ProgramOutput.Mask(end.Output, HaproxyFiles.Lines(set.Files.Select(static file => file.Path))
+            .Append(string.Join(' ', [name, .. arguments.Except(SafeValues.Command(command))])));
+        return ValidatorOutput.Parse(host.Node,
+            [$"{program} exited with {end.Code}", .. output.Split('\n', StringSplitOptions.RemoveEmptyEntries)]);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
 
     public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) => Guarded(() =>
     {
-        var (service, writes) = (ServiceOf(proposed.Definition), WritesOf(previous, proposed));
+        var (service, writes) = (ServiceOf(proposed), WritesOf(previous, proposed));
         if (writes.Count == 0) return service.Validate();
         var change = GeneratedChanges(proposed, writes);
         var validate = HaproxyOf(proposed.Definition) is { } haproxy
@@ -36,7 +36,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             ? new ServiceComparison(others, haproxy.Status, IsActive(target.Definition) ? host.Http : null) : null;
         var writes = WritesOf(previous, target);
         var errors = haproxy?.Rollout.Load(Write, hasEdits ? null : GeneratedChanges(target, writes))
-            ?? ServiceOf(target.Definition).Load(Write);
+            ?? ServiceOf(target).Load(Write);
         return errors.IsEmpty
             && (frontends?.FindRegression(haproxy!.Status) ?? services?.FindRegression()) is { } regression
             ? [new() { Node = host.Node, Message = regression }] : errors;
@@ -50,7 +50,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
     });
 
     public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) => Guarded(() =>
-        ServiceOf((previous ?? failed).Definition).Load(() => UndoJournal.Of(journals, failed.Name).Undo(failed)));
+        ServiceOf(previous ?? failed).Load(() => UndoJournal.Of(journals, failed.Name).Undo(failed)));
 
     public void Complete(FileSetContent installed)
     {
@@ -79,7 +79,7 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
     {
         disk.Write(WritesOf(previous: null, files));
         if (!reloads) return [];
-        var errors = ServiceOf(files.Definition).Load(static () => true);
+        var errors = ServiceOf(files).Load(static () => true);
         HaproxyOf(files.Definition)?.State.EndRollout();
         return errors;
     });
@@ -116,8 +116,8 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
     private List<GeneratedChange>? GeneratedChanges(FileSetContent set, List<FileWrite> writes) =>
         HaproxyOf(set.Definition) is { } haproxy ? GeneratedChange.Of(writes, haproxy.Settings.Generated, blobs) : null;
 
-    private IFileService ServiceOf(FileSetDefinition definition) =>
-        (IFileService?)HaproxyOf(definition)?.Rollout ?? new CommandService(definition, host);
+    private IFileService ServiceOf(FileSetContent set) =>
+        (IFileService?)HaproxyOf(set.Definition)?.Rollout ?? new CommandService(set, host);
 
     private FileAdmission AdmissionOf(FileSetDefinition definition) => new(definition, HaproxyOf(definition),
         new(host.Haproxies.All.Select(static haproxy => haproxy.Settings.Generated.Directory)));

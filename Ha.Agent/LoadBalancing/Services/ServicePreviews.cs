@@ -4,6 +4,7 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using Ha.Core.Model;
 
 namespace Ha.Agent.LoadBalancing.Services;
@@ -23,16 +24,19 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
 
     /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
     /// <param name="service">The service after the change, or the one that it removes.</param>
-    /// <param name="isRestricted">Whether values are masked.</param>
+    /// <param name="request">Decides which values are masked.</param>
     public ServicePreview? Create(
-        ServiceDefinition service, ConfigurationDocument before, ConfigurationDocument after, bool isRestricted)
+        ServiceDefinition service, ConfigurationDocument before, ConfigurationDocument after, ServiceRequest request)
     {
+        var isRestricted = request.Restricted;
         var (old, next) = (new ServiceTopology(files.Migrated(before)), new ServiceTopology(files.Migrated(after)));
         var resource = next.HaproxyOf(service)!;
         if (host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return null;
         var (oldContext, context) = (files.ContextOf(old, haproxy, content), files.ContextOf(next, haproxy, content));
         var rendered = ServiceRenderer.Render(next.ServicesOf(resource), context);
-        var shown = isRestricted ? ServiceRenderer.Render(Visible(next), context) : rendered;
+        Dictionary<string, List<string>> hidden = [];
+        var previous = ServiceRenderer.Render(Visible(old), oldContext);
+        var shown = ServiceRenderer.Render(Visible(next), context);
         var errors = Validate(content, files.FilesOf(rendered, context, haproxy.Layout, content));
         if (errors.IsEmpty) errors = host.Check(before, after);
         var warnings = ServiceAddresses.InUse(before).Except(ServiceAddresses.InUse(after))
@@ -63,7 +67,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         {
             Path = haproxy.Layout.ServicesFile,
             Generated = shown.TextOf(service),
-            Lines = shown.ChangesSince(ServiceRenderer.Render(Visible(old), oldContext)),
+            Lines = shown.ChangesSince(previous),
             NewVirtualIps = [.. next.VirtualIps.Keys.Except(old.VirtualIps.Keys)],
             Warnings = [.. warnings],
             // The detail can quote a raw line or a server's response.
@@ -74,7 +78,19 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         };
 
         ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>
-            [.. topology.ServicesOf(resource).Select(one => isRestricted ? ServiceMasks.Hide(one) : one)];
+        [
+            .. topology.ServicesOf(resource).Select(one => isRestricted ? ServiceMasks.Hide(one)
+                : request.WithSecrets ? one
+                : HiddenSecrets.HideAll(one, HaJson.Default.ServiceDefinition, value => Numbered(one.Id, value))),
+        ];
+
+        // Each value of a service has its own number, so that the diff shows a changed one.
+        string Numbered(string id, string value)
+        {
+            if (!hidden.TryGetValue(id, out var values)) hidden[id] = values = [];
+            if (!values.Contains(value)) values.Add(value);
+            return $"{SafeValues.Mask}{values.IndexOf(value) + 1}";
+        }
     }
 
     private IEnumerable<string> CheckWarning(ImmutableArray<HaproxyServer> servers)

@@ -141,7 +141,7 @@ internal sealed class ServiceRequests(
             var plan = Plan(request, before);
             if (plan.Proposed?.Reading.Document is not { } after) return reply with { Rejection = plan.Rejection };
             var preview = (Subject(request, after) ?? Subject(request, before)) is { } subject
-                ? previews.Create(subject, before, after, request.Restricted) : new() { Path = "", Generated = "" };
+                ? previews.Create(subject, before, after, request) : new() { Path = "", Generated = "" };
             return preview is null ? Unavailable(reply, files.UnknownFiles("HAProxy")) : reply with
             {
                 Preview = preview with { Warnings = [.. risks.Find(request, before, after).Union(preview.Warnings)] },

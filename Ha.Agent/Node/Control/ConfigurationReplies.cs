@@ -45,7 +45,8 @@ internal static class ConfigurationReplies
     private static ControlReply Conflicts(ControlRequest request, NodeConfigurations node) => new()
     {
         Id = request.Id,
-        Conflicts = [.. ConfigurationDiff.OfConflicts(node.History.Current!.Document).Take(ObjectConflict.MaxListed)],
+        Conflicts = [.. ConfigurationDiff.OfConflicts(node.History.Current!.Document, request.WithSecrets == true)
+            .Take(ObjectConflict.MaxListed)],
     };
 
     private static ControlReply Differences(ControlRequest request, ConfigurationHistory history)
@@ -57,7 +58,7 @@ internal static class ConfigurationReplies
         return new ControlReply
         {
             Id = request.Id,
-            Differences = [.. ConfigurationDiff.Between(from.Document, to.Document)
+            Differences = [.. ConfigurationDiff.Between(from.Document, to.Document, request.WithSecrets == true)
                 .Select(change => new ConfigurationDifference(change.Pointer, change.Old, change.New))],
         };
     }

@@ -4,6 +4,7 @@ using Ha.Agent.Linux.Programs;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Masking;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Resources.Agents;
@@ -176,7 +177,8 @@ internal sealed class LocalResources : IDisposable
         results.Add(operation, result with { Output = output }, program, begin.At, duration);
         return new()
         {
-            Number = operation.Number, Outcome = result.Outcome, Output = output, Duration = duration,
+            Number = operation.Number, Outcome = result.Outcome, Duration = duration,
+            Output = ProgramOutput.Mask(output, operation.Resource.Parameters, operation.Resource.Arguments),
             WaitsFor = result.WaitsFor,
         };
     }

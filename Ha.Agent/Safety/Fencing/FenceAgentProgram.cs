@@ -1,6 +1,6 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
+using Ha.Core.Masking;
 using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Safety.Fencing;
@@ -26,7 +26,7 @@ internal sealed class FenceAgentProgram(FenceAgents agents, DeviceProcess proces
         if (Lines(device, verb, node) is not { } input)
             return new(FenceOutcome.Failed, "a device parameter contains a line break; remove it");
         var end = process.Run(path, [], input, limit);
-        string Mask(string text) => OutputText.OneLine(SecretParameters.Hide(text, device.Parameters));
+        string Mask(string text) => OutputText.OneLine(ProgramOutput.Mask(text, device.Parameters, []));
         if (end.Failure is { } failure) return failure with { Output = Mask(failure.Output) };
         var output = Mask(end.Output);
         var power = verb != DeviceVerb.Status ? DevicePower.Unknown

@@ -108,7 +108,7 @@ internal static class MaskedFields
             : SocketErrors.FirstOrDefault(error => text.StartsWith(error, StringComparison.Ordinal)) ?? SafeValues.Mask,
         "target" when type == typeof(CheckSnapshot) => (_, text) => mask.Text(text),
         "old" or "new" when type == typeof(ConfigurationDifference) =>
-            (owner, json) => Difference(((ConfigurationDifference)owner).Pointer, json, mask),
+            (owner, json) => HiddenSecrets.HideAll(((ConfigurationDifference)owner).Pointer, json, mask.Ids),
         "nodes" or "addresses" when type == typeof(Incident) || type == typeof(ServiceOutage) =>
             (_, name) => mask.Name(name),
         "protocol" when type == typeof(ServiceProbe) => static (_, protocol) => protocol,
@@ -116,32 +116,4 @@ internal static class MaskedFields
         _ when Identifiers.Contains(field) => (_, name) => mask.Name(name),
         _ => (_, text) => mask.Text(text),
     };
-
-    private static string Difference(string pointer, string json, SecretMask mask)
-    {
-        var path = pointer.Split('/').SkipWhile(static name => !ConfiguredValue.Containers.Contains(name)).ToList();
-        JsonNode? value;
-        try
-        {
-            value = JsonNode.Parse(json);
-        }
-        catch (JsonException)
-        {
-            // The value was shortened, or describes an order: it stays up to the first free-form member.
-            var end = path.Count > 0 ? 0 : ConfiguredValue.Containers
-                .Select(name => json.IndexOf($"\"{name}\"", StringComparison.Ordinal)).Where(static at => at >= 0)
-                .DefaultIfEmpty(-1).Min();
-            return mask.Name(end < 0 ? json : json[..end] + SafeValues.Mask);
-        }
-
-        var name = path.LastOrDefault("value");
-        var holder = new JsonObject { [name] = value };
-        foreach (var configured in ConfiguredValue.In(path.Count > 1 ? new JsonObject { [path[0]] = holder } : holder))
-            configured.Set(configured.Masked);
-        foreach (var text in ConfiguredValue.Strings(holder).ToList())
-            text.ReplaceWith(mask.Name(text.GetValue<string>()));
-        var masked = holder[name];
-        return JsonNode.DeepEquals(masked, JsonNode.Parse(json))
-            ? json : JsonSerializer.Serialize(masked!, ApiJson.Shared.JsonNode);
-    }
 }

@@ -10,7 +10,6 @@ internal sealed class SecretMask
     public static readonly SecretMask WithoutConfiguration = new([], [], ScriptIds.None, isComplete: false);
 
     private readonly Replacements values = new();
-    private readonly Replacements aliases = new();
     private readonly Lazy<JsonSerializerOptions> json;
     private readonly Lazy<SecretMask> forEchoes;
     private readonly bool isComplete;
@@ -23,12 +22,7 @@ internal sealed class SecretMask
     {
         foreach (var secret in secrets) values.Add(secret, SafeValues.Mask);
         foreach (var name in names) values.Add(name, name);
-        foreach (var (alias, id) in ids.ByAlias)
-        {
-            values.Add(alias, alias);
-            aliases.Add(id, alias);
-        }
-
+        foreach (var alias in ids.ByAlias.Keys) values.Add(alias, alias);
         (Ids, this.isComplete) = (ids, isComplete && !values.IsIncomplete);
         forEchoes = new(() => new([], [], ids, isComplete: true));
         json = new(() => ApiJson.With(type => MaskedFields.Modify(type, this)));
@@ -43,7 +37,7 @@ internal sealed class SecretMask
     public SecretMask ForEchoes => forEchoes.Value;
 
     /// <summary>Masks an identifier.</summary>
-    public string Name(string name) => ScriptIds.MaskUnknown(Aliased(name));
+    public string Name(string name) => Ids.Mask(name);
 
     /// <summary>Masks a message.</summary>
     public string Text(string text) => AlertText(Quotations.MaskOutput(text));
@@ -104,10 +98,8 @@ internal sealed class SecretMask
     private string AlertText(string text)
     {
         // Quotations first: a masked value may be one of the words that introduce them.
-        text = ScriptIds.MaskUnknown(values.Apply(Quotations.MaskConfiguration(Aliased(text))));
+        text = ScriptIds.MaskUnknown(values.Apply(Quotations.MaskConfiguration(Ids.WithAliases(text))));
         text = Quotations.MaskShortenedTokens(text);
         return isComplete ? text : Quotations.MaskAll(text);
     }
-
-    private string Aliased(string text) => text.Contains("::", StringComparison.Ordinal) ? aliases.Apply(text) : text;
 }

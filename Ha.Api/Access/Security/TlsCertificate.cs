@@ -39,6 +39,18 @@ internal static class TlsCertificate
         var path = options.OwnFile("tls.pfx");
         var certificate = File.Exists(path) ? LoadUsable(path, clock, log) : null;
         certificate ??= Make(path, clock);
+        var (publicPath, pem) = (options.OwnFile("tls.crt"), certificate.ExportCertificatePem() + "\n");
+        try
+        {
+            if (!File.Exists(publicPath) || File.ReadAllText(publicPath) != pem)
+                OwnerOnly.WriteFile(publicPath, Encoding.ASCII.GetBytes(pem));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // Only clients need this file, so a full disk must not stop the start.
+            log.CertificateNotExported(publicPath, error.Message);
+        }
+
         log.CertificateLoaded(path, FingerprintOf(certificate));
         return certificate;
     }

@@ -13,6 +13,9 @@ internal sealed class TokenFiles(ApiOptions options)
     /// <summary>The file of <see cref="TokenState"/>. Only the service writes it.</summary>
     public string StatePath => options.OwnFile("cluster-tokens.json");
 
+    /// <summary>The token that a first start creates, until it is replaced. The service never reads it.</summary>
+    public string FirstTokenPath => options.OwnFile("first-token");
+
     /// <summary>The operator's file with the token itself; null when only a hash is stored.</summary>
     public string? PlainFile(TokenScope scope) => scope == TokenScope.Api ? options.TokenFile : null;
 

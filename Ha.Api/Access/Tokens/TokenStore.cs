@@ -20,19 +20,19 @@ internal sealed class TokenStore : RecordReplicator<TokenRecord>
     private volatile TokenState state = TokenState.Empty;
     private TokenState stored = TokenState.Empty;
 
-    /// <param name="announce">Shows the token of a first start, once.</param>
     /// <param name="log">Must never receive a token.</param>
     /// <exception cref="InvalidDataException">There is a token file that must not or cannot be used.</exception>
-    public TokenStore(
-        ApiOptions options, TextWriter announce, AgentClient agent, TimeProvider clock, ILogger<TokenStore> log)
+    public TokenStore(ApiOptions options, AgentClient agent, TimeProvider clock, ILogger<TokenStore> log)
         : base(agent, PeerTopics.ClusterTokens, clock)
     {
         (files, this.log) = (new(options), log);
         if (options.TokenFile is null && !files.HasIssued(TokenScope.Api))
         {
             var token = Secrets.NewToken();
+            // The token first: without it, the hash would admit nobody.
+            OwnerOnly.WriteFile(files.FirstTokenPath, Encoding.ASCII.GetBytes(token + "\n"));
             files.Write(TokenScope.Api, token, new(TokenScope.Api.Actor, Secrets.HashOf(token), clock.GetUtcNow()));
-            announce.WriteLine($"first start: API token {token}   (shown once; 'ha-api token --new' replaces it)");
+            log.TokenCreated(files.FirstTokenPath);
         }
 
         _ = files.ReadLocal(TokenScope.Api); // an unusable token stops the start
@@ -105,6 +105,8 @@ internal sealed class TokenStore : RecordReplicator<TokenRecord>
         state = next;
         if (TokenScope.All.Any(scope => before.Accepted(scope.Name) is { } old && old != next.Accepted(scope.Name)))
             log.TokenReplaced();
+        if (before.Accepted(TokenScope.Api.Name) is { } first && first != next.Accepted(TokenScope.Api.Name))
+            Try(files.FirstTokenPath, () => File.Delete(files.FirstTokenPath), HeldUp);
         if (next != stored)
         {
             Try(files.StatePath, () =>

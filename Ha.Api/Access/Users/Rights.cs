@@ -13,7 +13,7 @@ internal static class Rights
 {
     private const string ClaimType = "right";
 
-    /// <summary>The permissions of the token that the first start prints.</summary>
+    /// <summary>The permissions of the token that the first start creates.</summary>
     public static readonly ImmutableArray<Right> OfFirstToken =
         [Right.Read, Right.Operate, Right.Configure, Right.Administer];
 

@@ -6,6 +6,7 @@ using Ha.Api.Rest.Requests;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Api.Cluster.Configuration;
 

@@ -2,6 +2,7 @@ using System.Reflection;
 using Ha.Api.Access.Masking;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Ha.Api.Cluster.Configuration;

@@ -9,6 +9,7 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using Ha.Core.Primitives;
 
 namespace Ha.Api.Cluster.Simulations;

@@ -53,12 +53,18 @@ internal static partial class Log
     [LoggerMessage(30, LogLevel.Information, "TLS certificate {Path}, SHA-256 fingerprint {Fingerprint}.")]
     public static partial void CertificateLoaded(this ILogger log, string path, string fingerprint);
 
+    [LoggerMessage(29, LogLevel.Warning, "Cannot write {Path}, with which clients verify this API: {Reason}")]
+    public static partial void CertificateNotExported(this ILogger log, string path, string reason);
+
     [LoggerMessage(31, LogLevel.Warning,
         "Listening without TLS on {Address}. Tokens are sent in clear text; use an https URL.")]
     public static partial void ListeningWithoutTls(this ILogger log, string address);
 
     [LoggerMessage(32, LogLevel.Warning, "Rejected a request from {Address}: no valid token ({Path}).")]
     public static partial void TokenRefused(this ILogger log, string address, string path);
+
+    [LoggerMessage(28, LogLevel.Warning, "Created an API token, because none is configured. It is in {Path}.")]
+    public static partial void TokenCreated(this ILogger log, string path);
 
     [LoggerMessage(33, LogLevel.Information, "The API token was replaced; the old one is no longer accepted.")]
     public static partial void TokenReplaced(this ILogger log);

@@ -1,4 +1,5 @@
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 using Ha.Core.Primitives;
 
 namespace Ha.Api.LoadBalancing.Haproxy;
@@ -6,7 +7,7 @@ namespace Ha.Api.LoadBalancing.Haproxy;
 /// <summary>The files of one HAProxy on one node, as exchanged between nodes.</summary>
 /// <param name="Path">The main file, or a directory.</param>
 /// <param name="Hash">Covers the main files and all files they reference; null if unreadable.</param>
-/// <param name="Text">The redacted content.</param>
+/// <param name="Text">The content, which is masked only after the comparison.</param>
 internal sealed record FilesOfNode(string Node, string Resource, string Path, string? Hash, ConfigurationText Text)
 {
     /// <summary>How they differ from what is loaded.</summary>
@@ -43,14 +44,14 @@ internal sealed record FilesOfNode(string Node, string Resource, string Path, st
         if ((before.Problem ?? after.Problem) is { } problem) return [difference with { Remark = problem }];
         var all = after.Files.Concat(before.Files).DistinctBy(NameOf).Select(file => difference with
         {
-            Path = file.Path, Lines = LineDifference.Of(LinesOf(before, file), LinesOf(after, file)),
+            Path = file.Path,
+            Lines = HaproxyLines.Mask(LineDifference.Of(LinesOf(before, file), LinesOf(after, file))),
         }).Where(static other => !other.Lines.IsEmpty).ToImmutableArray();
         return !all.IsEmpty ? all
             : [difference with
             {
-                Remark =
-                    "All visible lines are identical. The difference is in a secret or in a referenced file, such as " +
-                    "a certificate, map or list.",
+                Remark = "All lines are identical. The difference is in a referenced file, such as a certificate, "
+                    + "map or list.",
             }];
     }
 

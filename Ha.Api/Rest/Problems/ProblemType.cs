@@ -17,8 +17,8 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
 
     public static readonly ProblemType Unauthorized = new("unauthorized", 401, "Authentication required",
         "Send the header 'Authorization: Bearer TOKEN' with a session token or an API token. 'ha-agent setup' stores " +
-        "the API token in /etc/ha-appliance/api-token; without setup, ha-api prints it at its first start. 'ha-api " +
-        "token --new' replaces it on all nodes, and updates that file only on the node where it runs.");
+        "the API token in /etc/ha-appliance/api-token; without setup, it is in STATE-DIR/api/first-token. 'ha-api " +
+        "token --new' replaces it on all nodes, and updates the former file only on the node where it runs.");
 
     public static readonly ProblemType SessionEnded = new("session-ended", 401, "Session ended",
         "The session has expired or was signed out, the password was changed, or the user has lost access. Sign in " +

@@ -98,8 +98,10 @@ internal sealed class CheckParameterChecks(DocumentFindings findings)
             CheckValue.BytePattern => (value == CheckParameters.AnyReply || IsBytes(value.Replace('x', '0')),
                 "`any`, or pairs of hexadecimal digits and `x`"),
         };
-        if (!good)
-            findings.Error(at, $"{Quote(value)} is not {what}", $"use a value such as `\"{parameter.Example}\"`");
+        if (good) return;
+        // A URL and a payload can hold a credential.
+        var shown = parameter.Value is CheckValue.Url or CheckValue.Bytes ? "the value" : Quote(value);
+        findings.Error(at, $"{shown} is not {what}", $"use a value such as `\"{parameter.Example}\"`");
     }
 
     private void Http(string pointer, ImmutableSortedDictionary<string, string> values)

@@ -167,10 +167,10 @@ internal static class FencingChecks
             var at = Pointer.To(At + "/arbiter/endpoints", i);
             if (endpoint.Length == 0) continue;
             if (!Uri.TryCreate(endpoint, UriKind.Absolute, out var uri) || uri.Host.Length == 0)
-                findings.Error(at, $"{Quote(endpoint)} is not a valid etcd endpoint",
+                findings.Error(at, "the value is not a valid etcd endpoint",
                     "use a URL such as `\"https://192.168.1.9:2379\"`");
             else if (arbiter.Endpoints.IndexOf(endpoint) < i)
-                findings.Error(at, $"{Quote(endpoint)} is listed twice", "remove the duplicate");
+                findings.Error(at, "the endpoint is listed twice", "remove the duplicate");
         }
     }
 }

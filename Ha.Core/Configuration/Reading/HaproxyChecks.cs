@@ -30,7 +30,7 @@ internal sealed class HaproxyChecks(DocumentFindings findings)
         if (values.TryGetValue(HaproxyParameters.CheckUrl, out var url) && HaproxyParameters.ReadUrl(url) is null)
         {
             findings.Error(Pointer.To(pointer, HaproxyParameters.CheckUrl),
-                $"{Quote(url)} is not an HTTP URL with an IP address",
+                "the value is not an HTTP URL with an IP address",
                 "use a URL such as `\"http://127.0.0.1:80/health\"` (host names and HTTPS are not supported)");
         }
     }

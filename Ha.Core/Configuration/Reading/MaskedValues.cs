@@ -1,8 +1,8 @@
 namespace Ha.Core.Configuration.Reading;
 
 /// <summary>
-/// Rejects a configuration that was read through the API and still has its masks. The API replaces them by the real
-/// values; submitted in another way, they would overwrite those.
+/// Rejects a configuration that still has masks. The API and the command line replace them by the real values;
+/// submitted in another way, they would overwrite those.
 /// </summary>
 internal static class MaskedValues
 {
@@ -16,7 +16,7 @@ internal static class MaskedValues
             .. Masks(document).Where(mask => !accepted.Contains(mask.Owner)).Take(DocumentFindings.Limit)
                 .Select(static mask => new DocumentFinding(FindingSeverity.Error, mask.Pointer,
                     $"a value is masked with {SecretParameters.Hidden}",
-                    "enter the real value, or start from the output of `ha-agent config show`")),
+                    "enter the real value, or start from the output of `ha-agent config show --secrets`")),
         ];
         return errors.IsEmpty ? reading : new(null, null, [.. errors, .. reading.Findings]);
     }

@@ -21,7 +21,24 @@ public static class ServiceMasks
         var known = Find(ToJson(current)).ToLookup(static secret => secret.Place,
             static secret => secret.Node.GetValue<string>(), StringComparer.OrdinalIgnoreCase);
         return Replace(submitted, secret => secret.Node.GetValue<string>() is not Hidden and var given
-            ? given : known[secret.Place].FirstOrDefault(Hidden));
+            ? given : known[secret.Place].FirstOrDefault(Hidden)) with
+        {
+            FrontendLines = Restore(submitted.FrontendLines, current.FrontendLines),
+            BackendLines = Restore(submitted.BackendLines, current.BackendLines),
+        };
+    }
+
+    /// <summary>
+    /// Masks stand for the stored lines that are not spelled out, in their order. If a line was edited instead, each
+    /// keeps its position. Otherwise they stay.
+    /// </summary>
+    public static ImmutableArray<string> Restore(ImmutableArray<string> given, ImmutableArray<string> stored)
+    {
+        var hidden = new Queue<string>(stored.Where(line => !given.Contains(line)));
+        return hidden.Count == given.Count(static line => line is Hidden)
+            ? [.. given.Select(line => line is Hidden ? hidden.Dequeue() : line)]
+            : given.Length == stored.Length ? [.. given.Zip(stored, static (line, old) => line is Hidden ? old : line)]
+            : given;
     }
 
     /// <summary>A service that has only a list's id and access settings, so that these methods apply to it.</summary>

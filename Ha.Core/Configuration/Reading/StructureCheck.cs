@@ -9,7 +9,14 @@ namespace Ha.Core.Configuration.Reading;
 /// </summary>
 internal sealed class StructureCheck(DocumentFindings findings)
 {
-    /// <summary>Whether the value at a pointer must not be quoted.</summary>
+    // The fields of a configuration or an appliance document that hold free text.
+    private static readonly string[] FreeForm =
+    [
+        "parameters", "arguments", "endpoints", "command", "value", "frontendLines", "backendLines", "pem",
+        "dnsCredentials", "content", "base64", "validate", "reload", "url", "deadMansSwitchUrl", "mailServer",
+    ];
+
+    /// <summary>Whether the value at a pointer must not be quoted, whatever its field is.</summary>
     public Predicate<string> IsSecret { get; init; } = static _ => false;
 
     /// <returns>Null if the value is invalid.</returns>
@@ -156,7 +163,7 @@ internal sealed class StructureCheck(DocumentFindings findings)
         if (value.ValueKind != JsonValueKind.String)
         {
             var quoted = value.ValueKind is JsonValueKind.Number or JsonValueKind.True or JsonValueKind.False
-                ? $"quote the value: `\"{value.GetRawText()}\"`" : shape.Advice;
+                ? $"quote the value{(Hides(pointer) ? "" : $": `\"{value.GetRawText()}\"`")}" : shape.Advice;
             return Wrong(pointer, value, "a string", quoted);
         }
 
@@ -241,9 +248,12 @@ internal sealed class StructureCheck(DocumentFindings findings)
 
     private JsonValue? Wrong(string pointer, JsonElement value, string expected, string advice)
     {
-        findings.Error(pointer, $"{(IsSecret(pointer) ? "the value" : Shown(value))} is not {expected}", advice);
+        findings.Error(pointer, $"{(Hides(pointer) ? "the value" : Shown(value))} is not {expected}", advice);
         return null;
     }
+
+    private bool Hides(string pointer) => IsSecret(pointer)
+        || pointer.Split('/').Any(static name => FreeForm.Contains(name) || SecretParameters.IsSecret(name));
 
     private static string Shown(JsonElement value) => value.ValueKind switch
     {

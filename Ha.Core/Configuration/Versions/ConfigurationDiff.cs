@@ -24,22 +24,23 @@ public static class ConfigurationDiff
     /// <summary>
     /// At most <see cref="Limit"/> changes, in the order of the newer configuration. Ignores the version.
     /// </summary>
-    public static ImmutableArray<ConfigurationChange> Between(ConfigurationDocument old, ConfigurationDocument @new)
+    public static ImmutableArray<ConfigurationChange> Between(
+        ConfigurationDocument old, ConfigurationDocument @new, bool withSecrets = false)
     {
         var changes = ImmutableArray.CreateBuilder<ConfigurationChange>();
         var unchanged = ServiceEquality.Unchanged(old, @new);
-        Compare("", Tree(old, unchanged), Tree(@new, unchanged), changes);
+        Compare("", Tree(old, unchanged), Tree(@new, unchanged), changes, withSecrets);
         return changes.ToImmutable();
     }
 
     /// <summary>How each unused version differs from the one in use. Pointers treat an item as its section's first.
     /// </summary>
-    public static IEnumerable<ObjectConflict> OfConflicts(ConfigurationDocument document)
+    public static IEnumerable<ObjectConflict> OfConflicts(ConfigurationDocument document, bool withSecrets = false)
     {
         var inUse = ConfigurationObjects.Of(document);
         return document.Conflicts.Select(unused => new ObjectConflict(unused.Name, unused.InUse, unused.Node,
             [.. Between(OpenConflicts.Alone(unused.Name, inUse[unused.Name]),
-                    OpenConflicts.Alone(unused.Name, unused.Value))
+                    OpenConflicts.Alone(unused.Name, unused.Value), withSecrets)
                 .Take(ObjectConflict.MaxDifferences)
                 .Select(static change => new ConfigurationDifference(change.Pointer, change.Old, change.New))]));
     }
@@ -54,8 +55,8 @@ public static class ConfigurationDiff
                 unchanged.ContainsKey(service.Id) ? new ServiceDefinition { Id = service.Id } : service)],
         }, ConfigurationText.TypeInfo)!;
 
-    private static void Compare(
-        string pointer, JsonNode? old, JsonNode? @new, ImmutableArray<ConfigurationChange>.Builder changes)
+    private static void Compare(string pointer, JsonNode? old, JsonNode? @new,
+        ImmutableArray<ConfigurationChange>.Builder changes, bool withSecrets)
     {
         if (changes.Count >= Limit || JsonNode.DeepEquals(old, @new)) return;
         switch (old, @new)
@@ -63,32 +64,35 @@ public static class ConfigurationDiff
             case (JsonObject before, JsonObject after):
                 foreach (var (name, value) in before)
                 {
-                    if (!after.ContainsKey(name)) Compare(Pointer.To(pointer, name), value, null, changes);
+                    if (!after.ContainsKey(name)) Compare(Pointer.To(pointer, name), value, null, changes, withSecrets);
                 }
 
-                foreach (var (name, value) in after) Compare(Pointer.To(pointer, name), before[name], value, changes);
+                foreach (var (name, value) in after)
+                    Compare(Pointer.To(pointer, name), before[name], value, changes, withSecrets);
                 break;
             case (JsonArray before, JsonArray after) when Keys(before) is { } first && Keys(after) is { } second:
-                CompareItems(pointer, (before, first), (after, second), changes);
+                CompareItems(pointer, (before, first), (after, second), changes, withSecrets);
                 break;
             default:
-                changes.Add(new ConfigurationChange(pointer, Show(pointer, old), Show(pointer, @new)));
+                changes.Add(new(pointer, Show(pointer, old, withSecrets), Show(pointer, @new, withSecrets)));
                 break;
         }
     }
 
     private static void CompareItems(string pointer, (JsonArray Items, List<string> Keys) old,
-        (JsonArray Items, List<string> Keys) @new, ImmutableArray<ConfigurationChange>.Builder changes)
+        (JsonArray Items, List<string> Keys) @new, ImmutableArray<ConfigurationChange>.Builder changes,
+        bool withSecrets)
     {
         for (var i = 0; i < old.Keys.Count; i++)
         {
-            if (!@new.Keys.Contains(old.Keys[i])) Compare(Pointer.To(pointer, i), old.Items[i], null, changes);
+            if (!@new.Keys.Contains(old.Keys[i]))
+                Compare(Pointer.To(pointer, i), old.Items[i], null, changes, withSecrets);
         }
 
         for (var i = 0; i < @new.Keys.Count; i++)
         {
             var before = old.Keys.IndexOf(@new.Keys[i]);
-            Compare(Pointer.To(pointer, i), before < 0 ? null : old.Items[before], @new.Items[i], changes);
+            Compare(Pointer.To(pointer, i), before < 0 ? null : old.Items[before], @new.Items[i], changes, withSecrets);
         }
 
         var kept = old.Keys.Where(@new.Keys.Contains).ToList();
@@ -116,9 +120,10 @@ public static class ConfigurationDiff
         return keys.Distinct(StringComparer.Ordinal).Count() == keys.Count ? keys : null;
     }
 
-    private static string? Show(string pointer, JsonNode? value)
+    private static string? Show(string pointer, JsonNode? value, bool withSecrets)
     {
         if (value is null) return null;
+        if (withSecrets) return Shorten(value.ToJsonString(ConfigurationText.TypeInfo.Options));
         var names = pointer.Split('/');
         var inService = names is [_, "services" or "accessLists", ..];
         if (IsSecret(names[^1], names is [_, .., "parameters", _], inService)) return $"\"{SecretParameters.Hidden}\"";

@@ -1,5 +1,6 @@
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Masking;
 
 namespace Ha.Core.Engine.Configuration;
 
@@ -40,7 +41,9 @@ internal sealed record BorrowedConfiguration(string From, ConfigurationOffer Off
         var shown = changes.Take(MaxShown).Select(change => areFiles && change.Pointer == Failback
             ? ReplicationMessages.ReplicationValueDiffers(
                 "auto_failback", node, OnOff(change.Old), from, OnOff(change.New))
-            : ReplicationMessages.ReplicationValueDiffers(change.Pointer, node, change.Old, from, change.New)).ToList();
+            : ReplicationMessages.ReplicationValueDiffers(
+                change.Pointer, node, Masked(change.Pointer, change.Old), from, Masked(change.Pointer, change.New)))
+            .ToList();
         if (changes.Length > MaxShown)
             shown.Add(ReplicationMessages.ReplicationMoreDifferences(changes.Length - MaxShown));
         return areFiles
@@ -48,6 +51,9 @@ internal sealed record BorrowedConfiguration(string From, ConfigurationOffer Off
             : ReplicationMessages.ReplicationVersionsDiffer(
                 node, from, other.Version.ToString(), own.Version.ToString(), shown);
     }
+
+    private static string? Masked(string pointer, string? json) =>
+        json is null ? null : HiddenSecrets.HideAll(pointer, json, ScriptIds.None);
 
     // As written in ha.cf.
     private static string OnOff(string? value) => value == "false" ? "off" : "on";

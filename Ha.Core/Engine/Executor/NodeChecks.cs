@@ -1,4 +1,5 @@
 using Ha.Core.Engine.Transport;
+using Ha.Core.Masking;
 using static Ha.Core.Primitives.TimeText;
 
 namespace Ha.Core.Engine.Executor;
@@ -105,7 +106,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     {
         Id = check.Id,
         Type = check.Kind.ToString().ToLowerInvariant(),
-        Target = check.Target,
+        Target = TargetOf(check),
         Group = check.Group,
         Attribute = check.Attribute?.Name,
         Lowers = [.. check.Penalties.Where(static cost => cost.When == CheckVerdict.Unhealthy)
@@ -185,13 +186,16 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     private static ImmutableSortedDictionary<string, string> Evidence(LocalCheck check, CheckCompleted? probed)
     {
         var data = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        data["target"] = check.Definition.Target;
+        data["target"] = TargetOf(check.Definition);
         data["type"] = check.Definition.Kind.ToString().ToLowerInvariant();
         if (probed is null) return data.ToImmutable();
         data["output"] = probed.Output;
         data["took"] = Milliseconds(probed.Duration);
         return data.ToImmutable();
     }
+
+    private static string TargetOf(CheckDefinition check) =>
+        check.Kind == CheckKind.Http ? SafeValues.Url(check.Target) : check.Target;
 
     private static bool IsDecisive(CheckDefinition check) => check.Group is not null || check.Attribute is not null;
 

@@ -2,13 +2,11 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ha.Api.Access.Masking;
-using Ha.Api.Cluster.Configuration;
-using Ha.Api.LoadBalancing.Haproxy;
 using Ha.Core.Masking;
 
 namespace Ha.Api.Tests.LoadBalancer;
 
-/// <summary>Header values, raw lines and private keys in the configuration, its differences and events.</summary>
+/// <summary>Header values and raw lines in the configuration, its differences and events.</summary>
 public sealed class ServiceMaskingTests
 {
     private static readonly byte[] Document = Encoding.UTF8.GetBytes(
@@ -58,14 +56,6 @@ public sealed class ServiceMaskingTests
     [Fact]
     public void Message_LosesConfiguredValues_ButNotOrdinaryWords() =>
         Assert.Equal("acl ok, *** and ***", Mask.Text("acl ok, kanarFrontend and kanarRequest"));
-
-    [Theory]
-    [InlineData("PRIVATE KEY")]
-    [InlineData("EC PRIVATE KEY")]
-    public void PrivateKeyInAComparedFile_IsHiddenFromEveryToken(string label) => Assert.Equal(
-        ["global", "***", "***", "***", "defaults"],
-        LineRedaction.HideInFile(
-            ["global", $"-----BEGIN {label}-----", "kanar", $"-----END {label}-----", "defaults"]));
 
     [Fact]
     public void HookCommandsAndTheVrrpPassword_AreMasked_ButNotThePathOfAnExecutable()

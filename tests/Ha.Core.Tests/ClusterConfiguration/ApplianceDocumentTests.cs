@@ -1,6 +1,7 @@
 using System.Text;
 using Ha.Core.Appliance;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Policy.Model;
 using Ha.Core.Tests.Keepalived;
 using Json.Schema;
@@ -69,7 +70,7 @@ public sealed class ApplianceDocumentTests
     [InlineData("*** edited ***", "a edited c")]
     [InlineData("*** b", "*** b")]
     public void MaskedLines_AreRestored_UnlessThatIsAmbiguous(string given, string expected) =>
-        Assert.Equal(expected, string.Join(' ', ApplianceReview.Unmasked([.. given.Split(' ')], ["a", "b", "c"])));
+        Assert.Equal(expected, string.Join(' ', ServiceMasks.Restore([.. given.Split(' ')], ["a", "b", "c"])));
 
     [Fact]
     public void DamagedFile_IsReadOrRejected_AndNeverThrows()

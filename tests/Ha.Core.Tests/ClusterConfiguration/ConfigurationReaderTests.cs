@@ -120,7 +120,7 @@ public class ConfigurationReaderTests
     [InlineData("\"address\":\"10.0.0.1\",\"interface\":\"eth0\",\"label\":\"eth1:0\"", "label", "`\"eth0:0\"`")]
     [InlineData("\"address\":\"10.0.0.1\",\"label\":\"eth1:0\"", "label", "`\"interface\"`")]
     [InlineData("\"address\":\"10.0.0.1\",\"broadcast\":\"all\"", "broadcast", "[all]")]
-    [InlineData("\"address\":\"10.0.0.1\",\"prefix\":24", "prefix", "quote", "`\"24\"`")]
+    [InlineData("\"address\":\"10.0.0.1\",\"prefix\":24", "prefix", "string", "quote")]
     public void InvalidVirtualIpParameter_IsReported(string parameters, string name, params string[] terms) =>
         Documents.AssertError(
             "{\"resources\":[{\"id\":\"v\",\"type\":\"builtin:vip\",\"parameters\":{" + parameters + "}}]}",

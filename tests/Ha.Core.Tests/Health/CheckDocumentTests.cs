@@ -121,9 +121,9 @@ public class CheckDocumentTests
     [InlineData("tcp", "{\"address\":\"1.2.3.4\",\"port\":\"0\"}", "/port", "[0]", "1 to 65535")]
     [InlineData("tcp", "{\"address\":\"1.2.3.4\",\"port\":\"22\",\"interface\":\"a/b\"}",
         "/interface", "[a/b]", "interface")]
-    [InlineData("http", "{\"url\":\"ftp://1.2.3.4/\"}", "/url", "[ftp://1.2.3.4/]", "URL")]
+    [InlineData("http", "{\"url\":\"ftp://1.2.3.4/\"}", "/url", "URL")]
     [InlineData("http", "{\"url\":\"http://u:p@1.2.3.4/\"}", "/url", "URL", "credentials")]
-    [InlineData("http", "{\"url\":\"http://1.2.3.4/a b\"}", "/url", "[http://1.2.3.4/a b]", "URL")]
+    [InlineData("http", "{\"url\":\"http://1.2.3.4/a b\"}", "/url", "URL")]
     [InlineData("http", "{\"url\":\"http://1.2.3.4/\\r\\nX: y\"}", "/url")]
     [InlineData("http", "{\"url\":\"http://www.example.org/\"}", "/url", "[www.example.org]", "`\"address\"`")]
     [InlineData("http", "{\"url\":\"http://1.2.3.4/\",\"status\":\"200-\"}", "/status", "[200-]", "100 to 599")]

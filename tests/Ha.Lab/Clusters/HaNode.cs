@@ -104,7 +104,7 @@ public sealed class HaNode(LabNode node)
             """, pause.ToString(CultureInfo.InvariantCulture), string.Join(',', endsWith), .. command]);
 
     /// <summary>Starts the API, within the limits of its unit.</summary>
-    /// <param name="tokenFile">File on the node with the token; null: the API makes one and prints it.</param>
+    /// <param name="tokenFile">File on the node with the token; null: the API makes one.</param>
     public void StartApi(string? tokenFile = null) => Api = node.StartDaemon("ha-api",
         new UnitLimits(node, "ha-api").Around(["/run/lab/ha-api/ha-api", "--urls", $"https://0.0.0.0:{ApiPort}",
             .. tokenFile is null ? (string[])[] : ["--token-file", tokenFile]]));

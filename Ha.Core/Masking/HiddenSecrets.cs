@@ -1,17 +1,19 @@
-using Ha.Api.Access.Masking;
-using Ha.Core.Contracts;
-using Ha.Core.Masking;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 
-namespace Ha.Api.Cluster.Configuration;
+namespace Ha.Core.Masking;
 
 /// <summary>
 /// Replaces secrets in a configuration with <c>***</c>, so that they never leave the node. A mask that a client sends
 /// back keeps the stored value.
 /// </summary>
-internal static class HiddenSecrets
+public static class HiddenSecrets
 {
     // Otherwise a duplicate member would be detected only when the tree is walked.
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
+
+    private static readonly JsonSerializerOptions Compact =
+        new(ConfigurationText.TypeInfo.Options) { WriteIndented = false };
 
     /// <summary>A document without the values of secret parameters.</summary>
     public static JsonNode Hide(ReadOnlySpan<byte> document)
@@ -27,10 +29,54 @@ internal static class HiddenSecrets
     {
         var tree = JsonNode.Parse(document)!;
         foreach (var value in ConfiguredValue.In(tree)) value.Set(value.Masked);
-        var names = new SecretMask([], [], ScriptIds.Of(tree), isComplete: true);
-        foreach (var text in WithScriptIds(tree)) text.ReplaceWith(names.Name(text.GetValue<string>()));
+        var ids = ScriptIds.Of(tree);
+        foreach (var text in WithScriptIds(tree)) JsonNodes.Replace(text, ids.Mask(text.GetValue<string>()));
         return tree;
     }
+
+    /// <summary>Services or access lists, also within another object, with only the values that are known to be safe.
+    /// </summary>
+    /// <param name="mask">What replaces a value, if not <c>***</c>.</param>
+    public static T HideAll<T>(T services, JsonTypeInfo<T> type, Func<string, string>? mask = null)
+    {
+        var tree = JsonSerializer.SerializeToNode(services, type);
+        var hidden = ConfiguredValue.In(tree).FindAll(static value => value.Masked != value.Value);
+        foreach (var value in hidden) value.Set(mask?.Invoke(value.Value) ?? value.Masked);
+        return hidden.Count == 0 ? services : tree.Deserialize(type)!;
+    }
+
+    /// <summary>One side of a difference between two configurations, with only the values that are known to be safe.
+    /// </summary>
+    public static string HideAll(string pointer, string json, ScriptIds ids)
+    {
+        var path = pointer.Split('/').SkipWhile(static name => !ConfiguredValue.Containers.Contains(name)).ToList();
+        JsonNode? value;
+        try
+        {
+            value = JsonNode.Parse(json);
+        }
+        catch (JsonException)
+        {
+            // The value was shortened, or describes an order: it stays up to the first free-form member.
+            var end = path.Count > 0 ? 0 : ConfiguredValue.Containers
+                .Select(name => json.IndexOf($"\"{name}\"", StringComparison.Ordinal)).Where(static at => at >= 0)
+                .DefaultIfEmpty(-1).Min();
+            return ids.Mask(end < 0 ? json : json[..end] + SafeValues.Mask);
+        }
+
+        var name = path.LastOrDefault("value");
+        var holder = new JsonObject { [name] = value };
+        foreach (var configured in ConfiguredValue.In(path.Count > 1 ? new JsonObject { [path[0]] = holder } : holder))
+            configured.Set(configured.Masked);
+        foreach (var text in ConfiguredValue.Strings(holder).ToList())
+            JsonNodes.Replace(text, ids.Mask(text.GetValue<string>()));
+        var masked = holder[name];
+        return JsonNode.DeepEquals(masked, JsonNode.Parse(json)) ? json : masked!.ToJsonString(Compact);
+    }
+
+    /// <summary>A document in the layout of <see cref="ConfigurationText"/>.</summary>
+    public static byte[] Write(JsonNode document) =>
+        Encoding.UTF8.GetBytes(document.ToJsonString(ConfigurationText.TypeInfo.Options));
 
     /// <summary>Masks the values of a known document for which a client's document has clear text.</summary>
     /// <returns>Null when the client's document has no such text.</returns>
@@ -44,7 +90,7 @@ internal static class HiddenSecrets
         var guessed = ConfiguredValue.In(tree)
             .FindAll(value => value.Masked != value.Value && written.Contains(value.Place));
         foreach (var value in guessed) value.Set(SafeValues.Mask);
-        return guessed.Count == 0 ? null : JsonSerializer.SerializeToUtf8Bytes(tree, ApiJson.Default.JsonNode);
+        return guessed.Count == 0 ? null : Encoding.UTF8.GetBytes(tree.ToJsonString(Compact));
     }
 
     /// <summary>The JSON pointers of the masks in a client's document, and of the items that hold them.</summary>
@@ -56,6 +102,11 @@ internal static class HiddenSecrets
     /// <remarks>A JSON writer may escape the asterisk.</remarks>
     public static bool MayHide(ReadOnlySpan<byte> document) =>
         document.IndexOf("***"u8) >= 0 || document.IndexOf(@"\u002a"u8) >= 0 || document.IndexOf(@"\u002A"u8) >= 0;
+
+    /// <summary>Whether a client's document has a masked value or id.</summary>
+    public static bool HasMasks(ReadOnlySpan<byte> document) => MayHide(document) && Parse(document) is { } tree
+        && (ConfiguredValue.In(tree).Exists(static value => value.IsMask) || WithScriptIds(tree)
+            .Exists(static text => text.ToString().Contains(ScriptIds.Marker, StringComparison.Ordinal)));
 
     /// <summary>Replaces masks with the secrets of a known document.</summary>
     /// <param name="document">The client's document. Invalid JSON is left for the agent to reject.</param>
@@ -78,7 +129,7 @@ internal static class HiddenSecrets
                 mask.Pointer, "*** keeps a stored secret, but none is stored for this field. Enter the real value."));
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(tree, ApiJson.Default.JsonNode);
+        return Encoding.UTF8.GetBytes(tree.ToJsonString(Compact));
     }
 
     private static string Parent(string pointer) => pointer[..Math.Max(0, pointer.LastIndexOf('/'))];
@@ -91,7 +142,7 @@ internal static class HiddenSecrets
             var id = ids.Resolve(text.GetValue<string>());
             if (id.Contains(ScriptIds.Marker, StringComparison.Ordinal))
                 errors.Add(new("", $"The masked id '{id}' is not in the configuration. Write the real id."));
-            text.ReplaceWith(id);
+            JsonNodes.Replace(text, id);
         }
     }
 
