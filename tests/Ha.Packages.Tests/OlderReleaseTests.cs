@@ -17,26 +17,29 @@ public sealed class OlderReleaseTests : PackageScenario
     {
         SetUpRelease(Release.TooOld);
         S1.Shell("ha-agent service add site --listen 192.168.1.100:8001 --server 192.168.1.2:80 --wait");
-        var released = S2.Run("ha-agent", "version");
+        Eventually(() => S1.Placement().StartsWith("haproxy-clone: s1 s2 | vip: s", StringComparison.Ordinal),
+            S1.StatusText);
+        var (owner, standby) = S1.Placement().EndsWith("s1", StringComparison.Ordinal) ? (S1, S2) : (S2, S1);
+        var released = standby.Run("ha-agent", "version");
         using (var probe = new Probe(Lab, TimeSpan.FromMilliseconds(20)))
         {
             var from = LabClock.Now;
-            Assert.NotEqual(0, S2.Try("bash", "-c", "apt-get install -y /run/lab/packages/*.deb").ExitCode);
-            Assert.Equal(released, S2.Run("ha-agent", "version"));
-            Assert.Equal("active\n", S2.Run("systemctl", "is-active", "ha-agent"));
+            Assert.NotEqual(0, standby.Try("bash", "-c", "apt-get install -y /run/lab/packages/*.deb").ExitCode);
+            Assert.Equal(released, standby.Run("ha-agent", "version"));
+            Assert.Equal("active\n", standby.Run("systemctl", "is-active", "ha-agent"));
 
             // The package cannot ask a stopped agent for its peers, so the new agent refuses.
-            S2.Run("systemctl", "stop", "ha-agent");
-            S2.Install();
-            S2.Try("systemctl", "start", "ha-agent");
-            Eventually(() => S2.Run("systemctl", "show", "--value", "-p", "ExecMainStatus", "ha-agent") == "6\n",
-                S2.Diagnostics);
+            standby.Run("systemctl", "stop", "ha-agent");
+            standby.Install();
+            standby.Try("systemctl", "start", "ha-agent");
+            Eventually(() => standby.Run("systemctl", "show", "--value", "-p", "ExecMainStatus", "ha-agent")
+                == "6\n", standby.Diagnostics);
             Assert.Empty(probe.Recording.Broken(from));
             Assert.Equal("", Lab.Vip.Ownership.Since(from));
         }
 
-        S1.Run("systemctl", "stop", "ha-agent");
-        S1.Install();
+        owner.Run("systemctl", "stop", "ha-agent");
+        owner.Install();
         Assert.All(Both, static server => server.Run("systemctl", "start", "ha-agent"));
 
         SiteResponse.WaitFor(Lab, "http://192.168.1.100:8001/", static response => response.Body == "hello");
