@@ -104,7 +104,7 @@ public sealed class ApplyTests : PackageScenario
                 """{ "path": "/etc/haproxy/a.pem", "content": { "$file": "a.pem" } }""",
                 """{ "path": "/etc/haproxy/binary", "base64": "AP8K", "owner": "root:haproxy" }""",
                 $$"""{ "path": "/etc/haproxy/tokens.map", "content": "{{Canary}}", "mode": "0640" }""")}}],
-              "users": [{{Some($$"""{ "name": "anna", "role": "administrator", "password": "{{Canary}}" }""")}}],
+              "users": [{{Some($$"""{ "name": "anna", "role": "operator", "password": "{{Canary}}" }""")}}],
               "receivers": [{{Some($$"""{ "name": "a", "url": "http://192.168.1.2/{{Canary}}" }""")}}] }
             """;
 

@@ -143,6 +143,7 @@ internal sealed partial class DashboardFiles(
         // An invalid value would keep ha-api from starting.
         var from = MailAddress.TryCreate(mail.From, out _) && mail.From[0] is not ('"' or '\'') ? mail.From : null;
         File.AppendAllText(ApiSettings, $"Webhooks__MailServer={mail.Server}:{mail.Port}\n"
+            + "Webhooks__MailTls=false\n" // keepalived has no TLS, so its server may have none
             + (from is null ? "" : $"Webhooks__MailFrom={from}\n"));
     }
 
