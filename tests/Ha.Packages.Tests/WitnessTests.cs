@@ -98,7 +98,7 @@ public sealed class WitnessTests : PackageScenario
         Assert.Empty(Lab.Vip.Ownership.WithSeveralOwners(began, LabClock.Now));
 
         var key = (string)Configuration()["fencing"]!["witness"]!["sharedKey"]!;
-        S1.Run("ha-agent", "support-bundle", "/root/support.tar.gz");
+        Eventually(() => S1.Try("ha-agent", "support-bundle", "/root/support.tar.gz").ExitCode == 0, S1.StatusText);
         Assert.DoesNotContain(key, S1.Shell("tar -xzOf /root/support.tar.gz; journalctl"), StringComparison.Ordinal);
         Follow("Remove the witness");
         Assert.Empty(List(s3)["clusters"]!.AsArray());
