@@ -140,7 +140,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
 
     private bool Read(string name, byte[] text, ClusterFacts facts, out ActiveConfiguration configuration)
     {
-        var reading = ConfigurationReader.Read(text, facts);
+        var reading = ConfigurationReader.Read(ConfigurationReader.ToUtf8(text), facts);
         foreach (var finding in reading.Findings)
         {
             // The warnings of the active configuration have been reported before.
