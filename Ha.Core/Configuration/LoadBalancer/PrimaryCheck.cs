@@ -91,6 +91,8 @@ internal sealed class PrimaryCheck(ServerCheck check, string? password, HaproxyW
     {
         Expect("the server does not report its role to this user", $"rbinary {primary}|{replica}");
         Expect("the server is read-only", $"error-status L7STS status-code int(503) min-recv 0 binary {primary}");
+        // A passed check shows the status of its last rule.
+        output.Line($"tcp-check expect binary {primary}");
     }
 
     private void Send(string hex) => output.Line($"tcp-check send-binary {hex}");

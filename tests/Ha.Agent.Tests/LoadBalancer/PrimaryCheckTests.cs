@@ -44,6 +44,7 @@ public sealed class PrimaryCheckTests : IDisposable
         WaitUntil(static servers => servers is [{ Status: "UP" }, { IsReplica: true }]);
         Assert.True(database.Write(Port));
         Assert.Equal(0, Servers[1].Traffic.SessionsTotal);
+        Assert.NotEqual(503, Servers[0].Check?.Code);
 
         database.Stop(Primary);
         database.PromoteReplica();
