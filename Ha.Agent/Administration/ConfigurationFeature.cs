@@ -1,6 +1,7 @@
 using Ha.Agent.Administration.Appliance;
 using Ha.Agent.Administration.Validation;
 using Ha.Agent.LoadBalancing;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Control;
@@ -32,11 +33,13 @@ internal sealed class ConfigurationFeature : Feature
     private readonly AgentRequests agents;
     private readonly StoredOperations stored;
     private readonly LoadBalancerFeature balancer;
+    private readonly HaproxyInstances haproxies;
     private readonly ApplianceRequests appliance;
 
     public ConfigurationFeature(AgentContext agent, FeatureSet features, DocumentWarnings warnings,
-        SafetyFeature safety, LoadBalancerFeature balancer)
+        SafetyFeature safety, LoadBalancerFeature balancer, HaproxyInstances haproxies)
     {
+        this.haproxies = haproxies;
         (this.agent, this.features, this.warnings, this.balancer) = (agent, features, warnings, balancer);
         var inventory = new AgentInventory(agent.Environment, agent.Groups);
         reader = new(agent.Facts, Current);
@@ -55,14 +58,7 @@ internal sealed class ConfigurationFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnRequestAsync(ControlMethod.Command, call =>
-            (ServerGuard.Refuse(call.Request.Command, agent.Cluster, balancer.FindService)
-                ?? RollbackGuard.Reject(call.Request.Command, agent.Store.Current,
-                    () => balancer.Files.Unavailable() is null ? balancer.Files.All().AsEnumerable() : null,
-                    agent.Cluster?.View?.Coordinator == agent.Node)
-                ?? PendingMigration.RejectRollback(call.Request.Command, agent.Store.Current)
-                ?? UnfitTargets.Refuse(call.Request.Command, agent.Cluster)) is { } outage
-                ? Task.FromResult(call.Refuse(outage)) : commands.RespondAsync(call));
+        routes.OnRequestAsync(ControlMethod.Command, SubmitAsync);
         routes.OnRequestAsync(ControlMethod.CheckConfiguration,
             call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));
         routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
@@ -95,6 +91,29 @@ internal sealed class ConfigurationFeature : Feature
     public override void Dispose() => appliance.Dispose();
 
     private ConfigurationDocument? Current() => agent.Store.Current.Current?.Document;
+
+    private async Task<ControlReply> SubmitAsync(ControlCall call)
+    {
+        var (command, rejection) = (call.Request.Command, (CommandRejection?)null);
+        if (command is { Server: not null } asked && agent.Cluster is { } cluster)
+        {
+            // Away from the caller's thread: this queries HAProxy.
+            (command, rejection) = await Task.Run(
+                () => new ServerGuard(cluster, balancer.FindService, ReadServers).Review(asked), call.Cancellation);
+        }
+
+        rejection = rejection
+            ?? RollbackGuard.Reject(command, agent.Store.Current,
+                () => balancer.Files.Unavailable() is null ? balancer.Files.All().AsEnumerable() : null,
+                agent.Cluster?.View?.Coordinator == agent.Node)
+            ?? PendingMigration.RejectRollback(command, agent.Store.Current)
+            ?? UnfitTargets.Refuse(command, agent.Cluster);
+        return rejection is not null ? call.Refuse(rejection)
+            : await commands.RespondAsync(call with { Request = call.Request with { Command = command } });
+    }
+
+    private List<ConfiguredServer> ReadServers(string resource) => haproxies.Find(resource) is { } haproxy
+        ? ConfiguredServer.Of(haproxy.Status(), agent.Environment.Variables) : [];
 
     private async Task<ImmutableArray<DocumentFinding>> ValidateAsync(
         ConfigurationDocument document, OperatorCommand command)

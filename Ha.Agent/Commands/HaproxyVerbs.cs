@@ -13,12 +13,15 @@ internal static class HaproxyVerbs
     private static readonly Option<string?> HaproxyResource =
         Valued("--resource", "ID", "Select a builtin:haproxy resource; required if there are several");
 
+    private static readonly Option<bool> Force =
+        Flag("--force", "Proceed even if no other server of the backend is up");
+
     public static Command Build() => Verb(
         "haproxy", "Show HAProxy's frontends, backends, servers and per-node configuration",
         static (paths, line) => HaproxyCommand.Show(paths, line.GetValue(HaproxyResource), line.GetValue(AsJson)),
         HaproxyResource, AsJson,
-        SetServer("drain", "Stop new traffic to a server; keep its sessions", HaproxyServerAdmin.Drain, For),
-        SetServer("maint", "Disable a server and its health checks", HaproxyServerAdmin.Maintenance, For),
+        SetServer("drain", "Stop new traffic to a server; keep its sessions", HaproxyServerAdmin.Drain, For, Force),
+        SetServer("maint", "Disable a server and its health checks", HaproxyServerAdmin.Maintenance, For, Force),
         SetServer("ready", "Return a server to service", HaproxyServerAdmin.Ready),
         Weight(),
         Verb("reload", "Reload HAProxy on this node without dropping connections",
@@ -30,7 +33,7 @@ internal static class HaproxyVerbs
         var server = Server();
         return Operation(name, description, CommandKind.SetServer, (command, line) => command with
         {
-            Server = Change(line, server) with { State = state },
+            Server = Change(line, server) with { State = state }, Force = line.GetValue(Force),
         }, [HaproxyResource, .. symbols, server]);
     }
 
@@ -51,12 +54,13 @@ internal static class HaproxyVerbs
                     Weight = WeightOf(line.GetRequiredValue(weight)),
                     ConfiguredWeight = line.GetRequiredValue(weight) == Configured,
                 },
-            }, HaproxyResource, For, server, weight);
+                Force = line.GetValue(Force),
+            }, HaproxyResource, For, Force, server, weight);
     }
 
     private static Argument<string> Server()
     {
-        var server = Required("BACKEND/SERVER", "Server, as shown by 'ha-agent haproxy'");
+        var server = Required("BACKEND/SERVER", "Service or backend, and server, as shown by 'ha-agent haproxy'");
         server.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && token.Value.Split('/') is not [{ Length: > 0 }, { Length: > 0 }])

@@ -11,6 +11,10 @@ internal static class IncidentsCommand
     public static int List(AgentPaths paths, bool withSwitchovers, string? service, bool json)
     {
         var retained = Fetch(paths).RemoveAll(incident => service is not null && !incident.Services.Contains(service));
+        // A service that has been removed still has its incidents.
+        if (service is not null && retained.IsEmpty
+            && ControlClient.ReadSnapshot(paths).Services.All(known => known.Id != service))
+            throw new CommandException($"there is no service {service}; see 'ha-agent service list'", ExitCode.Refused);
         ImmutableArray<Incident> shown =
         [
             .. retained.Where(incident => withSwitchovers || incident.Kind != IncidentKind.Switchover)

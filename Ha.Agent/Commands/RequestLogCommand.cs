@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -30,6 +31,9 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
 
         var start = DateTimeOffset.UtcNow;
         var page = Search(agent, node, query);
+        // A server that has been removed still has its requests.
+        if (page.Items.IsEmpty && query.Server is { } server && !Exists(agent, service, server))
+            throw new CommandException($"there is no server {server}; see 'ha-agent haproxy'", ExitCode.Refused);
         Print(page);
         if (!follow && page.Items.IsEmpty && !json) Console.Out.WriteLine("No request matches.");
         // Requests that the limit has left out must not appear later.
@@ -53,6 +57,12 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
         request.Host + request.Path, request.Status?.ToString(), request.Server ?? "-", $"{request.TotalMs} ms",
         $"{request.Bytes} B", request.Outcome is { } outcome ? $"({outcome})" : null,
     ]).Where(static part => !string.IsNullOrEmpty(part)));
+
+    private static bool Exists(ControlClient agent, ServiceDefinition? service, string server) => service is not null
+        ? ServiceBackend.ServersIn(service).Any(known => ProxyNames.Server(known.Server) == server)
+        // An HAProxy that does not run here cannot tell.
+        : (agent.Request(new(ControlMethod.Haproxy)).Haproxy ?? []).Any(haproxy => haproxy.Process is null
+            || haproxy.Backends.Any(backend => backend.Servers.Any(known => known.Name == server)));
 
     private static RequestLogPage Search(ControlClient agent, string node, RequestLogQuery query)
     {

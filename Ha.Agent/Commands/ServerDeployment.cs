@@ -42,7 +42,8 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
 
     /// <summary>Whether the agent would reject <see cref="Drain"/> in this state of the cluster.</summary>
     public bool IsIndispensable(ClusterSnapshot cluster, bool force) =>
-        ServerGuard.Refuse(CommandFor(FirstState, force), cluster, _ => status.Service) is not null;
+        new ServerGuard(cluster, id => id == status.Service.Id ? status.Service : null, static _ => [])
+            .Review(CommandFor(FirstState, force)).Rejection is not null;
 
     public int Drain(bool force)
     {
@@ -95,10 +96,7 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
         OperatorCommands.New(CommandKind.SetServer) with
         {
             Reason = reason, Force = force,
-            Server = new()
-            {
-                Resource = status.Resource, Backend = backend, Server = server, State = state, Guarded = true,
-            },
+            Server = new() { Resource = status.Resource, Backend = backend, Server = server, State = state },
         };
 
     /// <param name="findObstacle">What is still missing on a node; null if nothing is.</param>

@@ -71,7 +71,7 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(new SetupFileFeature(SetupFileCopies.Of(agent.Paths)));
         features.Add(RespawnedPrograms.Of(agent, () => stops.Take(PosixSignal.SIGTERM)));
         var safety = features.Add(new SafetyFeature(agent, watchdog.Open));
-        features.Add(new ConfigurationFeature(agent, features, warnings, safety, balancer));
+        features.Add(new ConfigurationFeature(agent, features, warnings, safety, balancer, haproxy.Instances));
         control = features.Add(new ControlFeature(agent, access, journal.Journal, features.Routes));
     }
 

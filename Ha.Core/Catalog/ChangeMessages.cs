@@ -35,4 +35,10 @@ public static class ChangeMessages
 
     public static Message ChangeMovesNoClient(string service, string server) => Message.Of(
         $"{service} uses one server at a time, so a drain moves no client; run 'ha-agent haproxy maint {server}'");
+
+    public static Message ChangeNamesNoBackend(string resource, string backend) => Message.Of(
+        $"{resource} has no service or backend {backend} with servers; 'ha-agent haproxy' lists them");
+
+    public static Message ChangeNamesNoServer(string backend, string server, string servers) =>
+        Message.Of($"{backend} has no server {server}; its servers are {servers}");
 }

@@ -245,4 +245,7 @@ public enum RejectionCode
 
     /// <summary>The configuration omits running groups, or the service needs a node's vote. Can be forced.</summary>
     ServiceWouldStop = 18,
+
+    /// <summary>The HAProxy has no such backend or service, or that has no such server.</summary>
+    UnknownServer = 19,
 }

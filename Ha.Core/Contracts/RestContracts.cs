@@ -84,9 +84,12 @@ public sealed record ServerStateChange
     public bool? ConfiguredWeight { get; init; }
 
     /// <summary>
-    /// True rejects a drain or a disabling with 409 if no other server of the service is up, and a drain if the service
-    /// uses one server at a time. Default: false.
+    /// True drains or disables the server, or gives it the weight 0, even if no other server of its backend is up.
+    /// Default: that is rejected with 409.
     /// </summary>
+    public bool? Force { get; init; }
+
+    /// <summary>Has no effect: every change is guarded unless it is forced.</summary>
     public bool? Guarded { get; init; }
 
     /// <summary>When the override ends automatically, UTC. Default: no end time.</summary>

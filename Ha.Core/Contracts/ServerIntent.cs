@@ -49,7 +49,7 @@ public sealed record ServerChange
     /// <summary>Id of the <c>builtin:haproxy</c> resource. Default: the only one that is configured.</summary>
     public string? Resource { get; init; }
 
-    /// <summary>Name of the backend.</summary>
+    /// <summary>Name of the backend. The agent replaces a service's name with that of its backend.</summary>
     public required string Backend { get; init; }
 
     /// <summary>Name of the server.</summary>
@@ -64,7 +64,7 @@ public sealed record ServerChange
     /// <summary>True restores the weight from haproxy.cfg. Cannot be combined with <see cref="Weight"/>.</summary>
     public bool ConfiguredWeight { get; init; }
 
-    /// <summary>True rejects a drain or a disabling that would fail the clients of a service.</summary>
+    /// <summary>Set by the agent: false if the command was forced, and so could take out the last server.</summary>
     public bool? Guarded { get; init; }
 
     /// <summary>When the requested state and weight expire, UTC; null for no end time.</summary>

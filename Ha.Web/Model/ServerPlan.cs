@@ -35,9 +35,10 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
     public CommandPlan Weigh(int? weight) => weight is { } given
         ? Plan($"Set the weight of {Name} to {given}",
             [given == 0 ? $"No new sessions go to {Names}." : "New sessions are distributed by weight.", Persists],
-            $"Weight of {Name} set to {given}.", new() { Weight = given }) with
+            $"Weight of {Name} set to {given}.",
+            new() { Weight = given, Force = IsOutage(given) ? true : null }) with
         {
-            CanEnd = true, IsDisruptive = given == 0 && Remaining().Exists(backend => backend.Left.Count == 0),
+            CanEnd = true, IsDisruptive = IsOutage(given),
         }
         : Plan($"Reset the weight of {Name}", [$"The weight in haproxy.cfg applies to {Names} again."],
             $"Weight of {Name} reset.", new() { ConfiguredWeight = true });
@@ -59,10 +60,12 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
             : $"{List(backend.Left)} {(backend.Left.Count == 1 ? "continues" : "continue")} to serve {backend.Name}.");
         // The agent rejects an outage that the user has not confirmed, as when another server has failed meanwhile.
         var isDisruptive = remaining.Exists(backend => backend.Left.Count == 0);
-        var change = new ServerStateChange { State = state, Guarded = isDisruptive ? null : true };
+        var change = new ServerStateChange { State = state, Force = isDisruptive ? true : null };
         return Plan($"{verb} {Name}", [effect, .. consequences, .. StillUsed(), Persists], $"{done} {Name}.", change)
             with { CanEnd = true, IsDisruptive = isDisruptive };
     }
+
+    private bool IsOutage(int weight) => weight == 0 && Remaining().Exists(static backend => backend.Left.Count == 0);
 
     private IEnumerable<string> StillUsed() => Twins.FindAll(static twin => twin.IsServing) is [_, ..] others
         ? [$"The same server still gets traffic from {List([.. others.Select(twin => NameOf(twin.Backend))])}."] : [];

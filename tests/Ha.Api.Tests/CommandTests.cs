@@ -160,6 +160,7 @@ public sealed class CommandTests(SharedApi shared) : IClassFixture<SharedApi>
     [InlineData(RejectionCode.Busy, 429, "busy")]
     [InlineData(RejectionCode.UnknownResource, 404, "unknown-resource")]
     [InlineData(RejectionCode.WrongResourceType, 409, "wrong-resource-type")]
+    [InlineData(RejectionCode.UnknownServer, 404, "unknown-server")]
     [InlineData(RejectionCode.TooManyIntents, 409, "too-many-intents")]
     [InlineData(RejectionCode.ConfigurationDrift, 409, "config-drift")]
     [InlineData(RejectionCode.CannotBeFenced, 409, "cannot-be-fenced")]

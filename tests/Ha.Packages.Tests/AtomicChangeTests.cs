@@ -242,8 +242,9 @@ public sealed class AtomicChangeTests : PackageScenario
         AssertExit(0, S2, "service drain shop b --wait");
 
         AssertExit(4, S2, "service drain shop a --wait");
-        Assert.Equal(409, S2.Rest("PUT", "haproxy/servers/ha.shop/a/state",
-            "--json", """{"state":"drain","guarded":true}""").Status);
+        Assert.Equal(409, S2.Rest("PUT", "haproxy/servers/shop/a/state", "--json", """{"state":"drain"}""").Status);
+        Assert.Equal(404, S2.Rest("PUT", "haproxy/servers/shop/c/state", "--json", """{"state":"drain"}""").Status);
+        AssertExit(4, S2, "haproxy maint shop/a");
         await dialog.GetByRole(AriaRole.Button, new() { Name = "Disable shop/a" }).ClickAsync();
         await Assertions.Expect(dialog).ToContainTextAsync(ChangeMessages.ChangeLeavesNoServer("shop").Text[1..]);
         await ClientBrowser.PictureAsync(page, "last-server");

@@ -37,14 +37,14 @@ public sealed class ServiceCombinationTests : PackageScenario
         Agent($"service add app --mode tcp --listen {Vip}:7100 --server {First} --wait");
         using var drained = Connect(7100);
         Assert.Equal("first", Ask(drained));
-        Agent($"haproxy drain ha.app/{First}");
+        Agent($"haproxy drain app/{First} --force");
         AssertEachHostKeepsItsCertificate();
         var server = JsonNode.Parse(Api(Token, "GET", $"api/v1/haproxy/servers/ha.app/{First}"))!;
         Assert.True((int?)server["traffic"]?["sessions"] == 1, server.ToJsonString());
 
         // Several reloads later, the pooled connection is in an old worker.
         using (var later = Connect(5432)) Assert.Equal(("second", "second"), (Ask(later), Ask(pooled)));
-        Agent($"haproxy maint ha.db/{Second}");
+        Agent($"haproxy maint db/{Second}");
         Eventually(() => Ask(pooled) is null, static () => "the pooled connection is still open");
         using (var later = Connect(5432)) Assert.Equal("first", Ask(later));
 

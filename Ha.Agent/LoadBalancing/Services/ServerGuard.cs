@@ -1,50 +1,97 @@
+using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Model;
 
 namespace Ha.Agent.LoadBalancing.Services;
 
-/// <summary>Decides whether a server of a service may be taken out of service.</summary>
-internal static class ServerGuard
+/// <summary>Decides which backend server a command means, and whether it may be taken out of service.</summary>
+/// <param name="findService">Takes the id of a service.</param>
+/// <param name="readServers">Takes the id of an HAProxy.</param>
+internal sealed class ServerGuard(ClusterSnapshot cluster, Func<string, ServiceDefinition?> findService,
+    Func<string, IEnumerable<ConfiguredServer>> readServers)
 {
-    /// <summary>Null if clients are not harmed, or if the command has not asked for this guard.</summary>
-    /// <param name="findService">Takes the id of a service.</param>
-    public static CommandRejection? Refuse(
-        OperatorCommand? command, ClusterSnapshot? cluster, Func<string, ServiceDefinition?> findService)
+    /// <returns>The command with the full names of its server, and the reason against it, if there is one.</returns>
+    public (OperatorCommand Command, CommandRejection? Rejection) Review(OperatorCommand command)
     {
-        if (command?.Server is not { Guarded: true, State: not (null or HaproxyServerAdmin.Ready) } change
-            || cluster is null || ProxyNames.ServiceOf(change.Backend) is not { } id
-            || findService(id) is not { } service) return null;
-        if (change.State == HaproxyServerAdmin.Drain && ServiceRenderer.UsesOneServer(service))
+        // The engine rejects a command that selects no HAProxy.
+        if (command.Server is not { } asked || FindHaproxy(asked) is not { } haproxy) return (command, null);
+        string[] names = ServiceOn(haproxy, asked.Backend) is { } named
+            ? [asked.Backend, ProxyNames.Backend(named)] : [asked.Backend];
+        var servers = names.SelectMany(name => Defined(haproxy, name)).Concat(readServers(haproxy.Id))
+            .Where(server => names.Contains(server.Backend)).DistinctBy(static server => (server.Backend, server.Name))
+            .ToLookup(static server => server.Backend);
+        var existing = names.Where(name => servers[name].Any(server => server.Name == asked.Server)).ToList();
+        // An override outlives its server, and must remain revertible.
+        var reverted = asked is { State: null or HaproxyServerAdmin.Ready, Weight: null }
+            ? existing.Union(names).FirstOrDefault(name => IntentOf(haproxy, name, asked.Server) is not null) : null;
+        if ((reverted ?? existing.FirstOrDefault()) is not { } backend)
         {
-            return new(RejectionCode.ServiceWouldStop,
-                ChangeMessages.ChangeMovesNoClient(id, $"{change.Backend}/{change.Server}").Text);
+            var known = names.SelectMany(name => servers[name]).Select(static server => server.Name).ToList();
+            return (command, new(RejectionCode.UnknownServer, (known.Count == 0
+                ? ChangeMessages.ChangeNamesNoBackend(haproxy.Id, asked.Backend)
+                : ChangeMessages.ChangeNamesNoServer(asked.Backend, asked.Server, ValueText.Some([.. known]))).Text));
         }
 
-        return command.Force || service.Maintenance == true || HasOtherServer(service, change, cluster) ? null
-            : new(RejectionCode.ServiceWouldStop, ChangeMessages.ChangeLeavesNoServer(
-                id + ServiceBackend.Of(service).FirstOrDefault(backend => backend.Name == change.Backend)?.Path).Text);
+        var change = asked with { Resource = haproxy.Id, Backend = backend, Guarded = !command.Force };
+        return (command with { Server = change }, Refuse(change, haproxy, servers[backend]));
     }
 
-    private static bool HasOtherServer(ServiceDefinition service, ServerChange change, ClusterSnapshot cluster)
+    private static ServerIntent? IntentOf(ResourceSnapshot haproxy, string backend, string server) =>
+        (haproxy.ServerIntents ?? []).FirstOrDefault(intent => intent.Backend == backend && intent.Server == server);
+
+    private ResourceSnapshot? FindHaproxy(ServerChange change)
     {
-        var resource = cluster.Services.FirstOrDefault(known => known.Id == service.Id)?.Resource;
-        var haproxy = cluster.Groups.SelectMany(static group => group.Resources)
-            .FirstOrDefault(other => other.Id == resource);
-        var nodes = (haproxy?.Nodes ?? []).Where(static on => on.State == ResourceState.Started)
-            .Select(static on => on.Node).Intersect(cluster.View?.Members ?? []).ToList();
-        var intents = (haproxy?.ServerIntents ?? []).Where(intent => intent.Backend == change.Backend)
-            .ToDictionary(static intent => intent.Server);
-        var down = cluster.DownServers.Where(server => server.Backend == change.Backend)
-            .ToLookup(static server => server.Server, static server => server.Node);
-        var servers = ServiceBackend.Of(service).Where(backend => backend.Name == change.Backend)
-            .SelectMany(static backend => backend.Settings.Servers);
-        return nodes.Count == 0 || servers.Any(server =>
+        var all = cluster.Groups.SelectMany(static group => group.Resources)
+            .Where(static resource => resource.Type == HaproxyParameters.Type)
+            .DistinctBy(static resource => resource.Id).ToList();
+        return change.Resource is { } id ? all.Find(resource => resource.Id == id)
+            : all is [var only] ? only
+            : all.Find(resource => ServiceOn(resource, ProxyNames.ServiceOf(change.Backend) ?? change.Backend) is { });
+    }
+
+    private ServiceDefinition? ServiceOn(ResourceSnapshot haproxy, string? id) =>
+        id is not null && cluster.Services.All(service => service.Id != id || service.Resource == haproxy.Id)
+            ? findService(id) : null;
+
+    // HAProxy does not have the servers of a forwarded service.
+    private IEnumerable<ConfiguredServer> Defined(ResourceSnapshot haproxy, string backend) =>
+        ServiceOn(haproxy, ProxyNames.ServiceOf(backend)) is not { } service ? []
+        : ServiceBackend.Of(service).Where(one => one.Name == backend).SelectMany(static one => one.Settings.Servers)
+            .Select(server => new ConfiguredServer(backend, ProxyNames.Server(server), server.Weight));
+
+    private CommandRejection? Refuse(
+        ServerChange change, ResourceSnapshot haproxy, IEnumerable<ConfiguredServer> servers)
+    {
+        if (change is { State: null or HaproxyServerAdmin.Ready, Weight: not 0 }) return null;
+        var service = ServiceOn(haproxy, ProxyNames.ServiceOf(change.Backend));
+        if (change.State == HaproxyServerAdmin.Drain && service is not null && ServiceRenderer.UsesOneServer(service))
         {
-            var name = ProxyNames.Server(server);
-            var intent = intents.GetValueOrDefault(name);
-            return name != change.Server && intent?.State is null && (intent?.Weight ?? server.Weight) != 0
-                && nodes.Except(down[name]).Any();
-        });
+            return new(RejectionCode.ServiceWouldStop,
+                ChangeMessages.ChangeMovesNoClient(service.Id, $"{change.Backend}/{change.Server}").Text);
+        }
+
+        if (change.Guarded == false || service?.Maintenance == true
+            || Serving(haproxy, servers) is not [var last] || last.Name != change.Server) return null;
+        return new(RejectionCode.ServiceWouldStop, ChangeMessages.ChangeLeavesNoServer(service is null ? change.Backend
+            : service.Id + ServiceBackend.Of(service).FirstOrDefault(one => one.Name == change.Backend)?.Path).Text);
+    }
+
+    private List<ConfiguredServer> Serving(ResourceSnapshot haproxy, IEnumerable<ConfiguredServer> servers)
+    {
+        var nodes = haproxy.Nodes.Where(static on => on.State == ResourceState.Started)
+            .Select(static on => on.Node).Intersect(cluster.View?.Members ?? []).ToList();
+        var down = cluster.DownServers.Where(server => server.Resource == haproxy.Id)
+            .ToLookup(static server => (server.Backend, server.Server), static server => server.Node);
+        return
+        [
+            .. from server in servers
+               let intent = IntentOf(haproxy, server.Backend, server.Name)
+               where !server.IsDisabled && intent?.State is null && (intent?.Weight ?? server.Weight) != 0
+                   && nodes.Except(down[(server.Backend, server.Name)]).Any()
+               select server,
+        ];
     }
 }

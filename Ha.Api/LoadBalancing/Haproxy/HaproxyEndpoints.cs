@@ -58,11 +58,11 @@ internal static class HaproxyEndpoints
             .WithDescription(
                 "Drains, disables or enables a server, or changes its weight. The cluster reapplies the override on " +
                 "every node after each start, failover and switchover, until you remove it or 'until' is reached. " +
-                "Returns 202 with an operation to poll.")
+                "A service's name stands for its backend. Returns 202 with an operation to poll.")
             .WithMetadata(TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.UnknownResource, ProblemType.WrongResourceType, ProblemType.TooManyIntents,
-                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
+                ProblemType.UnknownServer, ProblemType.ServiceWouldStop, ProblemType.KeyReused);
     }
 
     private static async Task<Results<Ok<HaproxyOverview>, ProblemResult>> All(
@@ -149,8 +149,8 @@ internal static class HaproxyEndpoints
             {
                 Resource = change.Resource, Backend = backend, Server = server, State = change.State,
                 Weight = change.Weight, ConfiguredWeight = change.ConfiguredWeight == true, Until = change.Until,
-                Guarded = change.Guarded,
             },
+            Force = change.Force == true,
         };
         var fingerprint = $"server {backend}/{server} "
             + JsonSerializer.Serialize(change, HaJson.Default.ServerStateChange);

@@ -31,6 +31,7 @@ internal static class ProblemMapping
             RejectionCode.ConfigurationDrift => ProblemType.ConfigurationDrift,
             RejectionCode.CannotBeFenced => ProblemType.CannotBeFenced,
             RejectionCode.ServiceWouldStop => ProblemType.ServiceWouldStop,
+            RejectionCode.UnknownServer => ProblemType.UnknownServer,
         };
         return new ProblemResult(type, rejection.Detail)
         {
