@@ -111,7 +111,7 @@ public sealed record RollBackRequest
     /// <summary>The reason, stored with the new version. Optional; at most 512 characters.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Proceed even if all running groups would stop. Default: false.</summary>
+    /// <summary>Proceed even if all running groups would stop, or removed passwords return. Default: false.</summary>
     public bool? Force { get; init; }
 }
 

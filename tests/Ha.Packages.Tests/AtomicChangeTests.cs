@@ -183,7 +183,8 @@ public sealed class AtomicChangeTests : PackageScenario
         using (var setup = S1.Start(["ha-agent", .. Setup.Split(' ')]))
             AssertUndone(S2, "ha-agent", () => Assert.NotNull(Record.Exception(() => S2.Join(setup))));
 
-        S2.Host.Write("/run/backup.txt", S1.Shell("ha-agent backup /run/backup >&2 && base64 /run/backup"));
+        AssertExit(1, S1, "backup /run/backup");
+        S2.Host.Write("/run/backup.txt", S1.Shell("base64 /run/backup"));
         S2.Shell("base64 -d /run/backup.txt >/run/backup");
         AssertUndone(S2, "ha-api", () => AssertExit(1, S2, "restore /run/backup"));
         AssertUndone(S2, "ha-agent", () => AssertExit(1, S2, "restore /run/backup"));
