@@ -135,8 +135,8 @@ public sealed class CommandMaskingTests
         outputs.Add(File.ReadAllText(Path.Combine(node.Root, "ha-log")));
         outputs.AddRange(Directory.GetFiles(Path.Combine(node.StateDirectory, "journal")).Select(File.ReadAllText));
         Assert.Contains("kanarDsn", stored, StringComparison.Ordinal);
-        Assert.Empty(outputs.SelectMany(static output => output.Split('\n'))
-            .Where(static line => line.Contains(Canaries.Marker, StringComparison.Ordinal)));
+        Assert.DoesNotContain(outputs.SelectMany(static output => output.Split('\n')),
+            static line => line.Contains(Canaries.Marker, StringComparison.Ordinal));
 
         string Stored()
         {

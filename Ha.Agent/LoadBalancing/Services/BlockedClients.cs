@@ -9,8 +9,10 @@ namespace Ha.Agent.LoadBalancing.Services;
 /// by the old rules. A configuration is adopted after its rollout, so the next connection meets the new ones. Belongs
 /// to one thread.
 /// </summary>
-internal sealed class BlockedClients(ConfigurationDocument known, Action<string> warn)
+internal sealed class BlockedClients(ConfigurationDocument first, Action<string> warn)
 {
+    private ConfigurationDocument known = first;
+
     public void Poll(ConfigurationDocument present)
     {
         var earlier = known;

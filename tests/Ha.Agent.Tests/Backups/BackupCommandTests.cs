@@ -49,7 +49,7 @@ public sealed class BackupCommandTests : IDisposable
             + $"--state-dir {node.StateDirectory} --runtime-dir {node.RuntimeDirectory}";
         using var terminal = Process.Start(new ProcessStartInfo("timeout", ["60", "script", "-qec", line, "/dev/null"])
         {
-            RedirectStandardInput = true, RedirectStandardOutput = true,
+            RedirectStandardInput = true, RedirectStandardOutput = true, UseShellExecute = false,
         })!;
         if (passphrase is not null) terminal.StandardInput.Write($"{passphrase}\n{passphrase}\n");
         terminal.StandardInput.Flush();
