@@ -158,10 +158,12 @@ public sealed class ReleasedStateTests
     [Fact]
     public async Task OfD9006713_Silences_AreThere()
     {
-        await using var api = await ApiApplication.StartAsync(withAgent: false, before: api => Restore(api, "d9006713"));
+        await using var api = await ApiApplication.StartAsync(
+            withAgent: false, before: api => Restore(api, "d9006713"));
+        var silences = api.Parts.GetRequiredService<SilenceStore>().Known;
 
         Assert.Equal([(SilenceKind.Node, "s2", "new disk"), (SilenceKind.Service, "shop", "new shop")],
-            api.Parts.GetRequiredService<SilenceStore>().Known.Select(static one => (one.Kind, one.Target, one.Reason)));
+            silences.Select(static one => (one.Kind, one.Target, one.Reason)));
     }
 
     [Fact]

@@ -154,8 +154,9 @@ public sealed class ReleasedStateTests : IDisposable
         var blobs = new BlobStore(Path.Join(State, StoreDisk.Blobs));
         var store = new RevisionStore(new StoreDisk(State, blobs));
         const string Certificate = "/etc/haproxy/ha-appliance/certs/shop.pem";
-        Assert.Equal(File.ReadAllBytes(recorded + Certificate), blobs.Read(store
-            .ReadContent(store.ReadHead("haproxy")!.Manifest).Files.Single(static one => one.Path == Certificate).Hash));
+        var files = store.ReadContent(store.ReadHead("haproxy")!.Manifest).Files;
+        Assert.Equal(File.ReadAllBytes(recorded + Certificate),
+            blobs.Read(files.Single(static one => one.Path == Certificate).Hash));
     }
 
     [Theory]
