@@ -16,7 +16,7 @@ public sealed class HaproxyTextTests
 
         Assert.Contains("No other server in app is up. Clients will get errors.", plan.Effects);
         Assert.True(plan is { IsDisruptive: true, CanEnd: true });
-        Assert.Equal("""{"state":"maintenance","resource":"haproxy","reason":"why"}""", Body(plan));
+        Assert.Equal("""{"state":"maintenance","force":true,"resource":"haproxy","reason":"why"}""", Body(plan));
     }
 
     [Theory]

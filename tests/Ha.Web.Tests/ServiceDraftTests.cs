@@ -106,6 +106,7 @@ public sealed class ServiceDraftTests
                 "/requestHeaders/value", "/responseHeaders/value", "/frontendLines", "/backendLines",
                 "/basicAuth/users/password", "/basicAuth/users/passwordHash",
                 "/pathRules/access/basicAuth/users/password", "/pathRules/access/basicAuth/users/passwordHash",
+                "/checkPassword",
             ],
             Fields(typeof(ServiceDefinition), "").Where(static path => !ServiceFields.IsPublic(path.Split('/')[^1])));
         Assert.Equal(Enumerable.Repeat("***", 6), ServiceMasks.Secrets(masked));

@@ -29,7 +29,7 @@ internal sealed class TokenStore : RecordReplicator<TokenRecord>
         if (options.TokenFile is null && !files.HasIssued(TokenScope.Api))
         {
             var token = Secrets.NewToken();
-            // The token first: without it, the hash would admit nobody.
+            // The token first: without it, the hash would admit no one.
             OwnerOnly.WriteFile(files.FirstTokenPath, Encoding.ASCII.GetBytes(token + "\n"));
             files.Write(TokenScope.Api, token, new(TokenScope.Api.Actor, Secrets.HashOf(token), clock.GetUtcNow()));
             log.TokenCreated(files.FirstTokenPath);

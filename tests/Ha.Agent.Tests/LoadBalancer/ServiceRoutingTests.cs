@@ -183,12 +183,12 @@ public sealed class ServiceRoutingTests : IDisposable
         haproxy.Get("http://a.test:81/unlogged");
         haproxy.Get("http://a.test/probe", "-H", $"{ProxyNames.ProbeHeader}: 1");
         haproxy.Get("http://a.test/page?x=1");
-        Assert.Equal(["ha.web", "127.0.0.1:9001", "200", "--", "GET", "/page?x=1", "a.test"], Next());
+        Assert.Equal(["ha.web", "127.0.0.1:9001", "200", "--", "GET", "/page?***", "a.test"], Next());
         haproxy.Get($"http://a.test/{new string('a', 3000)}");
         Assert.StartsWith("/aaa", Next()[5], StringComparison.Ordinal);
         haproxy.Get("https://a.test/", "-k");
         Assert.Equal(["ha.tls", "127.0.0.1:9441", "-", "-", "-", "a.test"], Next().Where((_, index) => index != 3));
-        Assert.Equal(hasOwnLog, haproxy.Ask("show events own").Contains("0/0 \"GET /page?x=1 HTTP/1.1\""));
+        Assert.Equal(hasOwnLog, haproxy.Ask("show events own").Contains("0/0 \"GET /page?*** HTTP/1.1\""));
 
         // Without the client, the bytes and the durations.
         string[] Next()
