@@ -71,7 +71,7 @@ public sealed class HttpCheckTests : IDisposable
         using var server = new HttpServer(response);
 
         Good("HTTP 200 OK", Inspect(server.Url, ("contains", "is well")));
-        Bad(HttpCheckTextMissing(HttpCheckStatus(200, "OK"), "is ill"), Inspect(server.Url, ("contains", "is ill")));
+        Bad(HttpCheckTextMissing(HttpCheckStatus(200, "OK"), "***"), Inspect(server.Url, ("contains", "is ill")));
     }
 
     [Theory]
