@@ -49,7 +49,7 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
             .. Examples("certificates")[1..], Sites, .. Examples("forward-authentication"),
             "ha-agent service set wiki --unset forward-auth --wait", .. Examples("routing-and-access"),
             .. Examples("diagnosing-a-service"), .. Examples("request-log"), .. Examples("statistics"),
-            .. databases.SelectMany(static add => new[] { add, "ha-agent service remove db --wait" }),
+            .. databases.SelectMany(static add => new[] { add, $"ha-agent service remove {add.Split(' ')[3]}" }),
             .. Examples("forwarded-services"), .. files[..^3].Select(static one => one.Replace(
                 " --resource nginx", "", StringComparison.Ordinal)),
         ];
