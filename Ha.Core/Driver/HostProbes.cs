@@ -29,3 +29,24 @@ public sealed class ProbeAnswered(ProbeAim by) : ClusterInput
 
 /// <summary>The ARP rate limit has dropped a probe of the peer's host, and no earlier probe is unanswered.</summary>
 public sealed class ProbeWithheld : ClusterInput;
+
+/// <summary>
+/// Probe each virtual IP now that this node does not hold, and reply with <see cref="AddressServed"/> for each that
+/// another host serves. Never awaited.
+/// </summary>
+public sealed class ProbeAddresses : ClusterEffect;
+
+/// <summary>Another host has accepted a connection that <see cref="ProbeAddresses"/> asked for.</summary>
+public sealed class AddressServed(string resource, string? node) : ClusterInput
+{
+    public string Resource { get; } = resource;
+
+    /// <summary>Null if no peer has reported that host's MAC address.</summary>
+    public string? Node { get; } = node;
+}
+
+/// <summary>The prober's results, whenever one of them has changed. What is not listed is blind.</summary>
+public sealed class SightingsChanged(ImmutableArray<NodeSighting> sightings) : ClusterInput
+{
+    public ImmutableArray<NodeSighting> Sightings { get; } = sightings;
+}

@@ -193,6 +193,8 @@ public sealed class ClusterEngine
             case ProbeAnswered response:
                 membership.Note(response);
                 break;
+            case AddressServed or SightingsChanged:
+                break;
             case ProbeWithheld:
                 membership.NoteWithheldProbe();
                 break;
