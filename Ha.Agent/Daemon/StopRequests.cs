@@ -5,6 +5,7 @@ using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Logging;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Driver;
+using Ha.Core.Monitoring.Health;
 
 namespace Ha.Agent.Daemon;
 
@@ -23,6 +24,9 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
 
     private bool IsDraining => agent.Cluster?.Groups.SelectMany(static group => group.Resources)
         .Any(resource => resource.Nodes.Any(on => on.Node == agent.Node && on.Drain is not null)) == true;
+
+    private bool IsIrreplaceable => agent.Cluster is { } cluster
+        && (Standstill.FindStranded(cluster) is not null || Standstill.Without(cluster, agent.Node) is not null);
 
     /// <summary>Takes a signal, on any thread.</summary>
     public void Take(PosixSignal signal)
@@ -52,22 +56,25 @@ internal sealed class StopRequests(AgentContext agent, Action prepareRestart)
 
     private async Task TerminateAsync()
     {
-        if (IsDraining) await Task.Run(SpareDrain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Run(() =>
+        {
+            if (IsDraining || IsIrreplaceable) KeepResourcesIfRestarting();
+        }).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // Only a node in maintenance needs the answer: its peers must take over if its host shuts down.
         var hostStaysUp = agent.Configuration.NodesInMaintenance.Contains(agent.Node)
             && await Task.Run(HostServices.StaysUp);
         Leave(PosixSignal.SIGTERM, hostStaysUp ? ShutdownRequested.OfAgentOnly : ShutdownRequested.Instance);
         await Task.Delay(RestartDrain);
-        SpareDrain();
+        if (IsDraining) KeepResourcesIfRestarting();
     }
 
-    // `systemctl restart` sends the same signal as a shutdown, which would cut the draining connections.
-    private void SpareDrain()
+    // `systemctl restart` sends the same signal as a shutdown, which would cut connections or stop the service.
+    private void KeepResourcesIfRestarting()
     {
-        if (!IsDraining || !HostServices.IsRestarting("ha-agent.service")
+        if (!HostServices.IsRestarting("ha-agent.service")
             || Reload.FindObstacle(agent.Paths, agent.Node, out var isUnnoticed) is not null || !isUnnoticed) return;
         agent.Reports.Log(LogLevel.Info,
-            $"SIGTERM: node {agent.Node} keeps its resources during the restart, because connections are draining");
+            $"SIGTERM: node {agent.Node} keeps its resources during the restart, so that clients are not affected");
         ExitWithoutHandover();
     }
 

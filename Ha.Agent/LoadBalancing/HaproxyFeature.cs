@@ -1,4 +1,5 @@
 using Ha.Agent.Checks;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Linux.Systemd;
@@ -75,6 +76,13 @@ internal sealed class HaproxyFeature : Feature
     }
 
     public override void Configure(ActiveConfiguration configuration) => ConfigureInstances();
+
+    public override void Leave()
+    {
+        if (!Systemd.IsInit) return;
+        foreach (var unit in Resources.Select(static resource => resource.HaproxyUnit).OfType<string>())
+            FileErrors.Ignore(new HaproxyUnit(unit, Systemd).Abandon);
+    }
 
     public override void Dispose()
     {

@@ -27,6 +27,10 @@ internal sealed class UnitState
     /// <summary>Whether it is active, including during a reload.</summary>
     public bool IsRunning => this["ActiveState"] is "active" or "reloading" or "refreshing";
 
+    /// <summary>Whether it has ended with an error, even if systemd is still cleaning up.</summary>
+    public bool HasCrashed => !HasJob && this["ActiveState"] is "failed" or "deactivating"
+        && this["Result"] is not ("" or "success");
+
     /// <summary>Whether systemd has a start, stop, restart or reload of it queued or in progress.</summary>
     public bool HasJob => this["Job"] is not ("" or "0");
 

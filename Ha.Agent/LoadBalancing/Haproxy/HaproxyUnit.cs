@@ -61,8 +61,26 @@ internal sealed class HaproxyUnit(string name, SystemdUnit systemd)
     /// <summary>Takes over a running unit, so that systemd does not restart it; returns the failure, if any.</summary>
     public OperationResult? Adopt(ProgramCall call) => systemd.Order(call, [name]);
 
-    /// <summary>Stops the unit and removes the cluster's drop-ins.</summary>
-    public OperationResult Stop(ProgramCall call)
+    /// <summary>
+    /// Stops the unit. A crashed one needs no stop, and keeps the cluster's drop-ins: clients wait for its start, and
+    /// systemd takes longer to reload its definitions than to start HAProxy.
+    /// </summary>
+    public OperationResult Stop(ProgramCall call) => HasCrashed(call) ? OperationResult.Succeeded() : Release(call);
+
+    /// <summary>Removes the drop-ins that a crashed unit has kept for a start that never came.</summary>
+    public void Abandon()
+    {
+        var call = new ProgramCall(OperationKind.Stop, QueryTimeout, static _ => { });
+        if (HasCrashed(call)) Release(call);
+    }
+
+    /// <summary>The unit's state; null if systemd does not answer.</summary>
+    public UnitState? ReadState(ProgramCall call) =>
+        systemd.Show(call, [name], out var states) is null ? states[0] : null;
+
+    private bool HasCrashed(ProgramCall call) => ReadState(call) is { HasCrashed: true };
+
+    private OperationResult Release(ProgramCall call)
     {
         var stopped = systemd.Change(call, OperationKind.Stop, name);
         if (!File.Exists(SocketDropIn)) return stopped;
@@ -70,10 +88,6 @@ internal sealed class HaproxyUnit(string name, SystemdUnit systemd)
         systemd.ReloadDefinitions(call);
         return stopped;
     }
-
-    /// <summary>The unit's state; null if systemd does not answer.</summary>
-    public UnitState? ReadState(ProgramCall call) =>
-        systemd.Show(call, [name], out var states) is null ? states[0] : null;
 
     private UnitCommand? ReadDefinition(ProgramCall call, out UnitState state, out OperationResult problem)
     {

@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Linux.Systemd;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
@@ -156,6 +157,43 @@ public sealed class SystemdUnitTests : IDisposable
         Assert.Equal(unit != "a.mount", Directory.Exists(folder.File($"units/{unit}.d")));
         Assert.Equal(unit, BootUnits.UnitOf(new ResourceDefinition { Id = "res", Class = "systemd", Type = name }));
         Assert.False(BootUnits.StartsAtBoot(unit, folder.Directory));
+    }
+
+    [Fact]
+    public void CrashedHaproxyUnit_IsStartedAgainWithoutAReloadOfSystemd_AndIsHandedBackAtTheEnd()
+    {
+        using var host = new SystemdHost();
+        host.AddUnit("proxy.service",
+            "[Service]\nExecStart=/bin/sh -c 'exec sleep 1000' -S /run/a.sock -f /etc/a.cfg\nRestart=always\n");
+        var calls = folder.File("calls");
+        FakeSystemctl($"echo \"$3\" >>{calls}; exec sh {host.Systemctl} \"$@\"");
+        var environment = folder.Environment with
+        {
+            Systemctl = folder.File("systemctl"), UnitDirectory = host.UnitDirectory,
+        };
+        var unit = new HaproxyUnit("proxy.service", new SystemdUnit(environment, new ProgramRun(null, null)));
+        static ProgramCall Call() => new(OperationKind.Start, TimeSpan.FromSeconds(120), static _ => { });
+        void Crash()
+        {
+            host.Run("kill", "--signal=KILL", "proxy.service");
+            Wait.Until(() => host.Run("is-active", "proxy.service") == "failed", "the unit has crashed", 60);
+        }
+
+        Assert.Equal(OperationOutcome.Succeeded, unit.Start(Call()).Outcome);
+        Crash();
+        File.Delete(calls);
+        Assert.Equal(OperationOutcome.Succeeded, unit.Stop(Call()).Outcome);
+        Assert.Equal(OperationOutcome.Succeeded, unit.Start(Call()).Outcome);
+        Assert.Equal(["start"], File.ReadLines(calls).Where(static verb => verb != "show"));
+        Assert.Equal("active", host.Run("is-active", "proxy.service"));
+
+        Assert.Equal(OperationOutcome.Succeeded, unit.Stop(Call()).Outcome);
+        Assert.Equal("Restart=always", host.Run("show", "--property=Restart", "proxy.service"));
+
+        Assert.Equal(OperationOutcome.Succeeded, unit.Start(Call()).Outcome);
+        Crash();
+        unit.Abandon();
+        Assert.Equal("Restart=always", host.Run("show", "--property=Restart", "proxy.service"));
     }
 
     [Fact]
