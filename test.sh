@@ -27,6 +27,8 @@
 #                                  that many seeds of changes during partitions, crashes and full disks
 #   ./test.sh keepalived [200] [--from N]
 #                                  that many generated pairs, whose owners are compared with keepalived's
+#   ./test.sh reachability [88] [--from N]
+#                                  that many firewalls and network changes on each of three installed clusters
 #   ./test.sh oldest-sdk           builds the last commit with the oldest SDK that global.json accepts; needs micromamba
 #   ./test.sh golden               rewrites the golden files of the messages and the generated reference pages
 # Exit codes: 0 all tests passed, 1 a test or the build failed, 2 usage.
@@ -125,6 +127,20 @@ run_pairs() {
         --logger "console;verbosity=detailed"
 }
 
+# run_reachability [COUNT] [--from SEED] : by default, the whole matrix.
+run_reachability() {
+    local count=88 from=1
+    read_seeds "$@"
+    need_dotnet
+    need_root
+    need_packages "${lab_packages[@]}" "${server_packages[@]}" ufw
+    step "building the tests" compile build tests/Ha.Packages.Tests -c Release -p:Analyze=false
+    PACKAGE_COMPRESSION=none step "building the package" ./package.sh --deb
+    HA_REACHABILITY_FROM=$from HA_REACHABILITY_CASES=$count \
+        exit_with_result run_tests $((count * 180 + 900)) Ha.Packages.Tests ReachabilityTests.SeededFaults \
+        --logger "console;verbosity=detailed"
+}
+
 run_troubles() {
     need_dotnet
     if [ "${1:-}" = --list ]; then
@@ -175,6 +191,7 @@ keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
 leaks) run_model PathLeakTests 20 "${@:2}" ;;
 model) run_model ServiceOracleTests 20 "${@:2}" ;;
+reachability) run_reachability "${@:2}" ;;
 runtime) run_model RuntimeChangeTests 8 "${@:2}" ;;
 oldest-sdk) exit_with_result build_with_oldest_sdk ;;
 release)

@@ -3,11 +3,11 @@
 set -euo pipefail
 target=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/debian13
 
-if [ ! -x "$target/haproxy" ]; then
+if [ ! -x "$target/haproxy" ] || [ ! -x "$target/usr/sbin/ufw" ]; then
     rm -rf "$target"
     mkdir -p "$target"
     mmdebstrap --quiet --variant=minbase --include=bird2,ca-certificates,curl,dbus,haproxy,iproute2,iputils-ping,lego \
-        --include=netbase,nftables,openssl,procps,python3,python3-apt,systemd,systemd-sysv trixie "$target" >&2
+        --include=netbase,nftables,openssl,procps,python3,python3-apt,systemd,systemd-sysv,ufw trixie "$target" >&2
     libraries=$target/usr/lib/$(uname -m)-linux-gnu
     loader=("$libraries"/ld-linux-*.so.*)
     # HAProxy's master executes its own name again at each reload.

@@ -27,6 +27,7 @@ guarantees Ha.Lab faults --guarantees all --minutes 3 --seed SEED
 packages-1 Ha.Packages.Tests extended packages 1/3
 packages-2 Ha.Packages.Tests extended packages 2/3
 packages-3 Ha.Packages.Tests extended packages 3/3
+reachability Ha.Packages.Tests reachability 12 --from SEED
 debian13 Ha.Packages.Tests debian13
 machines-1 Ha.Machines.Tests extended machines 1/2
 machines-2 Ha.Machines.Tests extended machines 2/2

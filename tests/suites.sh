@@ -57,7 +57,7 @@ install_tools() {
         # The last line is what package.sh needs: two builds side by side cannot both call apt.
         names+=("${lab_packages[@]}" "${server_packages[@]}" containernetworking-plugins heartbeat iptables kmod
             mmdebstrap nginx-light openssl podman podman-compose resource-agents runc socat
-            ansible-core fence-agents ipmitool keepalived openipmi psmisc python3-aiosmtpd python3-apt wrk
+            ansible-core fence-agents ipmitool keepalived openipmi psmisc python3-aiosmtpd python3-apt ufw wrk
             binutils git lowdown man-db rpm)
     fi
     if selected machines; then

@@ -20,35 +20,40 @@ internal sealed record HeldConnection(string Via, string Server, long OpenedAt)
     public long? CutAt { get; set; }
 }
 
-/// <summary>Clients of <see cref="WebServers"/> that open 20 connections a second, and keep every tenth.</summary>
+/// <summary>Clients of <see cref="WebServers"/> that open connections at a fixed rate, and keep every tenth.</summary>
 internal sealed class HoldingClients : IDisposable
 {
     private const int MaxAttempts = 6_000, KeptEvery = 10;
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RequestInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromMilliseconds(900);
     private static readonly byte[] Request = "GET / HTTP/1.1\r\nHost: site.test\r\n\r\n"u8.ToArray();
 
     private readonly CancellationTokenSource stop = new();
-    private readonly ConcurrentQueue<HeldConnection> held = new();
-    private readonly ConcurrentQueue<long> served = new();
+    private readonly ConcurrentQueue<HeldConnection> held = new(), served = new();
     private readonly IPEndPoint service;
+    private readonly TimeSpan interval;
+    private readonly int maxHeld;
     private readonly Thread thread;
 
     /// <param name="service">Port 443 gets TLS.</param>
-    internal HoldingClients(Laboratory lab, IPEndPoint service)
+    internal HoldingClients(LabHost client, IPEndPoint service, int perSecond = 20, int maxHeld = MaxAttempts)
     {
-        this.service = service;
-        thread = new(() => Task.WaitAll(NetworkNamespace.Run(lab.Client.Namespace, Open))) { IsBackground = true };
+        (this.service, interval, this.maxHeld) = (service, TimeSpan.FromSeconds(1) / perSecond, maxHeld);
+        thread = new(() => Task.WaitAll(NetworkNamespace.Run(client.Namespace, Open))) { IsBackground = true };
         thread.Start();
     }
 
     internal IReadOnlyList<HeldConnection> Held => [.. held];
 
+    /// <summary>Every connection that has got its first response.</summary>
+    internal IEnumerable<HeldConnection> Served => served;
+
     /// <summary>The longest time after an instant in which no new client was served.</summary>
     internal Stretch LongestOutage(long from)
     {
-        List<long> times = [from, .. served.Where(at => at > from).Order(), LabClock.Now];
+        List<long> times =
+            [from, .. served.Select(static one => one.OpenedAt).Where(at => at > from).Order(), LabClock.Now];
         return times.Zip(times.Skip(1), static (a, b) => new Stretch(a, b)).MaxBy(static gap => gap.Milliseconds);
     }
 
@@ -62,7 +67,7 @@ internal sealed class HoldingClients : IDisposable
     private List<Task> Open()
     {
         List<Task> clients = [];
-        while (clients.Count < MaxAttempts && !stop.Token.WaitHandle.WaitOne(Interval))
+        while (clients.Count < MaxAttempts && !stop.Token.WaitHandle.WaitOne(interval))
         {
             var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
             clients.Add(Use(socket, isKept: clients.Count % KeptEvery == 0));
@@ -79,12 +84,12 @@ internal sealed class HoldingClients : IDisposable
         {
             await using var stream = await Connect(socket, timeout.Token);
             var first = await Ask(stream, timeout.Token);
-            served.Enqueue(first.OpenedAt);
-            if (!isKept) return;
+            served.Enqueue(first);
+            if (!isKept || held.Count >= maxHeld) return;
             held.Enqueue(kept = first);
             while (true)
             {
-                await Task.Delay(5 * Interval, stop.Token);
+                await Task.Delay(RequestInterval, stop.Token);
                 kept.RespondedAt = (await Ask(stream, stop.Token)).OpenedAt;
             }
         }

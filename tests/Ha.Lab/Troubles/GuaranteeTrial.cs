@@ -32,7 +32,7 @@ internal sealed class GuaranteeTrial(GuaranteePlan plan, GuaranteeCluster at)
         at.AwaitReady();
         if (plan.History == ClusterHistory.Switchover) Switchover();
         if (plan.History == ClusterHistory.Failover) Last(4, Inject(Disturbance.PowerLost, Lab.S1));
-        using var clients = new HoldingClients(Lab, at.Service);
+        using var clients = new HoldingClients(Lab.Client, at.Service);
         Settle();
         if (plan.History == ClusterHistory.RequestedDrain) Switchover();
         if (plan.History == ClusterHistory.EarlierPause) Last(0.7, Inject(Disturbance.Paused, Lab.S1));
