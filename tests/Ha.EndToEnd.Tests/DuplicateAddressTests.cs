@@ -11,22 +11,18 @@ public sealed class DuplicateAddressTests(ITestOutputHelper output) : ClusterSce
     [Theory]
     [InlineData("plain")]
     [InlineData("ipv6")]
-    public void HeartbeatOnlySplit_BothNodesListTheOtherHolder_UntilTheSplitEnds(string topology)
+    public void SplitThatPassesArp_BothNodesListTheOtherHolder_UntilTheSplitEnds(string topology)
     {
         Start(topology);
 
-        foreach (var node in Cluster.Nodes)
-        {
-            node.Node.Run("nft", "add table inet cut; add chain inet cut in { type filter hook input priority 0; }; "
-                + "add rule inet cut in udp dport 694 drop");
-        }
+        var heal = Cluster.Lab.Switch.Partition(S1.Node, S2.Node, keepsDiscovery: true);
 
         WaitUntil(() => Cluster.Nodes.All(Holds), "s2 does not take over");
         WaitFor("both nodes list the conflict", () => Lists(S1, "s1", "s2") && Lists(S2, "s2", "s1"));
         // Longer than the announcements that follow a takeover.
         Assert.False(LabClock.Holds(() => !Lists(S1, "s1", "s2") || !Lists(S2, "s2", "s1"), TimeSpan.FromSeconds(12)));
 
-        foreach (var node in Cluster.Nodes) node.Node.Run("nft", "delete table inet cut");
+        heal();
         WaitUntil(() => Cluster.Nodes.Count(Holds) == 1, "no node releases the address");
         WaitFor("the conflict has ended", IsListedNowhere);
     }

@@ -33,7 +33,7 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
     [Fact]
     public void SplitBrain_IsCritical_AndFailingAlertsAreNoticed() =>
         Run(ReferenceHaproxy.Warm,
-            HeartbeatSplit_IsDownOnBothNodes_AndOneIncidentAfterwards,
+            Split_IsDownOnBothNodes_AndOneIncidentAfterwards,
             FailingReceiver_IsAWarningOnBothNodes_AndAnotherNodeSendsForAStoppedApi);
 
     [Fact]
@@ -152,10 +152,10 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
             drill => Assert.Equal((IncidentKind.Drill, EventSeverity.Info), (drill.Kind, drill.Severity)));
     }
 
-    private void HeartbeatSplit_IsDownOnBothNodes_AndOneIncidentAfterwards(AlertingCluster on)
+    private void Split_IsDownOnBothNodes_AndOneIncidentAfterwards(AlertingCluster on)
     {
         var from = LabClock.Now;
-        var heal = Cluster.Lab.Switch.Disturb("udp dport 694 drop");
+        var heal = Cluster.Lab.Switch.Partition(S1.Node, S2.Node, keepsDiscovery: true);
         on.AwaitHealth(VerdictLevel.Down, "healthAddressDuplicate");
         foreach (var node in Cluster.Nodes)
             on.AwaitIncident(from, node, one => one.AlertSeverity == EventSeverity.Critical, "is critical");

@@ -87,6 +87,24 @@ public sealed class LabTests : IDisposable
         Assert.True(Reaches(lab.S1, lab.S2));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Partition_SeparatesOnlyTheTwoHosts_AndCanKeepDiscovery(bool keepsDiscovery)
+    {
+        using var arrived = PacketCapture.AtPortOf(lab.S2, static frame => !frame.UdpPayload(9999).IsEmpty);
+        Assert.True(Reaches(lab.S1, lab.S2));
+
+        var heal = lab.Switch.Partition(lab.S1, lab.S2, keepsDiscovery);
+        lab.S1.SendDatagram(lab.S2.Address, 9999, "lost"u8);
+
+        Assert.Equal(keepsDiscovery, Reaches(lab.S1, lab.S2, seconds: 1));
+        Assert.All(lab.Nodes, node => Assert.Equal(0, node.Try("ping", "-c1", "-W5", lab.Client.Address).ExitCode));
+        Assert.Empty(arrived.Frames);
+        heal();
+        Assert.True(Reaches(lab.S1, lab.S2));
+    }
+
     [Fact]
     public void OneWayCut_PacketsLeaveButNothingComesBack()
     {

@@ -33,13 +33,15 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void OwnerWhoseInterfaceJoinsABridge_YieldsToThePeer_AndServesAgainWhenThatFails()
+    public void OwnerInABridgeThatAnswersNoClient_YieldsToThePeer_AndServesAgainWhenThatFails()
     {
         Serve();
 
         Run(S1, Changes["bridge"].Make);
+        S1.Node.Run("nft", "table ip wall { chain c { type filter hook input priority 0; tcp dport 80 drop; }; }");
         Await(() => Cluster.Lab.Vip.IsOnlyOn(S2.Node), "s2 is not the only owner");
         Probe.WaitUntilServedBy(S2.Node, Limit);
+        S1.Node.Run("nft", "delete table ip wall");
         Await(() => S1.Snapshot?.View?.Authority?.Obstacle == AuthorityObstacle.PeerHoldsAddress,
             "s1 takes itself for the owner");
 
@@ -66,8 +68,10 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
             var (from, began) = (LabClock.Now, DateTimeOffset.UtcNow);
             var victim = Cluster.Nodes.Single(node => Owns(node) == isOwner);
             Run(victim, Changes[change].Make);
-            var owner = victim == S1 ? S2 : S1;
-            Await(() => Cluster.Lab.Vip.IsOnlyOn(owner.Node), "the peer is not the only owner");
+            // An owner keeps serving through every change that leaves its link up.
+            var peer = victim == S1 ? S2 : S1;
+            var owner = isOwner && change != "restart" ? victim : peer;
+            Await(() => Cluster.Lab.Vip.IsOnlyOn(owner.Node), $"{owner.Node.Name} is not the only owner");
             var settled = isOwner ? LabClock.Now : from;
             Last(FaultSeconds);
             Print(string.Concat(Cluster.Nodes.Select(static node => node.Cli("status").Output)));
@@ -83,7 +87,10 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
             var recorded = Outages(S2).Where(outage => outage.To > began).Sum(static outage =>
                 (outage.To!.Value - outage.From).TotalMilliseconds);
             Assert.Equal(OutageMs(from), recorded, tolerance: 1000);
-            AssertNoChangeOfOwner(settled);
+            // The change itself can remove the victim's virtual IP, which its agent restores.
+            if (owner == peer) AssertNoChangeOfOwner(settled);
+            else Assert.DoesNotContain(Cluster.Lab.Vip.Ownership.Changes,
+                one => one.At >= from && one.Node == peer.Node.Name);
             Assert.DoesNotContain(Incidents(S2).SelectMany(static incident => incident.Problems),
                 static entry => entry.Problem.IsPlanned);
         }

@@ -1,4 +1,6 @@
 using Ha.Core.Catalog;
+using Ha.Core.Monitoring.Health;
+using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
@@ -24,6 +26,24 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
         AssertEndsOn(S2, exitCode: 0, S2.Cli("takeover", "--wait"));
 
         Assert.Equal(0, clients.Cut);
+    }
+
+    [Fact]
+    public void MoveToANodeWithClosedPorts_IsRefusedBeforeTheAddressMoves()
+    {
+        Begin();
+        var from = LabClock.Now;
+        S2.Node.Run("nft", "table ip test { chain c { type filter hook input priority 0; "
+            + "iifname eth0 tcp dport 80 drop; }; }");
+        WaitUntil(() => Cluster.Nodes.All(static node => node.Snapshot is { } cluster
+            && FailoverCandidates.Of(cluster, cluster.Groups.Single(static group => group.Id == "address"))
+                is [{ Obstacle: not null }]), "s2 still counts as ready");
+
+        AssertEndsOn(S1, exitCode: 4, S1.Cli("switchover", "--to", "s2"));
+        AssertEndsOn(S1, exitCode: 4, S1.Cli("move", "address", "--to", "s2", "--wait"));
+        AssertEndsOn(S1, exitCode: 4, S2.Cli("takeover", "--wait"));
+        AssertEndsOn(S1, exitCode: 4, S1.Cli("standby", "--wait"));
+        AssertNoChangeOfOwner(from);
     }
 
     [Fact]
@@ -69,7 +89,7 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
         "add table ip test; flush table ip test; table ip test "
         + $"{{ chain c {{ type filter hook input priority 0; ip daddr {Laboratory.VirtualAddress} {rule}; }}; }}");
 
-    private void AssertEndsOn(HaNode owner, int exitCode, Lab.CommandResult result)
+    private void AssertEndsOn(HaNode owner, int exitCode, CommandResult result)
     {
         Print(result.Output + result.Error);
         Assert.Equal(exitCode, result.ExitCode);

@@ -28,7 +28,7 @@ public sealed class WitnessFaultTests(ITestOutputHelper output) : ClusterScenari
             Assert.True(clients.Cut == 0, $"{clients.Problem}\n{S1.Transcript}");
         }
 
-        lab.Switch.Disturb("udp dport 694 drop");
+        lab.Switch.Partition(S1.Node, S2.Node);
         Last(5);
         Print(S2.Cli("status").Output);
         lab.Switch.CutPing(S1.Node);

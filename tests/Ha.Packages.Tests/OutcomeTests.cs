@@ -24,7 +24,7 @@ public sealed class OutcomeTests : PackageScenario
         FencingTokenIsValidOnBothNodes();
         DifferingFilesAreAWarning_AndTheLineIsShown();
         MissingFrontendIsAWarning();
-        StandbyIsRolledBack_WhenTheOtherNodeCannotStartHaproxy();
+        StandbyIsRefused_WhenTheOtherNodeCannotStartHaproxy();
         NodeFailureIsNotListed_OnceTheNodeIsBack();
     }
 
@@ -60,8 +60,8 @@ public sealed class OutcomeTests : PackageScenario
         WaitUntilHealthy();
     }
 
-    // The files are valid and equal, so only the start itself can reveal the fault.
-    private void StandbyIsRolledBack_WhenTheOtherNodeCannotStartHaproxy()
+    // The files are valid and equal, so only the start itself and the closed ports reveal the fault.
+    private void StandbyIsRefused_WhenTheOtherNodeCannotStartHaproxy()
     {
         S2.Shell($"mkdir -p {DropIns}; printf '[Service]\\nExecStartPre=/bin/false\\n' >{DropIns}/fail.conf");
         S2.Shell("systemctl daemon-reload; kill -KILL $(pidof haproxy)");
@@ -70,8 +70,8 @@ public sealed class OutcomeTests : PackageScenario
 
         var standby = S1.Try("ha-agent", "standby", "--wait");
 
-        Assert.True(standby.ExitCode == 1, standby.ToString());
-        Assert.Contains("rolled back", standby.Output + standby.Error, Ordinal);
+        Assert.True(standby.ExitCode == 4, standby.ToString());
+        Assert.Contains("s2", standby.Error, Ordinal);
         WaitUntilServedBy(S1);
         S2.Shell($"rm -r {DropIns}; systemctl daemon-reload");
         S2.Run("ha-agent", "cleanup", "--no-wait");

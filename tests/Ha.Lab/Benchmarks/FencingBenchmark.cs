@@ -43,17 +43,12 @@ internal static class FencingBenchmark
     {
         var before = cluster.Nodes.Select(node => boards[node].Requests.Count).ToList();
         var from = LabClock.Now;
-        foreach (var node in cluster.Nodes)
-        {
-            node.Node.Run("nft", "add table inet cut; add chain inet cut in { type filter hook input priority 0; }; "
-                + "add rule inet cut in udp dport 694 drop");
-        }
+        var heal = cluster.Lab.Switch.Partition(cluster.Lab.S1, cluster.Lab.S2);
 
         HaNode? Lost() => cluster.Nodes.Where((node, at) => boards[node].Requests.Count > before[at]).FirstOrDefault();
         LabClock.WaitUntil(() => Lost() is not null, WaitTimeout, () => "no node was fenced:\n" + cluster.Transcript);
         var holderLives = Lost() != cluster.S1;
-        // What the fenced node had of it has gone with its power.
-        _ = (holderLives ? cluster.S1 : cluster.S2).Node.Try("nft", "delete table inet cut");
+        heal();
         Settle(cluster, boards, probe);
         var fenced = cluster.Nodes.Where((node, at) => boards[node].Requests.Count > before[at]).Count();
         results.Add("partition: the active node survives (1: yes)", Software, holderLives && fenced == 1 ? 1 : 0);

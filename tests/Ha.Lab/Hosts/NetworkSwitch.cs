@@ -47,6 +47,18 @@ public sealed class NetworkSwitch
     /// </summary>
     public void Cut(LabHost host) => Add($"iifname \"{host.Port}\" drop", $"oifname \"{host.Port}\" drop");
 
+    /// <summary>Cuts two hosts from each other, while each still reaches all others.</summary>
+    /// <param name="one">A host.</param>
+    /// <param name="other">The other host.</param>
+    /// <param name="keepsDiscovery">Lets ARP and ICMP pass, by which each host finds a duplicate address.</param>
+    /// <returns>Ends it.</returns>
+    internal Action Partition(LabHost one, LabHost other, bool keepsDiscovery = false)
+    {
+        var drop = keepsDiscovery ? "meta l4proto { tcp, udp } drop" : "drop";
+        return Disturb($"iifname \"{one.Port}\" oifname \"{other.Port}\" {drop}",
+            $"iifname \"{other.Port}\" oifname \"{one.Port}\" {drop}");
+    }
+
     /// <summary>Nothing arrives at the host.</summary>
     public void CutReceiving(LabHost host) => Add($"oifname \"{host.Port}\" drop");
 

@@ -96,10 +96,11 @@ internal static class TroubleKinds
         Standby("standby-refuses", "a standby's firewall rejects the service's port", on => on.ListenerRefused()),
         Standby("standby-no-port", "a standby's HAProxy does not listen on the service's port", on => on.PortMissing()),
 
-        // The service fails only on the active node. Only the warm cluster has the check that moves it.
+        // The service fails only on the active node. Only the warm cluster moves for that.
         Active("active-no-backend", "the active node cannot reach the backend", on => on.BackendUnreachable())
             with { NeedsBackendOnStandby = true },
-        Active("active-refuses", "the active node's firewall rejects the service's port", on => on.ListenerRefused()),
+        Active("active-refuses", "the active node's firewall rejects the service's port", on => on.ListenerRefused())
+            with { NoticedAfterSeconds = 0 },
 
         // The operator's own script.
         .. Script("start", "start", OthersWell),
