@@ -1,4 +1,5 @@
 using Ha.Agent.Addresses.Vips;
+using Ha.Agent.Linux.Interop;
 using Ha.Agent.LoadBalancing;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Monitoring.Probes;
@@ -6,6 +7,7 @@ using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Agent.Resources.Agents;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Monitoring;
 
@@ -13,11 +15,18 @@ namespace Ha.Agent.Monitoring;
 /// </summary>
 internal sealed class ProbeFeature : Feature
 {
+    private readonly Prober prober;
     private readonly ServiceWatch watch;
     private readonly SharedObservations observations;
 
-    public ProbeFeature(AgentContext agent, FeatureSet features, HaproxyFeature haproxy, DuplicateDetector duplicates)
+    public ProbeFeature(AgentContext agent, FeatureSet features, HaproxyFeature haproxy, VirtualIpKeeper keeper)
     {
+        prober = new(agent.View, () => keeper.Managed, keeper.Changed, agent.Arp, () =>
+        {
+            // Just below the loop, because the engine takes a late reply for a silent host.
+            if (agent.Settings.Realtime)
+                _ = RealTime.ScheduleCallingThread(Math.Max(1, agent.Settings.RealtimePriority - 1));
+        });
         var stoppedUnits = new StoppedUnits(haproxy.Systemd);
         var firstFrontend = new FirstFrontend(agent.Paths.StateDirectory);
         var listeners = new MissingListeners();
@@ -30,13 +39,15 @@ internal sealed class ProbeFeature : Feature
                 .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),
                 .. listeners.Find(cluster, haproxies), .. installation.Find(cluster), .. features.FindProblems(),
             ],
-            new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost));
+            new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost)) { Planned = prober.Expect };
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);
-        observations = new(agent.Publication, duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
+        observations = new(agent.Publication, keeper.Duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
     }
 
     public override void Register(FeatureRoutes routes)
     {
+        routes.OnEffect<ProbeHost>(prober.Request);
+        routes.OnEffect<ProbeAddresses>(_ => prober.RequestAddresses());
         watch.Register(routes);
         observations.Register(routes);
     }
@@ -50,5 +61,6 @@ internal sealed class ProbeFeature : Feature
     {
         observations.Dispose();
         watch.Dispose();
+        prober.Dispose();
     }
 }

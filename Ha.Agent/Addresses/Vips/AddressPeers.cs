@@ -28,14 +28,6 @@ internal sealed class AddressPeers(Func<ClusterSnapshot?> cluster)
     public string? OwnerOf(string resource) =>
         StatesOf(resource).FirstOrDefault(on => on.State == ResourceState.Started && IsOnline(on.Node))?.Node;
 
-    /// <summary>The ports that other nodes serve; first those that this node has reached, and HTTP.</summary>
-    public IEnumerable<IPEndPoint> ServedPorts() => cluster() is not { } now ? [] : now.ServiceProbes
-        .Where(probe => probe is { IsStandby: false, IsNeverReached: false } && probe.On != now.Node
-            && (probe.Problem is null || probe.IsGatewayError))
-        .OrderBy(probe => (probe.From != now.Node, probe.Protocol != Uri.UriSchemeHttp))
-        .Select(static probe => IPAddress.TryParse(probe.Address, out var address)
-            ? new IPEndPoint(address, probe.Port) : null).OfType<IPEndPoint>();
-
     /// <summary>Whether another member has started a virtual IP.</summary>
     public bool RunsElsewhere(string resource) => OwnerOf(resource) is not null;
 

@@ -36,7 +36,6 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly AddressLeases leases;
     private readonly AddressLinks links;
     private readonly OwnerDiscovery owners;
-    private readonly PeerProbes peerProbes;
     private readonly RouterUpdates routers;
     private readonly AddressDefence defence;
     private readonly PeerTakeovers takeovers;
@@ -71,7 +70,6 @@ internal sealed class VirtualIpKeeper : IDisposable
         links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
         Reception = new ReceptionFaults([.. mediaInterfaces], addresses, callbacks.Peers, routes);
         owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource, Reception);
-        peerProbes = new PeerProbes(addresses, callbacks, routes, frames, resource);
         routers = new RouterUpdates(callbacks, routes, frames);
         defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
         takeovers = new PeerTakeovers(addresses, callbacks, Reception, frames);
@@ -132,13 +130,6 @@ internal sealed class VirtualIpKeeper : IDisposable
         LoopCalls.Signal(wake);
     }
 
-    /// <summary>Loop: asks whether the peer's host still has a virtual IP. The engine gets the response.</summary>
-    public void ProbeOwner(ProbeHost probe)
-    {
-        peerProbes.Request(probe);
-        LoopCalls.Signal(wake);
-    }
-
     /// <summary>Loop: probes for another owner, and then starts the address.</summary>
     /// <param name="done">Called on the keeper's thread.</param>
     public void ProbeThenStart(ManagedAddress vip, Action<OperationResult> done)
@@ -159,7 +150,6 @@ internal sealed class VirtualIpKeeper : IDisposable
         thread.Join();
         connections.Dispose();
         probes.Dispose();
-        peerProbes.Dispose();
         neighbours.Dispose();
         network.Dispose();
         callbacks.Paths.Dispose();
@@ -271,7 +261,7 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         neighbours.Open();
         claims.Clear();
-        neighbours.Read(IsWatched, claims, defence.NoteReply);
+        neighbours.Read(addresses.IsManaged, claims, defence.NoteReply);
         foreach (var claim in claims)
         {
             if (probes.TakeClaim(claim)) continue;
@@ -286,23 +276,18 @@ internal sealed class VirtualIpKeeper : IDisposable
             // A response to this node's probe misleads no client, so it needs no defence.
             if (claim.Kind != ClaimKind.Response && !isTakenOver) defence.NoteConflict(claim);
             owners.NoteHolder(claim);
-            peerProbes.Note(claim);
         }
     }
 
-    private bool IsWatched(ReadOnlyMemory<byte> address) =>
-        addresses.IsManaged(address) || peerProbes.Awaits(address);
-
     private void Run()
     {
-        Span<PollEntry> waits = stackalloc PollEntry[4 + LivenessConnections.Max];
+        Span<PollEntry> waits = stackalloc PollEntry[4];
         while (!closed)
         {
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
             waits[1] = new PollEntry { Descriptor = network.Descriptor, Events = Libc.PollIn };
             waits[2] = new PollEntry { Descriptor = neighbours.Arp, Events = Libc.PollIn };
             waits[3] = new PollEntry { Descriptor = neighbours.Discovery, Events = Libc.PollIn };
-            peerProbes.Connections.Describe(waits[4..]);
             var now = LoopClocks.Monotonic;
             LoopCalls.Poll(waits, MonotonicTime.Min(NextDeadline(), now + MaxSleep) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
@@ -331,7 +316,6 @@ internal sealed class VirtualIpKeeper : IDisposable
         ReadKernelEvents();
         ReadNeighbourClaims();
         MoveAddresses();
-        peerProbes.Advance(LoopClocks.Monotonic);
         var now = LoopClocks.Monotonic;
         if (Volatile.Read(ref extension) is { } request)
         {
@@ -374,7 +358,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     {
         if (!moves.IsEmpty) return default;
         var next = MonotonicTime.Min(probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next,
-            Duplicates.Next, returning.Next, handovers.Next, peerProbes.Connections.Next, takeovers.Next);
+            Duplicates.Next, returning.Next, handovers.Next, takeovers.Next);
         foreach (var vip in addresses.All)
         {
             next = MonotonicTime.Min(

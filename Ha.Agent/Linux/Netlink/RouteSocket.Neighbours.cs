@@ -43,6 +43,22 @@ internal sealed partial class RouteSocket
             && NetlinkMessage.Find(body.AsSpan(12), NeighbourHardware) is { Length: 6 } found
             && hasHardware(NeighbourFrames.Text(found)));
 
+    /// <summary>The hosts behind an interface whose MAC address the kernel knows.</summary>
+    public List<(IPAddress Address, ulong Hardware)> ListResolvedNeighbours(int interfaceIndex)
+    {
+        List<(IPAddress, ulong)> found = [];
+        foreach (var body in List(GetNeighbour, 12, "list neighbors"))
+        {
+            if (MemoryMarshal.Read<int>(body.AsSpan(4)) == interfaceIndex
+                && (MemoryMarshal.Read<ushort>(body.AsSpan(8)) & NoResolution) == 0
+                && NetlinkMessage.Find(body.AsSpan(12), NeighbourAddress) is { Length: 4 or 16 } address
+                && NetlinkMessage.Find(body.AsSpan(12), NeighbourHardware) is { Length: 6 } hardware)
+                found.Add((new(address), CapturedFrame.ReadHardware(hardware)));
+        }
+
+        return found;
+    }
+
     /// <summary>Null if the interface has none.</summary>
     public IPAddress? FindDefaultGateway(AddressFamily family, int interfaceIndex)
     {

@@ -65,6 +65,9 @@ internal sealed class SynCapture : IDisposable
     [
         // The flags come first, because they reject most packets.
         .. LoadTransportOffset, Instruction(0x50, 0, 0, 13), Instruction(0x45, 1, 0, Syn), Refuse,
+        // A peer's probe never becomes a connection.
+        .. ProbeSegment.TestPort(0, 0, 3), Instruction(0x48, 0, 0, 14), Instruction(0x15, 0, 1, ProbeSegment.Window),
+        Refuse,
         Instruction(0x30, 0, 0, 0), Instruction(0x35, 4, 0, 0x60),
         // For IPv4, and then for IPv6: compare the protocol, and load the last four bytes of the target.
         Instruction(0x30, 0, 0, 9), Instruction(0x15, 0, 4, Tcp), Instruction(0x20, 0, 0, 16),

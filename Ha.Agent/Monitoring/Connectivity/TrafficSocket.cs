@@ -15,9 +15,11 @@ internal sealed unsafe class TrafficSocket : IDisposable
     private const int BufferBytes = 64 * 1024;
 
     private const ushort LoadWord = 0x20;
+    private const ushort LoadByte = 0x30;
     private const ushort JumpIfEqual = 0x15;
     private const uint PacketTypeField = 0xFFFFF000 + 4; // SKF_AD_OFF + SKF_AD_PKTTYPE
     private const uint HardwareTypeField = 0xFFFFF000 + 28; // SKF_AD_OFF + SKF_AD_HATYPE
+    private const uint Tcp = 6;
     private const uint ToThisHost = 0; // PACKET_HOST
     private const uint Loopback = 772; // ARPHRD_LOOPBACK
 
@@ -84,7 +86,11 @@ internal sealed unsafe class TrafficSocket : IDisposable
             SocketFilter.Instruction(LoadWord, 0, 0, HardwareTypeField),
             SocketFilter.Instruction(JumpIfEqual, 0, 1, Loopback),
             SocketFilter.Refuse,
+            // Neither are the peers' probes, and the resets that their kernels add.
+            SocketFilter.Instruction(LoadByte, 0, 0, isSix ? 6u : 9u),
+            SocketFilter.Instruction(JumpIfEqual, 0, (byte)(SocketFilter.LoadTransportOffset.Length + 4), Tcp),
         };
+        program.AddRange([.. SocketFilter.LoadTransportOffset, .. ProbeSegment.TestPort(0, 0, 1), SocketFilter.Refuse]);
         if (addresses.Count <= MaxFilteredAddresses)
         {
             // The last 32 bits are enough here: the reader compares whole addresses.

@@ -85,6 +85,17 @@ internal sealed class ProbePlanner(
         ];
     }
 
+    /// <summary>The ports of the virtual IPs as far as this node knows them by itself.</summary>
+    public ImmutableArray<ProbeTarget> Configured() =>
+    [
+        .. (from inGroup in configuration().Groups
+            from vip in inGroup.Resources
+            where vip.IsVip && IPAddress.IsValid(vip.Vip!.Address)
+            let address = IPAddress.Parse(vip.Vip!.Address)
+            from port in expected.GetValueOrDefault(vip.Vip!.Address)?.Ports ?? [.. search.Configured(inGroup, address)]
+            select new ProbeTarget(inGroup.Id, vip.Id, address, port, ProbeRoute.Service)).Take(ProbeTarget.Max),
+    ];
+
     public void Dispose()
     {
         listeners.Dispose();

@@ -17,7 +17,11 @@ namespace Ha.Agent.Monitoring.Probes;
 /// <param name="Planner">Decides which ports are probed. The watch disposes of it.</param>
 internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haproxies, Func<string, bool> Serves,
     Func<ClusterSnapshot, ImmutableArray<HaproxyStatus>, ImmutableArray<ServiceFinding>> FindProblems,
-    ProbePlanner Planner);
+    ProbePlanner Planner)
+{
+    /// <summary>Takes the planner's targets in each round.</summary>
+    public Action<ImmutableArray<ProbeTarget>>? Planned { get; init; }
+}
 
 /// <summary>
 /// Observes what clients experience and shares it, so that all members report the same health: service probes, empty
@@ -108,11 +112,20 @@ internal sealed class ServiceWatch : IDisposable
 
     private void Round()
     {
-        if (publication.Current?.Snapshot is not { View: not null } cluster) return;
+        if (publication.Current?.Snapshot is not { } cluster) return;
         try
         {
+            // A node outside any view must still find out whether a peer serves.
+            if (cluster.View is null)
+            {
+                sources.Planned?.Invoke(sources.Planner.Configured());
+                return;
+            }
+
             ReceiveAll();
-            prober.Probe(sources.Planner.Plan(cluster, prober.Now()));
+            var targets = sources.Planner.Plan(cluster, prober.Now());
+            prober.Probe(targets);
+            sources.Planned?.Invoke(targets);
             if (round % RoundsPerStatus == 0) Inspect(cluster);
             Publish(new Observations(backends.All(cluster), servers.All(cluster), findings.All(cluster),
                 [.. backends.Incomplete(cluster).Union(servers.Incomplete(cluster))]));

@@ -1,6 +1,7 @@
 using System.Net;
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Primitives;
 
@@ -35,20 +36,20 @@ public sealed class WithheldRequestTests : IDisposable
     {
         hosts.One.Execute("ip", "route", "replace", "default", "via", "10.77.0.2");
         var link = routes.FindInterface("eth0")!;
-        vip.PlaceIndex = link.Index;
-        var probes = new NeighbourProbes(addresses, callbacks, routes, frames);
+        var probes = new NeighbourSearch(addresses.IsHostAddress, callbacks.Peers, routes, frames, ArpPriority.Probe);
+        int? isolated = null;
         probes.Send([link], now);
         probes.Note(new(link.Index, IPAddress.Parse("10.77.0.2"), [2, 0, 0, 0, 0, 2], ClaimKind.Response)
         {
             IsReply = true,
         });
 
-        Repeat(8, limit: 0, () => probes.Send([link], now));
-        Assert.False(now < vip.IsolatedUntil);
+        Repeat(8, limit: 0, () => isolated = probes.Send([link], now));
+        Assert.Null(isolated);
 
-        Repeat(1, NoLimit, () => probes.Send([link], now));
-        Repeat(8, limit: 0, () => probes.Send([link], now));
-        Assert.True(now < vip.IsolatedUntil);
+        Repeat(1, NoLimit, () => isolated = probes.Send([link], now));
+        Repeat(8, limit: 0, () => isolated = probes.Send([link], now));
+        Assert.Equal(link.Index, isolated);
     }
 
     [Fact]

@@ -1,15 +1,14 @@
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Sockets;
-using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
-namespace Ha.Agent.Addresses.Vips;
+namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>
-/// TCP connections that show what runs on a peer. Only its kernel can complete or refuse the handshake. Only a process
+/// TCP connections that show whether a process runs on a peer. Its kernel completes the handshake, but only a process
 /// can then send data, or close its side in turn, whatever its protocol. No call blocks.
 /// </summary>
-internal sealed class LivenessConnections(Action<IPEndPoint, ProbeAim> answered) : IDisposable
+internal sealed class ServiceConnections(Action answered) : IDisposable
 {
     public const int Max = 8;
 
@@ -17,28 +16,31 @@ internal sealed class LivenessConnections(Action<IPEndPoint, ProbeAim> answered)
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(900);
 
     private readonly List<Attempt> attempts = [];
+    private MonotonicTime lastUntil = MonotonicTime.LongAgo;
+    private bool isLastConnected;
+    private bool isLastAccepted;
 
-    public MonotonicTime Next => attempts is [var oldest, ..] ? oldest.Until : MonotonicTime.Never;
+    /// <summary>The peer has accepted the SYN that was sent as a frame beside the last connection.</summary>
+    public void NoteAcceptance() => isLastAccepted = true;
 
-    /// <returns>False if this node cannot send it.</returns>
-    public bool TryOpen(IPEndPoint port, ProbeAim aim, MonotonicTime now)
+    public void Open(IPEndPoint port, MonotonicTime now)
     {
+        // Only this node's own firewall or routes stop the socket and not the frame, and they must cause no failover.
+        if (isLastAccepted && !isLastConnected && now < lastUntil) answered();
+        (lastUntil, isLastConnected, isLastAccepted) = (now + Timeout, false, false);
         if (attempts.Count == Max) Close(attempts[0]);
         ProbeSocket? connection = null;
         try
         {
             connection = ProbeSocket.Tcp(port, Timeout);
-            if (aim == ProbeAim.Host) connection.HideFromService();
-            else connection.ResetOnClose();
-            connection.EndAtNode(atProcess: aim != ProbeAim.Host);
+            connection.ResetOnClose();
+            connection.EndAtNode(atProcess: true);
             connection.BeginConnect(port);
-            attempts.Add(new(connection, port, aim, now + Timeout));
-            return true;
+            attempts.Add(new(connection, lastUntil));
         }
         catch (SocketException)
         {
             connection?.Dispose();
-            return false;
         }
     }
 
@@ -74,24 +76,20 @@ internal sealed class LivenessConnections(Action<IPEndPoint, ProbeAim> answered)
             if (attempt.IsConnected)
             {
                 if (!socket.Poll(0, SelectMode.SelectRead)) return false;
-                answered(attempt.Port, ProbeAim.Service);
+                answered();
                 return true;
             }
 
             if (!socket.Poll(0, SelectMode.SelectWrite) && !socket.Poll(0, SelectMode.SelectError)) return false;
             attempt.Connection.EndConnect();
-            answered(attempt.Port, ProbeAim.Host);
-            if (attempt.Aim == ProbeAim.Host) return true;
-            attempt.IsConnected = true;
+            (attempt.IsConnected, isLastConnected) = (true, true);
             socket.Shutdown(SocketShutdown.Send);
             return false;
         }
         catch (SocketException e)
         {
-            if (e.SocketErrorCode == SocketError.ConnectionRefused) answered(attempt.Port, ProbeAim.Host);
             // An access rule of the service rejects this node at once.
-            else if (attempt.IsConnected || e.SocketErrorCode == SocketError.ConnectionReset)
-                answered(attempt.Port, attempt.Aim);
+            if (attempt.IsConnected || e.SocketErrorCode == SocketError.ConnectionReset) answered();
             return true;
         }
     }
@@ -102,7 +100,7 @@ internal sealed class LivenessConnections(Action<IPEndPoint, ProbeAim> answered)
         attempt.Connection.Dispose();
     }
 
-    private sealed record Attempt(ProbeSocket Connection, IPEndPoint Port, ProbeAim Aim, MonotonicTime Until)
+    private sealed record Attempt(ProbeSocket Connection, MonotonicTime Until)
     {
         public bool IsConnected { get; set; }
     }

@@ -1,0 +1,172 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Monitoring.Probes;
+
+/// <summary>Sends the probes that are due in each round, and applies their replies to the results.</summary>
+internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
+{
+    /// <summary>The virtual IPs of one round. More of them take turns.</summary>
+    private const int MaxAddresses = 16;
+
+    /// <summary>The further ports that are tried after a miss.</summary>
+    private const int OtherPorts = 2;
+
+    private static readonly TimeSpan HostInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan SlowInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan FirewallInterval = TimeSpan.FromSeconds(10);
+
+    private int next;
+
+    /// <summary>Whether a virtual IP on this node can be judged only by its clients' handshakes.</summary>
+    public bool NeedsHandshakes { get; private set; }
+
+    public void Run(MonotonicTime now)
+    {
+        var addresses = map.Addresses;
+        var turn = ProbeSeries.Round * ((addresses.Count + MaxAddresses - 1) / MaxAddresses);
+        NeedsHandshakes = false;
+        foreach (var vip in addresses) EndRound(vip, now, turn);
+        foreach (var link in map.Links) Resolve(link, now);
+        for (var i = 0; i < Math.Min(addresses.Count, MaxAddresses); i++)
+        {
+            var vip = addresses[next = (next + 1) % addresses.Count];
+            foreach (var copy in vip.Copies) Probe(vip, copy, now);
+        }
+    }
+
+    /// <summary>Applies the reply to a SYN of any purpose.</summary>
+    /// <returns>Whether it shows that a client would be served.</returns>
+    public bool NoteSegment(in SentProbe probe, in CapturedFrame reply, MonotonicTime now)
+    {
+        var isServed = reply.IsAcceptance || probe.Purpose == ProbePurpose.Host
+            || (!probe.Vip.HasPorts && probe.Segment.Port == ProbeSegment.UnusedPort);
+        if (reply.IsAcceptance || (isServed && probe.Purpose != ProbePurpose.Host)) wire.Reset(probe);
+        if (!isServed) return false;
+        (probe.Ports.Port, probe.Ports.SegmentAt) = (probe.Segment.Port, now);
+        probe.Ports.Series.NoteAnswer(now);
+        return true;
+    }
+
+    /// <summary>Applies an ARP reply or neighbour advertisement.</summary>
+    public void NoteReply(in CapturedFrame reply, MonotonicTime now)
+    {
+        // A router with proxy ARP answers for a failed node too.
+        var node = map.NodeOf(reply.Hardware);
+        foreach (var link in map.Links)
+        {
+            foreach (var peer in link.Peers)
+            {
+                if (link.Device.Index != reply.Link || peer.Node != node || peer.Address != reply.Source) continue;
+                if (peer.IsUnresolved) Restart(peer);
+                peer.Hardware = reply.Hardware;
+                peer.Resolution.NoteAnswer(now);
+            }
+        }
+
+        if (map.Find(reply.Source) is not { } vip || vip.Link.Device.Index != reply.Link) return;
+        (vip.Resolved.Peer.Hardware, vip.ResolvedAt) = (reply.Hardware, now);
+        foreach (var copy in vip.Copies)
+        {
+            if (copy.Peer.Node == node && copy.Peer.Hardware == 0) copy.Peer.Hardware = reply.Hardware;
+            if (vip.ReliesOnArp(copy) && (copy.Peer.Node == node || vip.HardwareOf(copy) == reply.Hardware))
+                copy.Address.Series.NoteAnswer(now);
+        }
+    }
+
+    /// <summary>Applies another host's segment to a virtual IP of this node, or the response to one.</summary>
+    public void NoteHandshake(in CapturedFrame frame)
+    {
+        if (map.Find(frame.IsOutgoing ? frame.Source : frame.Target) is not { IsHeld: true } vip) return;
+        var isClientPort = Array.IndexOf(vip.Ports, frame.IsOutgoing ? frame.SourcePort : frame.Port) >= 0;
+        if (frame.IsOutgoing)
+        {
+            if (vip.HasPorts ? frame.IsAcceptance && isClientPort : frame.IsAcceptance || isClientPort)
+                vip.Own.NoteResponse();
+        }
+        // A peer without the address may route this node's own probe back to it.
+        else if (frame.Flags == ProbeSegment.Syn && isClientPort && frame.Source != vip.Link.Source
+            && (vip.HasPorts || vip.Own.HasServed))
+        {
+            vip.Own.NoteArrival();
+        }
+    }
+
+    /// <summary>Applies another node's probe. It resets only what has served it.</summary>
+    public void NoteProbe(in CapturedFrame probe)
+    {
+        map.Learn(probe);
+        if (probe.Flags == ProbeSegment.Reset && map.Find(probe.Target) is { } vip && probe.Source != vip.Link.Source
+            && Array.IndexOf(vip.Ports, probe.Port) >= 0) vip.Own.NoteResponse();
+    }
+
+    private void EndRound(ProbedAddress vip, MonotonicTime now, TimeSpan turn)
+    {
+        if (vip.IsHeld) vip.Own.EndRound(now, turn);
+        else vip.Own.Restart();
+        NeedsHandshakes |= vip.Own.NeedsCapture;
+        foreach (var copy in vip.Copies)
+        {
+            EndRound(copy.Address.Series, vip.Link, now);
+            EndRound(copy.Host.Series, vip.Link, now);
+            if (!copy.IsHolder || vip.HardwareOf(copy) != 0 || now < vip.NextSearchAt) continue;
+            if (wire.Resolve(vip.Link, vip.Address, hardware: 0)) vip.NextSearchAt = now + SlowInterval;
+        }
+    }
+
+    private void EndRound(ProbeSeries series, ProbedLink link, MonotonicTime now)
+    {
+        series.EndRound(now, link.AnsweredAt);
+        link.NeedsEvidence |= series.NeedsEvidence(now, link.AnsweredAt);
+        map.IsSuspect |= link.NeedsEvidence;
+    }
+
+    // The peers of a link share one rate of ARP requests.
+    private void Resolve(ProbedLink link, MonotonicTime now)
+    {
+        foreach (var peer in link.Peers) EndRound(peer.Resolution, link, now);
+        var seeksEvidence = link.NeedsEvidence && now >= link.NextEvidenceAt;
+        foreach (var peer in link.Peers)
+        {
+            var series = peer.Resolution;
+            if (peer.Address == 0 || !((seeksEvidence && series.Misses == 0)
+                || series.IsDue(now, HostInterval * link.Peers.Count, FirewallInterval))) continue;
+            // A broadcast finds a peer whose MAC address has changed.
+            if (wire.Resolve(link, peer.Address, series.Misses < ProbeSeries.MaxMisses - 1 ? peer.Hardware : 0)
+                && (link.Source != 0 || ClientConnection.IsIPv4(peer.Address))) series.NoteSent(now, link.AnsweredAt);
+        }
+
+        link.NeedsEvidence = false;
+        if (!seeksEvidence) return;
+        link.NextEvidenceAt = now + HostInterval;
+        link.Neighbours.Send([link.Device], now);
+    }
+
+    private void Probe(ProbedAddress vip, AddressCopy copy, MonotonicTime now)
+    {
+        var (link, address, host) = (vip.Link, copy.Address.Series, copy.Host.Series);
+        var usesArp = vip.ReliesOnArp(copy);
+        // A switch floods the frames to a host that is gone.
+        var interval = usesArp || copy.Peer.IsUnresolved ? SlowInterval : ProbeSeries.Round;
+        if (copy.IsProbed && vip.HardwareOf(copy) is not 0 and var hardware
+            && address.IsDue(now, interval, SlowInterval))
+        {
+            var isSent = wire.Connect(vip, copy, ProbePurpose.Address, address.Misses > 0 ? OtherPorts : 0);
+            if (usesArp ? wire.Resolve(link, vip.Address, hardware) : isSent) address.NoteSent(now, link.AnsweredAt);
+        }
+
+        if (host.IsDue(now, HostInterval, FirewallInterval)
+            && wire.Connect(vip, copy, ProbePurpose.Host, host.Misses > 0 ? OtherPorts : 0))
+            host.NoteSent(now, link.AnsweredAt);
+    }
+
+    // The misses of a host that was gone say nothing about its firewall.
+    private void Restart(LinkPeer peer)
+    {
+        foreach (var copy in map.Addresses.SelectMany(static vip => vip.Copies).Where(copy => copy.Peer == peer))
+        {
+            copy.Address.Series.Restart();
+            copy.Host.Series.Restart();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Core.Configuration.LoadBalancer;
+
+namespace Ha.Agent.Monitoring.Probes;
+
+/// <summary>Why a SYN was sent.</summary>
+internal enum ProbePurpose
+{
+    /// <summary>A round, to the virtual IP.</summary>
+    Address,
+
+    /// <summary>A round, to a peer's own address.</summary>
+    Host,
+
+    /// <summary>The engine asks whether another host serves the virtual IP.</summary>
+    Served,
+
+    /// <summary>The engine asks whether the holder's kernel runs.</summary>
+    Kernel,
+
+    /// <summary>The engine asks whether a process runs on the holder.</summary>
+    Process,
+}
+
+internal readonly record struct SentProbe(
+    ProbedAddress Vip, AddressCopy Copy, ProbePurpose Purpose, ulong Hardware, ProbeSegment Segment)
+{
+    public PortSeries Ports => Purpose == ProbePurpose.Host ? Copy.Host : Copy.Address;
+}
+
+/// <summary>
+/// Sends probes as frames to a MAC address, so that neither this node's firewall, its routes nor its own copy of a
+/// virtual IP affect them. A reply names its probe by the sequence number. Nothing here allocates.
+/// </summary>
+internal sealed class ProbeWire(FrameSocket frames)
+{
+    private const int MaxPending = 1024, MaxRequestBytes = 96;
+
+    private readonly SentProbe[] pending = new SentProbe[MaxPending];
+    private uint sequence = (uint)RandomNumberGenerator.GetInt32(int.MaxValue);
+
+    /// <summary>Sends a SYN to the port that last answered, and to some of the others in turn.</summary>
+    /// <returns>False if this node lacks an address for it.</returns>
+    public bool Connect(ProbedAddress vip, AddressCopy copy, ProbePurpose purpose, int others)
+    {
+        var (ports, hardware, target) = purpose == ProbePurpose.Host
+            ? (copy.Host, copy.Peer.Hardware, copy.Peer.Address) : (copy.Address, vip.HardwareOf(copy), vip.Address);
+        if (vip.Link.Source == 0 || hardware == 0 || target == 0) return false;
+        if (Array.IndexOf(vip.Ports, ports.Port) < 0) ports.Port = ports.NextPort(vip.Ports);
+        var size = purpose == ProbePurpose.Process ? ForwardRules.ProcessProbeSize : ForwardRules.KernelProbeSize;
+        for (var i = 0; i <= Math.Min(others, vip.Ports.Length - 1); i++)
+        {
+            var port = ports.Port;
+            while (i > 0 && port == ports.Port) port = ports.NextPort(vip.Ports);
+            var segment = new ProbeSegment(vip.Link.Source, ports.NextSourcePort(), target, port, ++sequence,
+                ProbeSegment.Syn, (ushort)size);
+            pending[sequence % MaxPending] = new(vip, copy, purpose, hardware, segment);
+            Send(vip.Link, hardware, segment);
+        }
+
+        return true;
+    }
+
+    /// <summary>Finds the probe that a segment answers, only once.</summary>
+    public bool TryTake(in CapturedFrame reply, out SentProbe probe)
+    {
+        ref var slot = ref pending[(reply.Acknowledged - 1) % MaxPending];
+        probe = slot;
+        var sent = slot.Segment;
+        if (slot.Vip is null || !(reply.IsAcceptance || reply.IsRefusal) || reply.IsOutgoing
+            || (sent.Sequence + 1, sent.Target, sent.Port) != (reply.Acknowledged, reply.Source, reply.SourcePort))
+            return false;
+        slot = default;
+        return true;
+    }
+
+    /// <summary>Ends the handshake before a service sees it, and shows the holder that its response arrived.</summary>
+    public void Reset(in SentProbe probe) => Send(probe.Vip.Link, probe.Hardware, probe.Segment.Abort);
+
+    /// <summary>Sends an ARP request or a neighbour solicitation.</summary>
+    /// <param name="hardware">0 for all hosts. Most switches answer only broadcasts themselves.</param>
+    /// <returns>False if the ARP rate limit has dropped it.</returns>
+    public bool Resolve(ProbedLink link, UInt128 address, ulong hardware)
+    {
+        var request = link.RequestFor(address);
+        var frame = (stackalloc byte[MaxRequestBytes])[..request.Length];
+        request.CopyTo(frame);
+        if (hardware != 0) CapturedFrame.WriteHardware(frame, hardware);
+        return frames.Send(link.Device.Index, frame, ArpPriority.Repeat) != FrameSocket.OverBudget;
+    }
+
+    // A frame that cannot be sent is a miss, and the link then gives no evidence either.
+    private void Send(ProbedLink link, ulong hardware, ProbeSegment segment) => _ = frames.Send(link.Device.Index,
+        segment.Write(stackalloc byte[ProbeSegment.MaxFrameBytes], link.Device.HardwareAddress.Span, hardware));
+}
