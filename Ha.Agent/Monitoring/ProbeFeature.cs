@@ -39,7 +39,7 @@ internal sealed class ProbeFeature : Feature
                 .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),
                 .. listeners.Find(cluster, haproxies), .. installation.Find(cluster), .. features.FindProblems(),
             ],
-            new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost)) { Planned = prober.Expect };
+            new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost)) { Prober = prober };
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);
         observations = new(agent.Publication, keeper.Duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
     }

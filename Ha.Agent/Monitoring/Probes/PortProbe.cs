@@ -134,6 +134,9 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     {
         var outcome = result.Outcome;
         if (outcome == AttemptOutcome.NotRun || (start.IsProvisional && lastStart?.IsProvisional != true)) return;
+        if (outcome == AttemptOutcome.Obstructed && start.At < lastSuccessAt) return;
+        // No request gets through, so the result is that of a TCP probe.
+        if (outcome == AttemptOutcome.Obstructed) (outcome, hasResponded) = (AttemptOutcome.Connected, false);
         if (outcome != AttemptOutcome.NotConnected)
         {
             if (start.On == node) hasConnectedLocally = true;

@@ -42,6 +42,7 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         var isServed = reply.IsAcceptance || probe.Purpose == ProbePurpose.Host
             || (!probe.Vip.HasPorts && probe.Segment.Port == ProbeSegment.UnusedPort);
         if (reply.IsAcceptance || (isServed && probe.Purpose != ProbePurpose.Host)) wire.Reset(probe);
+        if (reply.IsAcceptance) probe.Query?.NoteAcceptance(now);
         if (!isServed) return false;
         (probe.Ports.Port, probe.Ports.SegmentAt) = (probe.Segment.Port, now);
         probe.Ports.Series.NoteAnswer(now);

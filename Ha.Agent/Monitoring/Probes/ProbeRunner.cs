@@ -6,7 +6,8 @@ namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>Runs the attempts on all ports at once, with non-blocking sockets. Belongs to one thread.</summary>
 /// <param name="clock">A clock that never jumps.</param>
-internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
+/// <param name="query">Passes a query to the <see cref="Prober"/>.</param>
+internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>? query = null) : IDisposable
 {
     private const int MaxSockets = 256;
 
@@ -191,6 +192,7 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
             return;
         }
 
+        if (entry.Last is { Attempt.IsConnected: false }) Query(entry);
         var run = new Pending(entry, start, new ProbeAttempt(new(address, target.Port.Number), start.Protocol));
         pending[run.Attempt.Socket] = entry.Last = run;
         if (run.Attempt.Start() is { } result) Finish(run, result, now);
@@ -230,7 +232,20 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
         if (result.Problem is not null && Destination(run.Entry) is null) return;
         // The virtual IP has arrived during the attempt, so the result is not that of a standby.
         if (!run.Start.IsProvisional && IsStandbyWithAddress(run.Entry.Probe.Target)) return;
+        if (result.Outcome == AttemptOutcome.NotConnected && Query(run.Entry) is { IsAccepted: true } answered
+            && answered.Node == run.Start.On) result = new(AttemptOutcome.Obstructed);
         run.Entry.Probe.Complete(run.Start, result, now, run.Entry.HasEmptyBackend);
+    }
+
+    // A port fails only at its second attempt, and the prober has answered by then.
+    private PortQuery? Query(Entry entry)
+    {
+        if (entry.On is not { } on || on == node || entry.Probe.Result is { IsNeverReached: true }) return null;
+        var target = entry.Probe.Target;
+        if (entry.Query?.Node != on)
+            entry.Query = new(target.Resource, on, (ushort)target.Port.Number, target.IsStandby);
+        query?.Invoke(entry.Query);
+        return entry.Query;
     }
 
     private void Pause(Entry entry, DateTimeOffset now)
@@ -274,6 +289,8 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock) : IDisposable
 
         /// <summary>The newest attempt, while it is pending.</summary>
         public Pending? Last { get; set; }
+
+        public PortQuery? Query { get; set; }
 
         public DateTimeOffset NotBefore { get; set; }
 

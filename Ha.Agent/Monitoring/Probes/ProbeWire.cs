@@ -25,6 +25,9 @@ internal enum ProbePurpose
 internal readonly record struct SentProbe(
     ProbedAddress Vip, AddressCopy Copy, ProbePurpose Purpose, ulong Hardware, ProbeSegment Segment)
 {
+    /// <summary>Null unless it tests one particular port.</summary>
+    public PortQuery? Query { get; init; }
+
     public PortSeries Ports => Purpose == ProbePurpose.Host ? Copy.Host : Copy.Address;
 }
 
@@ -43,22 +46,23 @@ internal sealed class ProbeWire(FrameSocket frames)
     /// <returns>False if this node lacks an address for it.</returns>
     public bool Connect(ProbedAddress vip, AddressCopy copy, ProbePurpose purpose, int others)
     {
-        var (ports, hardware, target) = purpose == ProbePurpose.Host
-            ? (copy.Host, copy.Peer.Hardware, copy.Peer.Address) : (copy.Address, vip.HardwareOf(copy), vip.Address);
-        if (vip.Link.Source == 0 || hardware == 0 || target == 0) return false;
+        if (Aim(vip, copy, purpose) is not { Ports: var ports } probe) return false;
         if (Array.IndexOf(vip.Ports, ports.Port) < 0) ports.Port = ports.NextPort(vip.Ports);
-        var size = purpose == ProbePurpose.Process ? ForwardRules.ProcessProbeSize : ForwardRules.KernelProbeSize;
         for (var i = 0; i <= Math.Min(others, vip.Ports.Length - 1); i++)
         {
             var port = ports.Port;
             while (i > 0 && port == ports.Port) port = ports.NextPort(vip.Ports);
-            var segment = new ProbeSegment(vip.Link.Source, ports.NextSourcePort(), target, port, ++sequence,
-                ProbeSegment.Syn, (ushort)size);
-            pending[sequence % MaxPending] = new(vip, copy, purpose, hardware, segment);
-            Send(vip.Link, hardware, segment);
+            Connect(probe, port);
         }
 
         return true;
+    }
+
+    public void Connect(ProbedAddress vip, PortQuery query)
+    {
+        if (vip.Copies.Find(one => one.Peer.Node == query.Node) is { Peer.IsUnresolved: false } copy
+            && Aim(vip, copy, query.IsOwnAddress ? ProbePurpose.Host : ProbePurpose.Address) is { } probe)
+            Connect(probe with { Query = query }, query.Port);
     }
 
     /// <summary>Finds the probe that a segment answers, only once.</summary>
@@ -87,6 +91,22 @@ internal sealed class ProbeWire(FrameSocket frames)
         request.CopyTo(frame);
         if (hardware != 0) CapturedFrame.WriteHardware(frame, hardware);
         return frames.Send(link.Device.Index, frame, ArpPriority.Repeat) != FrameSocket.OverBudget;
+    }
+
+    private static SentProbe? Aim(ProbedAddress vip, AddressCopy copy, ProbePurpose purpose)
+    {
+        var (hardware, target) = purpose == ProbePurpose.Host
+            ? (copy.Peer.Hardware, copy.Peer.Address) : (vip.HardwareOf(copy), vip.Address);
+        var size = purpose == ProbePurpose.Process ? ForwardRules.ProcessProbeSize : ForwardRules.KernelProbeSize;
+        return vip.Link.Source == 0 || hardware == 0 || target == 0 ? null
+            : new(vip, copy, purpose, hardware, new(vip.Link.Source, 0, target, 0, 0, ProbeSegment.Syn, (ushort)size));
+    }
+
+    private void Connect(in SentProbe probe, ushort port)
+    {
+        var syn = probe.Segment with { SourcePort = probe.Ports.NextSourcePort(), Port = port, Sequence = ++sequence };
+        pending[sequence % MaxPending] = probe with { Segment = syn };
+        Send(probe.Vip.Link, probe.Hardware, syn);
     }
 
     // A frame that cannot be sent is a miss, and the link then gives no evidence either.

@@ -23,6 +23,7 @@ internal sealed class Prober : IDisposable
     private readonly ProbeCapture handshakes = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly ProbeHost?[] requested = new ProbeHost?[3];
+    private readonly ConcurrentQueue<PortQuery> queries = new();
     private readonly NodeView view;
     private readonly FrameSocket frames;
     private readonly ProbeMap map;
@@ -85,6 +86,14 @@ internal sealed class Prober : IDisposable
     public void RequestAddresses()
     {
         Volatile.Write(ref areAddressesRequested, 1);
+        LoopCalls.Signal(wake);
+    }
+
+    /// <summary>Any thread. Gets no answer for a virtual IP that is not on a shared link.</summary>
+    public void Test(PortQuery query)
+    {
+        if (isClosed || queries.Count >= ProbeTarget.Max) return;
+        queries.Enqueue(query);
         LoopCalls.Signal(wake);
     }
 
@@ -151,6 +160,13 @@ internal sealed class Prober : IDisposable
             if (Interlocked.Exchange(ref requested[aim], null) is not { } probe) continue;
             AwaitReplies(now, isOverhearing);
             engine.Send(probe, now);
+        }
+
+        for (var left = queries.Count; left > 0 && queries.TryDequeue(out var query); left--)
+        {
+            if (map.Find(query.Resource) is not { } vip) continue;
+            AwaitReplies(now, isOverhearing);
+            wire.Connect(vip, query);
         }
 
         if (Interlocked.Exchange(ref areAddressesRequested, 0) == 0) return;

@@ -32,13 +32,14 @@ internal sealed class ServiceProber : IDisposable
 
     /// <param name="post">Passes a message to the engine.</param>
     /// <param name="shortages">Is notified when a probe cannot run.</param>
-    public ServiceProber(
-        Publication publication, Func<ClusterInput, bool> post, Shortages shortages, Action<string> warn)
+    /// <param name="query">Passes a query to the <see cref="Prober"/>.</param>
+    public ServiceProber(Publication publication, Func<ClusterInput, bool> post, Shortages shortages,
+        Action<string> warn, Action<PortQuery> query)
     {
         guard = new DefectGuard("Running the service probes failed, so their results may be outdated", warn);
         (this.publication, this.shortages) = (publication, shortages);
         exchange = new ProbeExchange(Now, post);
-        thread = BackgroundThread.Start("service probes", Work);
+        thread = BackgroundThread.Start("service probes", () => Work(query));
     }
 
     /// <summary>The time at the start plus the time since, so that a step of the wall clock fails no attempt.</summary>
@@ -67,9 +68,9 @@ internal sealed class ServiceProber : IDisposable
         thread.Join(PortProbe.Interval);
     }
 
-    private void Work()
+    private void Work(Action<PortQuery> query)
     {
-        using var runner = new ProbeRunner(Now);
+        using var runner = new ProbeRunner(Now, query);
         Action round = () => Round(runner);
         while (!isClosed)
         {

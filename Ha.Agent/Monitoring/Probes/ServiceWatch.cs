@@ -19,8 +19,8 @@ internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haprox
     Func<ClusterSnapshot, ImmutableArray<HaproxyStatus>, ImmutableArray<ServiceFinding>> FindProblems,
     ProbePlanner Planner)
 {
-    /// <summary>Takes the planner's targets in each round.</summary>
-    public Action<ImmutableArray<ProbeTarget>>? Planned { get; init; }
+    /// <summary>Takes the planner's targets, and tests the ports to which sockets cannot connect.</summary>
+    public Prober? Prober { get; init; }
 }
 
 /// <summary>
@@ -71,7 +71,7 @@ internal sealed class ServiceWatch : IDisposable
         servers = new(PeerTopics.DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node,
             post, maxItems: 256) { MaxTotal = DownServer.MaxPerNode };
         guard = new DefectGuard("Observing the services failed, so their health may be outdated", warn);
-        prober = new ServiceProber(publication, post, shortages, warn);
+        prober = new ServiceProber(publication, post, shortages, warn, query => sources.Prober?.Test(query));
         thread = BackgroundThread.Start("service watch", Work);
     }
 
@@ -118,14 +118,14 @@ internal sealed class ServiceWatch : IDisposable
             // A node outside any view must still find out whether a peer serves.
             if (cluster.View is null)
             {
-                sources.Planned?.Invoke(sources.Planner.Configured());
+                sources.Prober?.Expect(sources.Planner.Configured());
                 return;
             }
 
             ReceiveAll();
             var targets = sources.Planner.Plan(cluster, prober.Now());
             prober.Probe(targets);
-            sources.Planned?.Invoke(targets);
+            sources.Prober?.Expect(targets);
             if (round % RoundsPerStatus == 0) Inspect(cluster);
             Publish(new Observations(backends.All(cluster), servers.All(cluster), findings.All(cluster),
                 [.. backends.Incomplete(cluster).Union(servers.Incomplete(cluster))]));

@@ -39,6 +39,14 @@ internal sealed class ProberNode : IDisposable
 
     public Prober Prober => prober!;
 
+    public ClusterSnapshot Cluster => cluster;
+
+    /// <summary>The virtual MAC address, if the virtual IP has one.</summary>
+    public string? Mac { get; set; }
+
+    /// <summary>The interface that carries the virtual IP.</summary>
+    public string Device { get; set; } = "eth0";
+
     public Socket Service => service;
 
     public ConcurrentQueue<ClusterInput> Posted { get; } = new();
@@ -71,11 +79,12 @@ internal sealed class ProberNode : IDisposable
     public void Start(string address, bool holds, params int[] ports)
     {
         var isSix = address.Contains(':', StringComparison.Ordinal);
-        if (holds) Host.Execute("ip", ["addr", "add", $"{address}/{(isSix ? 64 : 24)}", "dev", "eth0",
+        if (holds) Host.Execute("ip", ["addr", "add", $"{address}/{(isSix ? 64 : 24)}", "dev", Device,
             .. isSix ? (string[])["nodad", "preferred_lft", "0"] : []]);
+        var mac = Mac is null ? "" : $", \"mac\": \"{Mac}\"";
         var configuration = ConfigurationReader.Read(Encoding.UTF8.GetBytes($$"""
             { "resources": [{ "id": "{{Resource}}", "type": "builtin:vip",
-              "parameters": { "address": "{{address}}", "interface": "eth0" } }] }
+              "parameters": { "address": "{{address}}", "interface": "eth0"{{mac}} } }] }
             """), new ClusterFacts(["s1", "s2"], TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(2), false)).Active!;
         var vip = configuration.Find(Resource)!;
         var phase = holds ? AddressPhase.Held : AddressPhase.Absent;

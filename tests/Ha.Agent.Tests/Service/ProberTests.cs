@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Monitoring.Connectivity;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Contracts;
@@ -131,6 +132,19 @@ public sealed class ProberTests : IDisposable
     }
 
     [Fact]
+    public void VirtualMac_IsProbedAsClientsAddressIt()
+    {
+        const string Mac = "00:00:5e:00:01:07";
+        holder.Host.Execute("ip", "link", "add", "vmac7", "link", "eth0", "address", Mac, "up", "type", "macvlan");
+        (holder.Mac, holder.Device, standby.Mac) = (Mac, "vmac7", Mac);
+        Start(Four, Port);
+
+        holder.Filter("input", "iifname vmac7 drop");
+
+        standby.Await("s1", Sight.Failed, Sight.Served);
+    }
+
+    [Fact]
     public void TwoOwners_SeeEachOthersCopy()
     {
         holder.See(NodeState.Dead, ResourceState.Started);
@@ -167,6 +181,30 @@ public sealed class ProberTests : IDisposable
             standby.Ask<ProbeAnswered>(() => standby.Prober.Request(new(ProberNode.Resource, ProbeAim.Service)));
 
         Assert.All(standby.Posted.OfType<ProbeAnswered>(), static answer => Assert.Equal(ProbeAim.Host, answer.By));
+    }
+
+    [Theory]
+    [InlineData("input", "meta l4proto tcp drop")]
+    [InlineData("output", "tcp flags syn reject with tcp reset")]
+    public void ServiceProbe_FailsByTheHoldersFirewall_ButNotByThisNodesOwn(string hook, string rule)
+    {
+        Start(Four, Port);
+        standby.Filter(hook, rule);
+        var target = ProbedCluster.Target(Port)
+            with { Resource = ProberNode.Resource, Address = IPAddress.Parse(Four) };
+        using var runner = new ProbeRunner(static () => DateTimeOffset.UtcNow, standby.Prober.Test);
+        runner.Assign(standby.Cluster, [target], []);
+        ServiceProbe? Next()
+        {
+            standby.Host.Run(runner.Step);
+            return runner.Results.SingleOrDefault();
+        }
+
+        Wait.Until(() => Next() is not null, "a result", seconds: 20);
+        Assert.Null(runner.Results.Single().Problem);
+
+        holder.Filter("input", "meta l4proto tcp drop");
+        Wait.Until(() => Next() is { Problem: not null, IsNeverReached: false }, "the failure", seconds: 20);
     }
 
     [Theory]
