@@ -92,7 +92,7 @@ public sealed class ProberTests : IDisposable
     {
         Start(Four, Port);
 
-        gateway.Execute("ip", "link", "set", "port1", "type", "bridge_slave", "state", "0");
+        gateway.Execute("ip", "link", "set", "port1", "nomaster", "arp", "off");
 
         standby.Await("s1", Sight.Failed, Sight.Failed, isUnresolved: true);
         standby.Ask<ProbeAnswered>(() => standby.Prober.Request(new(ProberNode.Resource, ProbeAim.Neighbour)),
