@@ -4,7 +4,6 @@ using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
