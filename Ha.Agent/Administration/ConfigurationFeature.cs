@@ -50,7 +50,7 @@ internal sealed class ConfigurationFeature : Feature
                 balancer.Generator.CheckIfReadable(document, earlier, set => balancer.Files.Proposed(set, files)),
         };
         commands = new(agent.Commands, reader, new(agent.Publication, () => agent.Store.Current), ValidateAsync,
-            balancer.Merger.Restrict, agent.Reports.OfDocument);
+            balancer.Merger.Restrict, balancer.Generator.Risks.Review, agent.Reports.OfDocument);
         agents = new(inventory, safety.Fences.Agents, safety.Fences.Tester, Current);
         stored = new(agent.Store);
         appliance = new(balancer.Appliance, new(commands, balancer, agent.View.Cluster));
@@ -59,8 +59,9 @@ internal sealed class ConfigurationFeature : Feature
     public override void Register(FeatureRoutes routes)
     {
         routes.OnRequestAsync(ControlMethod.Command, SubmitAsync);
-        routes.OnRequestAsync(ControlMethod.CheckConfiguration,
-            call => commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));
+        routes.OnRequestAsync(ControlMethod.CheckConfiguration, async call =>
+            RejectRollback(call.Request.Command) is { } rejection ? call.Refuse(rejection)
+                : await commands.CheckAsync(call, Current()?.Version, balancer.CheckAsync));
         routes.OnRequestAsync(ControlMethod.Situation, DescribeAsync);
         routes.OnRequestAsync(ControlMethod.Appliance, appliance.RespondAsync);
         foreach (var method in ConfigurationReplies.Methods)
@@ -102,15 +103,15 @@ internal sealed class ConfigurationFeature : Feature
                 () => new ServerGuard(cluster, balancer.FindService, ReadServers).Review(asked), call.Cancellation);
         }
 
-        rejection = rejection
-            ?? RollbackGuard.Reject(command, agent.Store.Current,
-                () => balancer.Files.Unavailable() is null ? balancer.Files.All().AsEnumerable() : null,
-                agent.Cluster?.View?.Coordinator == agent.Node)
-            ?? PendingMigration.RejectRollback(command, agent.Store.Current)
-            ?? UnfitTargets.Refuse(command, agent.Cluster);
+        rejection ??= RejectRollback(command) ?? UnfitTargets.Refuse(command, agent.Cluster);
         return rejection is not null ? call.Refuse(rejection)
             : await commands.RespondAsync(call with { Request = call.Request with { Command = command } });
     }
+
+    private CommandRejection? RejectRollback(OperatorCommand? command) =>
+        RollbackGuard.Reject(command, agent.Store.Current,
+            () => balancer.Files.Unavailable() is null ? balancer.Files.All().AsEnumerable() : null)
+        ?? PendingMigration.RejectRollback(command, agent.Store.Current);
 
     private List<ConfiguredServer> ReadServers(string resource) => haproxies.Find(resource) is { } haproxy
         ? ConfiguredServer.Of(haproxy.Status(), agent.Environment.Variables) : [];

@@ -19,10 +19,10 @@ internal static class AccessListVerbs
             Verb("set", "Create or change an access list; a repeatable option replaces its list", (paths, line) =>
                 fields.AreAbsent(line) ? throw UsageError("name a setting; --help lists them")
                     : Services(paths, line).Retry(() => Put(Client(paths, line), line)),
-                [.. fields.All, fields.Unset, DryRun, WithSecrets, .. RolloutOptions, name]),
+                [.. fields.All, fields.Unset, WithSecrets, .. ServiceChangeOptions, name]),
             Verb("remove", "Remove an access list that is not in use", (paths, line) => Services(paths, line)
                     .Change(new() { Action = ServiceAction.RemoveAccess, Id = line.GetRequiredValue(name) }),
-                [DryRun, .. RolloutOptions, name]),
+                [.. ServiceChangeOptions, name]),
             Verb("list", "List the access lists", static (paths, line) => List(Client(paths, line)), AsJson,
                 WithSecrets),
         ]);

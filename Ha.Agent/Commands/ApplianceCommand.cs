@@ -37,6 +37,8 @@ internal static class ApplianceCommand
         var values = ReadValues(file, Path.GetDirectoryName(path)!, errors);
         var answer = errors.Count > 0 ? new(Rejection: ApplianceReview.Invalid(file.Locate(errors)))
             : Call(paths, new(text, values, options));
+        while (answer.Rejection?.Review is { } review && RiskPrompt.Ask(review, Console.Error) is { } given)
+            answer = Call(paths, new(text, values, options with { Confirmation = given }));
         if (answer.Result is { } result)
         {
             Console.Out.WriteLine(asJson ? JsonSerializer.Serialize(result, HaJson.Default.ApplyResult)
@@ -54,7 +56,7 @@ internal static class ApplianceCommand
 
         throw new CommandException(rejection.Detail,
             rejection.Kind is ChangeRejectionKind.Invalid or ChangeRejectionKind.TooLarge
-                ? ExitCode.Refused : ExitCode.Failed);
+                or ChangeRejectionKind.Unconfirmed ? ExitCode.Refused : ExitCode.Failed);
     }
 
     private static Dictionary<string, byte[]> ReadValues(
@@ -90,6 +92,7 @@ internal static class ApplianceCommand
         }
 
         foreach (var warning in result.Warnings) text.AppendLine($"warning: {warning}");
+        text.Append(RiskPrompt.Describe(result.Risks));
         if (!result.Kept.IsEmpty)
             text.AppendLine($"Kept, although not in the document (--prune deletes): {ValueText.Some(result.Kept)}");
         var count = result.Changes.Length == 1 ? "1 change" : $"{result.Changes.Length} changes";

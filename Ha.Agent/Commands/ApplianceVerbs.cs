@@ -26,9 +26,12 @@ internal static class ApplianceVerbs
         yield return Verb("apply", "Make the cluster match a document, and wait until it does", (paths, line) =>
         {
             var options = new ApplyOptions(
-                line.GetValue(DryRun), line.GetValue(prune), line.GetValue(force), line.GetValue(Reason));
+                line.GetValue(DryRun), line.GetValue(prune), line.GetValue(force), line.GetValue(Reason))
+            {
+                Confirmation = Confirmed(line),
+            };
             var code = ApplianceCommand.Apply(paths, line.GetValue(file)!, options, line.GetValue(AsJson));
             return code == ExitCode.Changed && !line.GetValue(exitCode) ? ExitCode.Done : code;
-        }, file, DryRun, prune, exitCode, force, Reason, AsJson);
+        }, file, DryRun, prune, exitCode, force, Yes, Reason, AsJson);
     }
 }

@@ -21,7 +21,7 @@ using Ha.Core.Scheduling.WhatIf;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands below <c>config</c>, except <c>edit</c>, <c>resolve</c> and <c>rollback</c>.</summary>
+/// <summary>The commands below <c>config</c>, except <c>edit</c> and <c>resolve</c>.</summary>
 internal static class ConfigurationCommands
 {
     public static int Show(AgentPaths paths, string? version, bool json, bool withSecrets)
@@ -142,10 +142,11 @@ internal static class ConfigurationCommands
             [.. reading.Findings, .. reading.Document is { } document ? Lacks(paths, bootstrap, document, errors) : []];
         if (found.TrueForAll(static finding => finding.Severity != FindingSeverity.Error))
         {
-            var rejections = Rejections(paths, text, force, errors);
+            var (rejections, risks) = AskCluster(paths, text, force, errors);
             found.RemoveAll(warning => rejections.Exists(error => error.Pointer == warning.Pointer));
             found.AddRange(rejections);
-            found.AddRange(Risks(paths, reading, known));
+            found.AddRange(risks.Concat(Effects(paths, reading, known))
+                .DistinctBy(static finding => (finding.Pointer, finding.Problem)));
         }
 
         ImmutableArray<ConfigurationFinding> findings =
@@ -168,7 +169,7 @@ internal static class ConfigurationCommands
         return wrong > 0 ? ExitCode.Configuration : ExitCode.Done;
     }
 
-    private static List<DocumentFinding> Risks(
+    private static List<DocumentFinding> Effects(
         AgentPaths paths, ConfigurationReading next, BootstrapConfiguration known)
     {
         try
@@ -188,24 +189,29 @@ internal static class ConfigurationCommands
         }
     }
 
-    private static List<DocumentFinding> Rejections(AgentPaths paths, byte[] text, bool force, TextWriter errors)
+    private static (List<DocumentFinding> Rejections, List<DocumentFinding> Risks) AskCluster(
+        AgentPaths paths, byte[] text, bool force, TextWriter errors)
     {
         var command = OperatorCommands.New(CommandKind.Configure) with { Document = text, Force = force };
         try
         {
             var reply = ControlClient.Request(paths, new(ControlMethod.CheckConfiguration) { Command = command });
-            return [.. (reply.Answer?.Rejection?.ToRemarks() ?? []).Select(static remark =>
-                new DocumentFinding(FindingSeverity.Error, remark.Pointer, remark.Problem, remark.Advice))];
+            var rejections = (reply.Answer?.Rejection?.ToRemarks() ?? []).Select(static remark =>
+                new DocumentFinding(FindingSeverity.Error, remark.Pointer, remark.Problem, remark.Advice));
+            var risks = (reply.Review?.Risks ?? []).Select(static risk => new DocumentFinding(
+                FindingSeverity.Warning, "/services", risk.Text.TrimEnd('.'),
+                risk.NeedsConfirmation ? "the change needs confirmation" : "check that this is intended"));
+            return ([.. rejections], [.. risks]);
         }
         catch (NotRunningException)
         {
             // The check of the prerequisites has reported that.
-            return [];
+            return ([], []);
         }
         catch (RequestFailedException e)
         {
             errors.WriteLine($"ha-agent: the cluster did not validate the change: {e.Message}");
-            return [];
+            return ([], []);
         }
     }
 
@@ -253,7 +259,8 @@ internal static class ConfigurationCommands
     }
 
     /// <summary>Replaces the active configuration with a file.</summary>
-    public static int Set(AgentPaths paths, string file, string? expected, string reason, bool force, TimeSpan? wait)
+    public static int Set(AgentPaths paths, string file, string? expected, string reason, bool force, TimeSpan? wait,
+        Confirmation? confirmation)
     {
         if (ReadFile(paths, file, Console.Error) is not { } text) return ExitCode.Failed;
         if (text.Length <= ConfigurationReader.MaxBytes && UserText.Decode(text) is null)
@@ -262,7 +269,7 @@ internal static class ConfigurationCommands
         {
             // When waiting, the nodes report these warnings themselves.
             if (wait is null) WarnOfLacks(paths, file, text);
-            return Submit(paths, text, version, reason, force, wait);
+            return Submit(paths, text, version, reason, force, wait, confirmation);
         }
 
         Console.Error.WriteLine($"ha-agent: {file} has no version. Start from the output of " +
@@ -292,12 +299,22 @@ internal static class ConfigurationCommands
             .Select(finding => ConfigurationFiles.Located(file, finding))], Console.Error);
     }
 
-    public static int Submit(
-        AgentPaths paths, byte[] text, string expected, string reason, bool force, TimeSpan? wait) =>
+    public static int Submit(AgentPaths paths, byte[] text, string expected, string reason, bool force, TimeSpan? wait,
+        Confirmation? confirmation = null) =>
         OperatorCommands.Run(paths, OperatorCommands.New(CommandKind.Configure) with
         {
             Document = text, Reason = reason, Force = force, ExpectedVersion = expected,
-        }, wait);
+        }, wait, confirmation);
+
+    /// <summary>Prints the changes and the risks of a rollback.</summary>
+    public static int PreviewRollback(AgentPaths paths, OperatorCommand rollback)
+    {
+        using var agent = ControlClient.Connect(paths.RuntimeDirectory);
+        Diff(paths, ReadVersion(agent, version: null).Version, rollback.ToVersion, json: false, withSecrets: false);
+        var reply = agent.Request(new(ControlMethod.CheckConfiguration) { Command = rollback });
+        Console.Out.Write(RiskPrompt.Describe(reply.Review?.Risks));
+        return reply.Answer?.Rejection is { } rejection ? OperatorCommands.Report(rejection) : ExitCode.Done;
+    }
 
     /// <summary>One version with its text; null selects the active one.</summary>
     public static ConfigurationView ReadVersion(ControlClient agent, string? version) =>

@@ -16,14 +16,14 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
 
     /// <param name="force">Applies it even if a local resource agent rejects a parameter.</param>
     /// <param name="wait">How long to wait until the cluster runs it; null: not at all.</param>
-    public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait)
+    public int Run(AgentPaths paths, string reason, bool force, TimeSpan? wait, Confirmation? confirmation = null)
     {
         var before = ConfigurationCommands.PresentForChange(paths);
         var shown = withSecrets ? before : ConfigurationCommands.Masked(before);
         return new EditorSession(responses, output, errors).Run(FileName, [.. shown, (byte)'\n'],
             draft => Preview(paths, before, draft),
-            draft => ConfigurationCommands.Submit(
-                paths, Read(paths, draft), ConfigurationCommands.VersionIn(before)!, reason, force, wait));
+            draft => ConfigurationCommands.Submit(paths, Read(paths, draft),
+                ConfigurationCommands.VersionIn(before)!, reason, force, wait, confirmation));
     }
 
     private static byte[] Read(AgentPaths paths, string draft) =>

@@ -73,13 +73,13 @@ internal static class ConfigurationVerbs
             "Require this to be the active version. Default: the file's version");
         yield return Verb("set", "Replace the cluster configuration with a file",
             (paths, line) => ConfigurationCommands.Set(paths, line.GetRequiredValue(file), line.GetValue(expected),
-                line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
-            [expected, force, .. ChangeOptions, file]);
+                line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line), Confirmed(line)),
+            [expected, force, Yes, .. ChangeOptions, file]);
         yield return Verb("edit",
             "Edit the cluster configuration, preview the effect, and apply it on confirmation",
             (paths, line) => new ConfigurationEdit(Console.In, Console.Out, Console.Error, line.GetValue(WithSecrets))
-                .Run(paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line)),
-            [force, WithSecrets, .. ChangeOptions]);
+                .Run(paths, line.GetValue(Reason) ?? "", line.GetValue(force), Limit(line), Confirmed(line)),
+            [force, Yes, WithSecrets, .. ChangeOptions]);
 
         var kept = Required("NODE", "Node whose version to keep");
         var name = Optional("OBJECT", "Object to decide, for example services/shop. Default: all");
@@ -87,13 +87,19 @@ internal static class ConfigurationVerbs
             (command, line) => command with
             {
                 Resolves = new(line.GetRequiredValue(kept), line.GetValue(name)), Force = line.GetValue(force),
-            }, force, kept, name);
+            }, force, Yes, kept, name);
 
         var version = Required("VERSION", "Version to restore, for example 3.0");
-        yield return Operation("rollback", "Restore an earlier version as a new version", CommandKind.RollBack,
-            (command, line) => command with
+        var preview = Flag(DryRun.Name, "Print the changes and their risks; change nothing");
+        yield return Verb("rollback", "Restore an earlier version as a new version", (paths, line) =>
+        {
+            var command = OperatorCommands.New(CommandKind.RollBack) with
             {
                 ToVersion = line.GetRequiredValue(version), Force = line.GetValue(force),
-            }, force, version);
+                Reason = line.GetValue(Reason) ?? "",
+            };
+            return line.GetValue(preview) ? ConfigurationCommands.PreviewRollback(paths, command)
+                : OperatorCommands.Run(paths, command, Limit(line), Confirmed(line));
+        }, [force, Yes, preview, .. ChangeOptions, version]);
     }
 }

@@ -14,21 +14,20 @@ internal static class OperatorCommands
     /// <summary>Sends a command; with a limit, follows the operation to its end and prints its steps.</summary>
     /// <param name="command">Its id and actor are filled in here and by the agent.</param>
     /// <param name="wait">How long to wait for the end; null: not at all.</param>
-    public static int Run(AgentPaths paths, OperatorCommand command, TimeSpan? wait)
+    public static int Run(AgentPaths paths, OperatorCommand command, TimeSpan? wait, Confirmation? confirmation = null)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
         var (newest, requestedAt) = (wait is null ? 0 : ReportCommands.Newest(agent), DateTimeOffset.UtcNow);
         var before = wait is not null && command.Kind is CommandKind.Configure or CommandKind.RollBack
             ? agent.ReadSnapshot() : null;
-        var reply = agent.Request(new(ControlMethod.Command) { Command = command });
+        var reply = agent.Request(new(ControlMethod.Command) { Command = command, Confirmation = confirmation });
+        if (reply is not { Answer.Rejection.Code: RejectionCode.Unconfirmed, Review: { } review })
+            Console.Error.Write(RiskPrompt.Describe(reply.Review?.Risks));
+        else if (RiskPrompt.Ask(review, Console.Error) is { } given) return Run(paths, command, wait, given);
         switch (reply.Answer)
         {
             case { Rejection: { } rejection }:
-                Console.Error.WriteLine($"rejected ({ValueText.Of(rejection.Code)}): {rejection.Detail}");
-                foreach (var error in rejection.Errors)
-                    Console.Error.WriteLine(
-                        $"error: {(error.Pointer.Length > 0 ? error.Pointer : "configuration")}: {error.Detail}");
-                return rejection.Code == RejectionCode.InvalidConfiguration ? ExitCode.Configuration : ExitCode.Refused;
+                return Report(rejection);
             case { OperationId: { } id } when wait is { } limit:
                 var followed = new FollowedOperation(id, newest, requestedAt);
                 var code = followed.Run(agent, limit);
@@ -53,6 +52,19 @@ internal static class OperatorCommands
             default:
                 throw new RequestFailedException("the agent neither accepted nor rejected the command");
         }
+    }
+
+    /// <summary>Prints a rejection; the result is the exit code.</summary>
+    public static int Report(CommandRejection rejection)
+    {
+        Console.Error.WriteLine($"rejected ({ValueText.Of(rejection.Code)}): {rejection.Detail}");
+        foreach (var error in rejection.Errors)
+        {
+            Console.Error.WriteLine(
+                $"error: {(error.Pointer.Length > 0 ? error.Pointer : "configuration")}: {error.Detail}");
+        }
+
+        return rejection.Code == RejectionCode.InvalidConfiguration ? ExitCode.Configuration : ExitCode.Refused;
     }
 
     public static OperatorCommand New(CommandKind kind) =>

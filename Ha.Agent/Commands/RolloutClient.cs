@@ -25,14 +25,22 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     /// <summary>Whether the user has asked for the values that are not known to be safe.</summary>
     public bool WithSecrets { get; init; }
 
+    public Confirmation? Confirmation { get; init; }
+
     public ControlReply Send(FileRequest request) =>
         Send(new ControlRequest(ControlMethod.Files) { Files = request with { Reason = Reason } });
 
     public ControlReply Send(ServiceRequest request) => Accepted(TrySend(request));
 
     /// <summary>Returns a rejection instead of throwing it.</summary>
-    public ControlReply TrySend(ServiceRequest request) =>
-        Exchange(new ControlRequest(ControlMethod.Services) { Services = request with { Reason = Reason } });
+    public ControlReply TrySend(ServiceRequest request)
+    {
+        var change = new ControlRequest(ControlMethod.Services) { Services = request with { Reason = Reason } };
+        var reply = Exchange(change with { Confirmation = Confirmation });
+        while (reply.Rejection?.Review is { } review && RiskPrompt.Ask(review, Errors) is { } given)
+            reply = Exchange(change with { Confirmation = given });
+        return reply;
+    }
 
     public ControlReply Send(CertificateRequestMessage request) =>
         Send(new ControlRequest(ControlMethod.Certificates) { Certificates = request with { Reason = Reason } });

@@ -136,7 +136,8 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
             preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }]))
         .AppendSection("Health check", [.. preview.Servers.Select(static server =>
             $"{server.Name}: {HaproxyText.StateOf(server)}, {server.Check?.Summarize() ?? "no check"}")])
-        .AppendSection("New virtual IPs", preview.NewVirtualIps).AppendSection("Warnings", preview.Warnings).ToString();
+        .AppendSection("New virtual IPs", preview.NewVirtualIps).AppendSection("Warnings", preview.Warnings)
+        .Append(RiskPrompt.Describe(preview.Risks)).ToString();
 
     private static string Table(ImmutableArray<ServiceStatus> services) => services.IsEmpty
         ? "No service is defined. 'ha-agent service add --help' shows how to add one.\n"

@@ -38,13 +38,13 @@ internal static class ServiceVerbs
                 ({ } json, null) => ServiceFileJson.Read(json, id),
                 _ => throw UsageError("--file cannot be combined with --template"),
             }));
-        }, [.. fields.All, template, file, DryRun, WithSecrets, .. RolloutOptions, name]);
+        }, [.. fields.All, template, file, WithSecrets, .. ServiceChangeOptions, name]);
         yield return ServiceVerb("set", "Change a service's settings; a repeatable option replaces its list",
             (services, line) => line.GetValue(file) is { } json
                 ? services.Put(fields.Apply(line, ServiceFileJson.Read(json, line.GetRequiredValue(name))), tag: null)
                 : fields.AreAbsent(line) ? throw UsageError("name a setting; 'ha-agent service set --help' lists them")
                 : services.Update(line.GetRequiredValue(name), status => fields.Apply(line, status.Service)),
-            [.. fields.All, fields.Unset, file, DryRun, WithSecrets, .. RolloutOptions, name]);
+            [.. fields.All, fields.Unset, file, WithSecrets, .. ServiceChangeOptions, name]);
     }
 
     private static IEnumerable<Command> ChangingServices(Argument<string> name)
@@ -52,18 +52,18 @@ internal static class ServiceVerbs
         yield return Verb("edit", "Edit a service as JSON, and roll it out on confirmation",
             (paths, line) => new ServiceCommand(Client(paths, line), dryRun: false)
                 .Edit(line.GetRequiredValue(name), new(Console.In, Console.Out, Console.Error)),
-            WithSecrets, Reason, Wait, WaitTimeout, name);
+            WithSecrets, Yes, Reason, Wait, WaitTimeout, name);
         var added = Required("SERVER", ServiceOptions.ServerSyntax);
         yield return ServiceVerb("add-server", "Add a backend server to a service",
             (services, line) => services.AddServer(
                 line.GetRequiredValue(name), ServiceOptions.ParseServer(line.GetRequiredValue(added))),
-            [DryRun, WithSecrets, .. RolloutOptions, name, added]);
+            [WithSecrets, .. ServiceChangeOptions, name, added]);
         var removed = Required("SERVER", "Address or name of the server");
         yield return ServiceVerb("remove-server", "Remove a backend server from a service",
             (services, line) => services.RemoveServer(line.GetRequiredValue(name), line.GetRequiredValue(removed)),
-            [DryRun, WithSecrets, .. RolloutOptions, name, removed]);
+            [WithSecrets, .. ServiceChangeOptions, name, removed]);
         yield return ServiceVerb("remove", "Remove a service",
-            (services, line) => services.Remove(line.GetRequiredValue(name)), [DryRun, .. RolloutOptions, name]);
+            (services, line) => services.Remove(line.GetRequiredValue(name)), [.. ServiceChangeOptions, name]);
         var (from, to) = (Required("OLD", "Virtual IP of the services"), Required("NEW", "New virtual IP"));
         var closeOld = Flag("--close-old", "Stop listening on OLD. Default: listen on both");
         yield return ServiceVerb("change-address", "Give all services of a virtual IP another one",
@@ -75,7 +75,7 @@ internal static class ServiceVerbs
                     From = line.GetRequiredValue(from), To = line.GetRequiredValue(to),
                     CloseOld = line.GetValue(closeOld),
                 },
-            }), [closeOld, DryRun, WithSecrets, .. RolloutOptions, from, to]);
+            }), [closeOld, WithSecrets, .. ServiceChangeOptions, from, to]);
     }
 
     private static IEnumerable<Command> PathRules(Argument<string> name)
@@ -85,10 +85,10 @@ internal static class ServiceVerbs
             (services, line) => fields.AreAbsent(line) ? throw UsageError("name a setting; --help lists them")
                 : services.SetPath(
                     line.GetRequiredValue(name), line.GetRequiredValue(path), rule => fields.Apply(line, rule)),
-            [.. fields.All, fields.Unset, DryRun, WithSecrets, .. RolloutOptions, name, path]);
+            [.. fields.All, fields.Unset, WithSecrets, .. ServiceChangeOptions, name, path]);
         yield return ServiceVerb("remove-path", "Remove the rule of a path",
             (services, line) => services.RemovePath(line.GetRequiredValue(name), line.GetRequiredValue(path)),
-            [DryRun, WithSecrets, .. RolloutOptions, name, path]);
+            [WithSecrets, .. ServiceChangeOptions, name, path]);
     }
 
     private static IEnumerable<Command> Deploying(Argument<string> name)

@@ -40,6 +40,9 @@ internal static class Verbs
     public static readonly Option<bool> DryRun =
         Flag("--dry-run", "Validate on all nodes and print the effect; change nothing");
 
+    public static readonly Option<bool> Yes =
+        Flag("--yes", "Confirm a change that lets more people in. Default: ask on a terminal, or else reject it");
+
     // Draining ends only when the last client has disconnected.
     private static readonly Option<int> DrainTimeout =
         Integer(WaitTimeout.Name, "SECONDS", WaitTimeout.Description!, 120 + VirtualIpNumbers.Drain.Preset, min: 1);
@@ -64,6 +67,9 @@ internal static class Verbs
     public static Option[] ChangeOptions => [Reason, NoWait, Wait, WaitTimeout];
 
     public static Option[] RolloutOptions => [.. ChangeOptions, AsJson];
+
+    /// <summary>Those of a change of services or access lists.</summary>
+    public static Option[] ServiceChangeOptions => [DryRun, Yes, .. RolloutOptions];
 
     public static Command Verb(
         string name, string description, Func<AgentPaths, ParseResult, int> run, params Symbol[] symbols)
@@ -91,19 +97,21 @@ internal static class Verbs
         Verb(name, description, (paths, line) =>
         {
             var command = fill(OperatorCommands.New(kind) with { Reason = line.GetValue(Reason) ?? "" }, line);
-            return OperatorCommands.Run(paths, command, Limit(line, kind));
+            return OperatorCommands.Run(paths, command, Limit(line, kind), Confirmed(line));
         }, [.. symbols, Reason, NoWait, Wait, kind == CommandKind.Standby ? DrainTimeout : WaitTimeout]);
 
     /// <summary>How long to wait for the outcome; null: not at all.</summary>
     public static TimeSpan? Limit(ParseResult line, CommandKind? kind = null) => line.GetValue(NoWait) ? null
         : TimeSpan.FromSeconds(line.GetValue(kind == CommandKind.Standby ? DrainTimeout : WaitTimeout));
 
+    public static Confirmation? Confirmed(ParseResult line) => line.GetValue(Yes) ? new() : null;
+
     public static RolloutClient Client(AgentPaths paths, ParseResult line) =>
         new(paths.RuntimeDirectory, Console.Out, Console.Error)
         {
             Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = !line.GetValue(NoWait),
             Timeout = TimeSpan.FromSeconds(line.GetValue(WaitTimeout)), Json = line.GetValue(AsJson),
-            WithSecrets = line.GetValue(WithSecrets),
+            WithSecrets = line.GetValue(WithSecrets), Confirmation = Confirmed(line),
         };
 
     private static AgentPaths Paths(ParseResult line) => new(line.GetValue(ConfigDirectory)!,

@@ -8,6 +8,9 @@ public sealed record ApplyOptions(bool DryRun = false, bool Prune = false, bool 
 {
     /// <summary>How long the agent waits for the rollouts of one document.</summary>
     public static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(12);
+
+    /// <summary>Accepts the risks of the change.</summary>
+    public Confirmation? Confirmation { get; init; }
 }
 
 /// <summary>A request for the agent's sections of the appliance. Without a document, it exports them.</summary>
@@ -18,12 +21,18 @@ public sealed record ApplianceRequest(
 /// <summary>What a document has changed, or would change.</summary>
 /// <param name="Changes">The objects that differ.</param>
 /// <param name="Kept">The objects that the document's sections omit, and that pruning would delete.</param>
-/// <param name="Warnings">What the changes risk.</param>
+/// <param name="Warnings">What else needs attention.</param>
 public sealed record ApplyResult(
     ImmutableArray<ObjectChange> Changes, ImmutableArray<string> Kept, ImmutableArray<string> Warnings)
 {
     /// <summary>Whether any object differs.</summary>
     public bool Changed => !Changes.IsEmpty;
+
+    /// <summary>Who gains access to what.</summary>
+    public ImmutableArray<ChangeRisk> Risks { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The version of the configuration with which <see cref="Risks"/> compares the change.</summary>
+    public string? BaseVersion { get; init; }
 }
 
 /// <summary>The change of one object.</summary>

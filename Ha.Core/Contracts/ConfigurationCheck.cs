@@ -9,6 +9,12 @@ public sealed record ConfigurationCheck
     /// <summary>Differences from the current configuration; empty if it cannot be read.</summary>
     public required ImmutableArray<ConfigurationDifference> Differences { get; init; }
 
+    /// <summary>Who would gain access to what; empty without the permission <c>configure</c>.</summary>
+    public ImmutableArray<ChangeRisk> Risks { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The version of the configuration with which <see cref="Risks"/> compares the change.</summary>
+    public string? BaseVersion { get; init; }
+
     /// <summary>The actions that the cluster would take; null if it cannot be read, or without a coordinator.</summary>
     public Simulation? Simulation { get; init; }
 }

@@ -94,6 +94,9 @@ public sealed record ControlRequest()
     /// </summary>
     public bool? WithSecrets { get; init; }
 
+    /// <summary>For command and services: accepts the risks of the change. It is not passed to other nodes.</summary>
+    public Confirmation? Confirmation { get; init; }
+
     /// <summary>For tell.</summary>
     public PeerMessage? Message { get; init; }
 
@@ -124,6 +127,9 @@ public sealed record ControlReply
 
     /// <summary>Answer to command.</summary>
     public CommandAnswer? Answer { get; init; }
+
+    /// <summary>Accompanies <see cref="Answer"/> for a change of the configuration, or its check.</summary>
+    public RiskReview? Review { get; init; }
 
     /// <summary>Answer to situation.</summary>
     public ClusterSituation? Situation { get; init; }

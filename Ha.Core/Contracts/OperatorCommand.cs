@@ -248,4 +248,7 @@ public enum RejectionCode
 
     /// <summary>The HAProxy has no such backend or service, or that has no such server.</summary>
     UnknownServer = 19,
+
+    /// <summary>The change has risks that are not confirmed. Force does not confirm them.</summary>
+    Unconfirmed = 20,
 }

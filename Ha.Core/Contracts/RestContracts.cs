@@ -111,7 +111,7 @@ public sealed record RollBackRequest
     /// <summary>The reason, stored with the new version. Optional; at most 512 characters.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Proceed even if all running groups would stop, or removed passwords return. Default: false.</summary>
+    /// <summary>Proceed even if all running groups would stop. Default: false.</summary>
     public bool? Force { get; init; }
 }
 
@@ -192,6 +192,12 @@ public sealed record Problem
 
     /// <summary>The failed rollout, for the codes <c>rollout-rejected</c> and <c>rolled-back</c>.</summary>
     public Rollout? Rollout { get; init; }
+
+    /// <summary>Who would gain access to what, for the code <c>confirmation-needed</c>.</summary>
+    public ImmutableArray<ChangeRisk>? Risks { get; init; }
+
+    /// <summary>The version of the configuration with which <see cref="Risks"/> compares the change.</summary>
+    public string? BaseVersion { get; init; }
 }
 
 /// <summary>One invalid part of a request.</summary>

@@ -102,6 +102,13 @@ public sealed record ChangeRejection
 
     /// <summary>True if the change has taken effect, but could not be saved.</summary>
     public bool? IsActive { get; init; }
+
+    /// <summary>The risks, for <see cref="ChangeRejectionKind.Unconfirmed"/>.</summary>
+    public RiskReview? Review { get; init; }
+
+    /// <summary>The rejection of a change whose risks are not confirmed.</summary>
+    public static ChangeRejection Of(RiskReview review) =>
+        new() { Kind = ChangeRejectionKind.Unconfirmed, Detail = RiskReview.Unconfirmed, Review = review };
 }
 
 /// <summary>The kinds of <see cref="ChangeRejection"/>.</summary>
@@ -128,4 +135,7 @@ public enum ChangeRejectionKind
 
     /// <summary>The cluster cannot make changes at the moment; a retry may succeed.</summary>
     Unavailable = 6,
+
+    /// <summary>The change has risks that are not confirmed.</summary>
+    Unconfirmed = 7,
 }

@@ -144,6 +144,12 @@ public sealed record ServicePreview
     /// <summary>The virtual IPs that the change would create.</summary>
     public ImmutableArray<string> NewVirtualIps { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>Who would gain access to what.</summary>
+    public ImmutableArray<ChangeRisk> Risks { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The version of the configuration with which <see cref="Risks"/> compares the change.</summary>
+    public string? BaseVersion { get; init; }
+
     /// <summary>Further effects, such as a restart of HAProxy.</summary>
     public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
 

@@ -24,6 +24,9 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
     /// <summary>The invalid fields of the request.</summary>
     public ImmutableArray<ProblemError> Errors { get; init; } = [];
 
+    /// <summary>The risks that the request has not confirmed.</summary>
+    public RiskReview? Review { get; init; }
+
     /// <summary>Whether the object changed after it was read.</summary>
     public bool IsOutdated => Status == HttpStatusCode.PreconditionFailed;
 

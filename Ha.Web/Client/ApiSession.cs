@@ -147,6 +147,7 @@ internal sealed partial record ApiSession(string Token)
                 : general with
                 {
                     Title = problem.Title, Detail = problem.Detail, TraceId = problem.TraceId, Errors = problem.Errors,
+                    Review = problem is { BaseVersion: { } version, Risks: { } risks } ? new(version, risks) : null,
                 };
         }
         catch (JsonException)

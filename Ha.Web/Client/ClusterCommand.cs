@@ -60,9 +60,9 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
     public static ClusterCommand Configure(DocumentText document, string reason) =>
         new(HttpMethod.Put, $"api/v1/configuration?reason={Uri.EscapeDataString(reason)}", document);
 
-    public static ClusterCommand RollBack(string version, string reason) =>
+    public static ClusterCommand RollBack(string version, string reason, bool force = false) =>
         new(HttpMethod.Post, "api/v1/configuration/rollback",
-            new RollBackRequest { Version = version, Reason = reason });
+            new RollBackRequest { Version = version, Reason = reason, Force = force ? true : null });
 
     public static ClusterCommand Resolve(string name, string node, string reason) =>
         new(HttpMethod.Post, "api/v1/configuration/conflicts/resolve",

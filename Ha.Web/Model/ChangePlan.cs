@@ -14,6 +14,9 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
 
     public ImmutableArray<string> Warnings { get; init; } = [];
 
+    /// <summary>Who gains access to what. The button that applies the change confirms it.</summary>
+    public RiskReview? Review { get; init; }
+
     /// <summary>The servers of a service after a trial of its health check.</summary>
     public ImmutableArray<HaproxyServer> Servers { get; init; } = [];
 

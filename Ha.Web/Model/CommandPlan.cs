@@ -20,6 +20,15 @@ public sealed record CommandPlan(
     /// <summary>True if the action can cause an outage or a split-brain. Its buttons are red.</summary>
     public bool IsDisruptive { get; init; }
 
+    /// <summary>Who gains access to what. The button that sends the request confirms it.</summary>
+    public RiskReview? Review { get; init; }
+
+    /// <summary>The settings that change; null if the dialog shows none.</summary>
+    public ImmutableArray<ConfigurationDifference>? Settings { get; init; }
+
+    /// <summary>What the dialog offers after the cluster's state has prevented the action.</summary>
+    public CommandPlan? Forced { get; init; }
+
     /// <summary>The scenario whose planned actions the dialog shows; null: none.</summary>
     public SimulationRequest? Scenario { get; init; }
 
@@ -48,6 +57,10 @@ public sealed record CommandPlan(
     /// <summary>The durations on offer; 0 means no end time.</summary>
     public static readonly ImmutableArray<(int Minutes, string Text)> Spans =
         [(0, "indefinite"), (30, "30 minutes"), (60, "1 hour"), (240, "4 hours"), (1440, "1 day")];
+
+    /// <summary>The plan that the dialog shows after a rejection.</summary>
+    public CommandPlan After(ApiFault fault) => fault.Review is { } review ? this with { Review = review }
+        : fault.Status == HttpStatusCode.Conflict && Forced is { } forced ? forced with { Review = Review } : this;
 
     public static CommandPlan Move(ClusterSnapshot cluster, GroupSnapshot group, string to)
     {

@@ -25,6 +25,7 @@ public static class ConfigurationPlan
     {
         Effects = [.. effects.Describe()],
         Warnings = [.. effects.Warn()],
+        Review = effects.Check.BaseVersion is { } version ? new(version, effects.Check.Risks) : null,
         Settings = effects.Check.Differences,
         IsDestructive = effects.IsDisruptive,
         HasForm = true,
@@ -42,18 +43,27 @@ public static class ConfigurationPlan
         };
     }
 
-    public static CommandPlan RollBack(
-        ConfigurationView version, ImmutableArray<ConfigurationDifference> differences, ResourceChanges changes) => new(
-        $"Roll back to version {version.Version}?",
-        $"Roll back to {version.Version}",
-        [
-            $"The configuration by {version.Actor} is restored as a new version.",
-            Changes(differences.Length),
-            .. changes.Describe(),
-            Restarts,
-        ],
-        $"Rolled back to version {version.Version}.",
-        (reason, _) => ClusterCommand.RollBack(version.Version, reason));
+    public static CommandPlan RollBack(ConfigurationView version, ImmutableArray<ConfigurationDifference> differences,
+        ResourceChanges changes, RiskReview? review = null)
+    {
+        var plan = new CommandPlan(
+            $"Roll back to version {version.Version}?",
+            $"Roll back to {version.Version}",
+            [$"The configuration by {version.Actor} is restored as a new version.", .. changes.Describe(), Restarts],
+            $"Rolled back to version {version.Version}.",
+            (reason, _) => ClusterCommand.RollBack(version.Version, reason))
+        {
+            Settings = differences, Review = review,
+        };
+        return plan with
+        {
+            Forced = plan with
+            {
+                Confirm = "Force rollback", IsDisruptive = true,
+                Request = (reason, _) => ClusterCommand.RollBack(version.Version, reason, force: true),
+            },
+        };
+    }
 
     /// <summary>Ends the conflict of one object.</summary>
     public static CommandPlan Resolve(ObjectConflict conflict, string node) => new(
@@ -107,6 +117,4 @@ public static class ConfigurationPlan
             value.Set(SafeValues.Mask);
         return new(Path, "", document);
     }
-
-    private static string Changes(int count) => count == 1 ? "1 setting changes." : $"{count} settings change.";
 }

@@ -51,6 +51,7 @@ public static class ServicePlan
     {
         Effects = [.. plan.Effects, .. preview.NewVirtualIps.Select(static ip => $"Create the virtual IP {ip}.")],
         Warnings = preview.Warnings,
+        Review = preview.BaseVersion is { } version ? new(version, preview.Risks) : null,
         Servers = preview.Servers,
         Errors = preview.Errors,
         Differences = preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }],

@@ -49,7 +49,9 @@
   tasks:
     - name: Apply the document
       ansible.builtin.command:
-        cmd: ha-agent apply - --exit-code {{ '--dry-run' if ansible_check_mode else '' }}
+        cmd: >-
+          ha-agent apply - --exit-code {{ '--dry-run' if ansible_check_mode else '' }}
+          {{ '--yes' if ha_confirm | default(false) | bool else '' }}
         stdin: "{{ lookup('file', 'appliance.json') | string }}"
         chdir: /root/ha-appliance
       run_once: true

@@ -47,7 +47,7 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
             Files, .. Examples("failure-scenarios"), .. Examples("troubleshooting"), .. Examples("sign-in"),
             .. Examples("security"), .. Examples("services"),
             .. Examples("certificates")[1..], Sites, .. Examples("forward-authentication"),
-            "ha-agent service set wiki --unset forward-auth --wait", .. Examples("routing-and-access"),
+            "ha-agent service set wiki --unset forward-auth --yes", .. Examples("routing-and-access"),
             .. Examples("diagnosing-a-service"), .. Examples("request-log"), .. Examples("statistics"),
             .. databases.SelectMany(static add => new[] { add, $"ha-agent service remove {add.Split(' ')[3]}" }),
             .. Examples("forwarded-services"), .. files[..^3].Select(static one => one.Replace(

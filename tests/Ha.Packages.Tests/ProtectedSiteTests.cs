@@ -68,6 +68,35 @@ public sealed class ProtectedSiteTests : PackageScenario
             "fetch('/admin/data', { cache: 'no-store', redirect: 'manual' }).then(response => response.status)");
     }
 
+    [Fact]
+    public void SecondDenyEntry_LiftsTheFirstOnlyAfterAConfirmation_AndSoDoesARollback()
+    {
+        using var servers = new WebServers(Lab);
+        BootCluster();
+        WaitUntilReadyForFailover(S2);
+        S1.Shell($"""
+            set -e
+            ha-agent certificate add shop --self-signed --domain shop.example.test
+            ha-agent service add shop --listen {Vip}:443 --certificate shop --server {WebServers.Address(1)}
+            """);
+        var open = S1.Run("ha-agent", "config", "history").Split(' ')[0];
+        string[] deny = ["ha-agent", "service", "set", "shop", "--deny"];
+        string[] rollback = ["ha-agent", "config", "rollback", open];
+        S1.Run([.. deny, Lab.Client.Address]);
+
+        foreach (var command in (string[][])[[.. deny, "203.0.113.9"], rollback, [.. rollback, "--force"]])
+        {
+            var rejected = S1.Try(command);
+            Assert.Equal((4, 403), (rejected.ExitCode, Status("/")));
+            Assert.Contains(Lab.Client.Address, rejected.Error, StringComparison.Ordinal);
+            Assert.Contains(rejected.Error.Split('\n')[0], S1.Run([.. command, "--dry-run"]), StringComparison.Ordinal);
+        }
+
+        S1.Run([.. deny, "203.0.113.9", "--yes"]);
+        Assert.Equal(200, Status("/"));
+        S1.Run([.. rollback, "--yes"]);
+    }
+
     private int Status(string path, params string[] options) =>
         SiteResponse.Get(Lab, $"https://{Vip}{path}", ["--insecure", "--path-as-is", .. options]).Status;
 }

@@ -55,13 +55,37 @@ public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) 
         await page.GetByText("Version 1.0 anna").ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Roll back to 1.0 …" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog);
-        await Assertions.Expect(dialog).ToContainTextAsync("1 setting changes.");
+        await Assertions.Expect(dialog).ToContainTextAsync("/options/batchLimit");
         await page.AssertAccessibleAsync("versions");
         await dialog.GetByRole(AriaRole.Button, new() { Name = "Roll back to 1.0" }).ClickAsync();
 
         await Assertions.Expect(dialog).ToBeHiddenAsync();
         Assert.Equal(("rollback", "1.0"),
             (Assert.Single(Commands).What, Commands[0].Body.GetProperty("version").GetString()));
+    }
+
+    [Fact]
+    public async Task Rollback_ListsItsRisks_AndCanBeConfirmedAndForced()
+    {
+        Prepare();
+        First.RollbackRisks = Second.RollbackRisks =
+            [new(RiskKind.EarlierPassword, "services", "anna", "shop", "The password of anna returns.")];
+        Answer(static command => command.Body.TryGetProperty("force", out _)
+            ? FakeApi.Accepted(SampleCluster.Operation("op-4", CommandState.Running, DateTimeOffset.UtcNow))
+            : FakeApi.Problem(409, "A service would stop", ""));
+        var page = await OpenAsync("/configuration?view=versions", ColorScheme.Dark);
+        await page.GetByText("Version 1.0 anna").ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Roll back to 1.0 …" }).ClickAsync();
+        var dialog = page.GetByRole(AriaRole.Dialog);
+
+        await Assertions.Expect(dialog.Locator("[data-risk=earlierPassword]")).ToBeVisibleAsync();
+        await page.AssertAccessibleAsync("risks of a rollback");
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Roll back to 1.0" }).ClickAsync();
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Force rollback" }).ClickAsync();
+
+        await Assertions.Expect(dialog).ToBeHiddenAsync();
+        Assert.Equal(Enumerable.Repeat("rollback?confirm=true&baseVersion=2.0", 2),
+            Commands.Select(static command => command.What));
     }
 
     private void Prepare()

@@ -29,6 +29,8 @@ internal sealed partial class FakeApi
     /// <summary>The steps of an operation that has succeeded.</summary>
     public ImmutableArray<CommandStep> FinalSteps { get; set; } = [];
 
+    public ImmutableArray<ChangeRisk> RollbackRisks { get; set; } = [];
+
     /// <summary>The fence devices that were tested.</summary>
     public ConcurrentQueue<FenceDeviceTest> DeviceTests { get; } = new();
 
@@ -63,7 +65,10 @@ internal sealed partial class FakeApi
         app.MapPut(Path, (HttpRequest request) =>
             CommandAsync($"configure {request.Headers.IfMatch} {request.Query["reason"]}{request.Query["force"]}",
                 request));
-        app.MapPost($"{Path}/rollback", (HttpRequest request) => CommandAsync("rollback", request));
+        app.MapPost($"{Path}/rollback",
+            (HttpRequest request) => CommandAsync($"rollback{request.QueryString}", request));
+        app.MapGet($"{Path}/history/1.0/risks",
+            () => HttpResults.Json(new RiskReview("2.0", RollbackRisks), ApiSession.Json));
         app.MapGet($"{Path}/conflicts",
             () => HttpResults.Json(new Page<ObjectConflict>([.. Conflicts], null), ApiSession.Json));
         app.MapPost($"{Path}/conflicts/resolve", (HttpRequest request) => CommandAsync("resolve", request));

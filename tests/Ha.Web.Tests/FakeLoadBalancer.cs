@@ -19,6 +19,8 @@ internal sealed class FakeLoadBalancer
     public bool KnowsRollout { get; set; } = true;
 
     /// <summary>The response to changes and previews; null accepts them.</summary>
+    public ServicePreview Preview { get; set; } = SampleLoadBalancer.Preview;
+
     public IResult? Rejection { get; set; }
 
     public ConcurrentQueue<Change> Changes { get; } = new();
@@ -34,7 +36,7 @@ internal sealed class FakeLoadBalancer
         using var body = new MemoryStream();
         await request.Body.CopyToAsync(body);
         if (Rejection is { } rejection) return rejection;
-        if (request.Query["preview"] == "true") return Json(SampleLoadBalancer.Preview);
+        if (request.Query["preview"] == "true") return Json(Preview);
 
         Changes.Enqueue(new($"{request.Method} {request.Path}{Uri.UnescapeDataString($"{request.QueryString}")}",
             $"{request.Headers.IfMatch}{request.Headers.IfNoneMatch}".Trim('"'), body.ToArray()));

@@ -39,6 +39,21 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
     }
 
     [Fact]
+    public async Task Review_ListsTheRisks_AndItsButtonConfirmsThem()
+    {
+        Balancer.Preview = Preview with
+        {
+            BaseVersion = "4.0",
+            Risks = [new(RiskKind.Public, "services/shop", "anyone", "shop.test", "Anyone can use shop.test.")],
+        };
+        await StartAsync("/services/edit?id=shop");
+        await Page.ClickAsync("#service-review");
+        await AssertUsableAsync("service review with risks", "#risks [data-risk=public]");
+
+        Assert.Equal("PUT /api/v1/services/shop?confirm=true&baseVersion=4.0", (await ApplyAsync()).Request);
+    }
+
+    [Fact]
     public async Task ForwardedTemplate_SendsOnlyTheFieldsOfItsMode()
     {
         await StartAsync("/services/new");

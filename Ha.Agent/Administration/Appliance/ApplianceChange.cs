@@ -34,19 +34,20 @@ internal sealed class ApplianceChange
     public bool IsOutdated =>
         before.Any(set => !(steps.Sets.Committed(set.Key)?.Files ?? []).SequenceEqual(set.Value?.Files ?? []));
 
+    /// <returns>Null if the configuration stays.</returns>
     /// <exception cref="RejectedException">The change has failed.</exception>
-    public void Run()
+    public RiskReview? Run()
     {
         if (plan.Files.Count > 0 || (plan.Next is { } next && ServiceTopology.ServicesDiffer(plan.Present, next)))
             RejectedException.ThrowIf(steps.Sets.Unavailable());
 
         var command = plan.Next is null ? null : Command(plan.Next, attached.ConvertAll(Watching));
         // The first rollout validates before it changes anything.
-        if (command is not null && options.DryRun) steps.Check(call, command);
+        var review = command is not null && options.DryRun ? steps.Check(call, command) : null;
         foreach (var change in separate.Skip(command is null && !options.DryRun ? 1 : 0)) steps.Check(change);
-        if (options.DryRun) return;
+        if (options.DryRun) return review;
 
-        if (command is not null) Configure(command);
+        if (command is not null) review = Configure(command);
         // Not the active version, which may already be another operator's. The undo must then be rejected.
         var configured = new ConfigurationVersion(plan.Present.Version.Epoch + 1, 0);
         foreach (var (done, change) in separate.Index())
@@ -60,13 +61,15 @@ internal sealed class ApplianceChange
                 throw Undo(failure, separate.Take(done).Reverse(), command is null ? null : configured);
             }
         }
+
+        return review;
     }
 
-    private void Configure(OperatorCommand command)
+    private RiskReview? Configure(OperatorCommand command)
     {
         try
         {
-            steps.Run(call, command);
+            return steps.Run(call, command, options.Confirmation);
         }
         catch (RejectedException failure) when (failure.Rejection.IsActive != true)
         {
@@ -93,7 +96,7 @@ internal sealed class ApplianceChange
             if (configured is { } version)
             {
                 var previous = Command(plan.Present with { Version = version }, attached.ConvertAll(Reverse));
-                steps.Run(call, previous with { Force = true });
+                steps.Run(call, previous with { Force = true }, new Confirmation());
             }
 
             return new(outcome) { Findings = failure.Findings };

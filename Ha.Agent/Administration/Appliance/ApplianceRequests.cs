@@ -83,8 +83,14 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         var change = new ApplianceChange(steps, plan, call, options);
         try
         {
-            change.Run();
-            return call.Reply with { Applied = plan.Result };
+            return call.Reply with
+            {
+                Applied = change.Run() is not var (version, risks) ? plan.Result : plan.Result with
+                {
+                    Risks = risks, BaseVersion = version,
+                    Warnings = [.. plan.Result.Warnings.Except(risks.Select(static risk => risk.Text))],
+                },
+            };
         }
         catch (RejectedException rejected)
         {

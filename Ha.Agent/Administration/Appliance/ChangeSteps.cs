@@ -21,12 +21,12 @@ internal sealed class ChangeSteps(
 
     public void Check(FileChange change) => ThrowIfAny(Sets.Check(change));
 
-    public void Check(ControlCall call, OperatorCommand command) =>
+    public RiskReview? Check(ControlCall call, OperatorCommand command) =>
         Accepted(commands.CheckAsync(With(call, command), ActiveVersion(), async (document, check) =>
         {
             ThrowIfAny(await balancer.CheckAsync(document, check));
             return [];
-        }));
+        })).Review;
 
     public void Run(FileChange change, CancellationToken limit)
     {
@@ -36,12 +36,13 @@ internal sealed class ChangeSteps(
             Await(() => Sets.Find(queued!.Id) is { State: not RolloutState.Running } end ? end : null, limit));
     }
 
-    public void Run(ControlCall call, OperatorCommand command)
+    public RiskReview? Run(ControlCall call, OperatorCommand command, Confirmation? confirmation)
     {
-        var id = Accepted(commands.RespondAsync(With(call, command)));
+        var reply = Accepted(commands.RespondAsync(With(call, command, confirmation)));
+        var id = reply.Answer?.OperationId;
         var ended = Await(() => cluster()?.Operations.FirstOrDefault(operation =>
             operation.Id == id && operation.State is CommandState.Succeeded or CommandState.Failed), call.Cancellation);
-        if (ended.State == CommandState.Succeeded) return;
+        if (ended.State == CommandState.Succeeded) return reply.Review;
 
         if (ended.Changed != true && Sets.Find(ended.RolloutId ?? "") is { } rollout) ThrowIfFailed(rollout);
         throw new RejectedException(new ChangeRejection
@@ -56,12 +57,14 @@ internal sealed class ChangeSteps(
     public ConfigurationVersion? ActiveVersion() =>
         ConfigurationVersion.TryParse(cluster()?.ConfigurationVersion ?? "", out var version) ? version : null;
 
-    private static ControlCall With(ControlCall call, OperatorCommand command) =>
-        call with { Request = call.Request with { Command = command } };
+    private static ControlCall With(ControlCall call, OperatorCommand command, Confirmation? confirmation = null) =>
+        call with { Request = call.Request with { Command = command, Confirmation = confirmation } };
 
-    private static string? Accepted(Task<ControlReply> request) => request.GetAwaiter().GetResult() switch
+    private static ControlReply Accepted(Task<ControlReply> request) => request.GetAwaiter().GetResult() switch
     {
         { Error: { } error } => throw new RejectedException(ChangeRejectionKind.Unavailable, error),
+        { Answer.Rejection.Code: RejectionCode.Unconfirmed, Review: { } review } =>
+            throw new RejectedException(ChangeRejection.Of(review)),
         { Answer.Rejection.Errors: [_, ..] errors } => throw new RejectedException(ApplianceReview.Invalid(errors)),
         { Answer.Rejection: { } rejection } => throw new RejectedException(new ChangeRejection
         {
@@ -70,7 +73,7 @@ internal sealed class ChangeSteps(
                 : ChangeRejectionKind.Invalid,
             Detail = rejection.Detail,
         }),
-        var reply => reply.Answer?.OperationId,
+        var reply => reply,
     };
 
     private static void ThrowIfAny(ImmutableArray<FileError> errors)

@@ -57,11 +57,11 @@ internal sealed class DeclaredServices(
     public IEnumerable<string> Warnings(
         ConfigurationDocument present, ConfigurationDocument next, Func<string, FileSetContent?> files)
     {
-        var (topology, risks) = (new ServiceTopology(next), new ChangeRisks(host, generator));
+        var (topology, risks) = (new ServiceTopology(next), new ChangeWarnings(host, generator));
         AccessReview before = new(new ServiceTopology(present).Services), after = new(topology.Services);
         var unchanged = ServiceEquality.Unchanged(present, next);
         var changed = topology.Services.Where(service => !unchanged.ContainsKey(service.Id)).ToList();
-        return after.LossesSince(before)
+        return after.RevocationsSince(before)
             .Concat(after.ChangedSince(before).SelectMany(id => after.Exposures(id, includesOtherHosts: true)))
             .Concat(changed.SelectMany(risks.ReviewOf(new(present), topology).Of))
             .Concat(changed.SelectMany(service => ServiceCheckTiming.Warnings(service, next)))

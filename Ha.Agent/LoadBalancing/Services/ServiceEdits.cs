@@ -66,6 +66,8 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
             { FailedRollout: { } failed } => host.FindRollout(failed)
                 ?? Rejected("the rollout has failed; see 'ha-agent events'", isCertain: true),
             { Rejection: { IsActive: true } why } => Rejected(why.Detail, isCertain: false) with { Changed = true },
+            { Rejection: { Review: { } review } why } => Rejected(why.Detail, isCertain: true)
+                with { Warnings = [.. review.Risks.Select(static risk => risk.Text)] },
             { Rejection: { } why } => Rejected(why.Detail, why.Kind != ChangeRejectionKind.Unavailable),
             _ when trial is { State: RolloutState.Running or RolloutState.Succeeded } => trial,
             // Without a completed trial, as under a coordinator of an earlier release, the files follow the version.

@@ -28,6 +28,8 @@ internal sealed class ServiceGenerator(
     private readonly EarlierDefaultsFile earlierDefaults = new(host.Blobs);
     private volatile CertificateInventory? certificates;
 
+    public RiskGuard Risks => field ??= new(host, this);
+
     /// <summary>The generated files of a set, or why a service conflicts with its other files.</summary>
     public Generation Generate(ConfigurationDocument document, FileSetContent proposed)
     {
@@ -208,7 +210,7 @@ internal sealed class ServiceGenerator(
     {
         AccessReview before = new(new ServiceTopology(earlier).Services),
             after = new(new ServiceTopology(next).Services);
-        return after.LossesSince(before)
+        return after.RevocationsSince(before)
             .Concat(after.ChangedSince(before).SelectMany(id => after.Exposures(id, includesOtherHosts: true)))
             .Distinct().Take(MaxErrors).Select(static warning => new DocumentFinding(
                 FindingSeverity.Warning, "/services", warning.TrimEnd('.'), "check that this is intended"));

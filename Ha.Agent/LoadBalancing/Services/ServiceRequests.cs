@@ -15,7 +15,7 @@ internal sealed class ServiceRequests(
     private static readonly TimeSpan PreviewQueueTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ServicePreviews previews = new(host, files);
-    private readonly ChangeRisks risks = new(host, files);
+    private readonly ChangeWarnings changeWarnings = new(host, files);
     private readonly UrlTests urls = new(host, files);
 
     // A preview occupies a thread of the fixed pool while HAProxy validates and checks.
@@ -35,7 +35,8 @@ internal sealed class ServiceRequests(
         {
             if (request.Action == ServiceAction.TestUrl) return urls.Respond(request.Test, editor.InUse, reply);
             if (editor.Conflict is { } conflict) return reply with { Rejection = conflict };
-            return request.Preview ? await PreviewAsync(request, reply) : await ChangeAsync(request, actor, reply);
+            return request.Preview ? await PreviewAsync(request, reply)
+                : await ChangeAsync(request, control.Confirmation, actor, reply);
         }
         catch (RejectedException rejected)
         {
@@ -93,7 +94,8 @@ internal sealed class ServiceRequests(
         ];
     }
 
-    private async Task<ControlReply> ChangeAsync(ServiceRequest request, string actor, ControlReply reply)
+    private async Task<ControlReply> ChangeAsync(
+        ServiceRequest request, Confirmation? confirmation, string actor, ControlReply reply)
     {
         var document = editor.Current;
         var topology = new ServiceTopology(document);
@@ -103,8 +105,11 @@ internal sealed class ServiceRequests(
         var applying = Edits.ApplyAsync(set ?? "", current =>
         {
             var plan = Plan(request, current);
-            if (plan.Proposed?.Reading.Document is { } next)
-                review = () => FileErrors.OrDefault(() => risks.Find(request, current, next));
+            if (plan.Proposed?.Reading.Document is not { } next) return plan;
+            var risks = files.Risks.Review(current, next);
+            if (!risks.Permits(confirmation)) return new(null, ChangeRejection.Of(risks));
+            review = () => [.. risks.Risks.Select(static risk => risk.Text).Union(
+                FileErrors.OrDefault(() => changeWarnings.Find(request, current, next).ToList()) ?? [])];
             return plan;
         }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request));
         // Servers may respond slowly, so they are asked beside the rollout, unless the change is still queued.
@@ -142,9 +147,13 @@ internal sealed class ServiceRequests(
             if (plan.Proposed?.Reading.Document is not { } after) return reply with { Rejection = plan.Rejection };
             var preview = (Subject(request, after) ?? Subject(request, before)) is { } subject
                 ? previews.Create(subject, before, after, request) : new() { Path = "", Generated = "" };
-            return preview is null ? Unavailable(reply, files.UnknownFiles("HAProxy")) : reply with
+            if (preview is null) return Unavailable(reply, files.UnknownFiles("HAProxy"));
+            var (version, risks) = files.Risks.Review(before, after);
+            var warnings = changeWarnings.Find(request, before, after).Union(preview.Warnings)
+                .Except(risks.Select(static risk => risk.Text));
+            return reply with
             {
-                Preview = preview with { Warnings = [.. risks.Find(request, before, after).Union(preview.Warnings)] },
+                Preview = preview with { Risks = risks, BaseVersion = version, Warnings = [.. warnings] },
             };
         }
         finally

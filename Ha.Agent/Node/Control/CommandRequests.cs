@@ -10,9 +10,11 @@ namespace Ha.Agent.Node.Control;
 /// <summary>Checks an operator's command, and passes it to the engine.</summary>
 /// <param name="validate">Validates a proposed configuration against this node.</param>
 /// <param name="restrict">Names the configuration that a command may replace.</param>
+/// <param name="review">Lists the risks of a command, given the configuration that it submits. May block.</param>
 internal sealed class CommandRequests(PendingCommands commands, DocumentReader documents, ResourceStopGuard guard,
     Func<ConfigurationDocument, OperatorCommand, Task<ImmutableArray<DocumentFinding>>> validate,
-    Func<OperatorCommand, OperatorCommand> restrict, Action<Message> warn)
+    Func<OperatorCommand, OperatorCommand> restrict, Func<OperatorCommand, ConfigurationDocument?, RiskReview?> review,
+    Action<Message> warn)
 {
     public async Task<ControlReply> RespondAsync(ControlCall call) => call.Request.Command is { } given
         ? await RunAsync(call, given, checkServices: null) : call.Fail("method command needs the field command");
@@ -21,9 +23,10 @@ internal sealed class CommandRequests(PendingCommands commands, DocumentReader d
     /// <param name="active">A check ignores the version that the configuration is based on.</param>
     public async Task<ControlReply> CheckAsync(ControlCall call, ConfigurationVersion? active,
         Func<ConfigurationDocument, ControlCall, Task<ImmutableArray<FileError>>> checkServices) =>
-        call.Request.Command is { Kind: CommandKind.Configure, Document: not null } given
+        call.Request.Command is ({ Kind: CommandKind.Configure, Document: not null } or { Kind: CommandKind.RollBack })
+            and var given
             ? await RunAsync(call, given with { ExpectedVersion = $"{active}" }, checkServices)
-            : call.Fail("method checkConfiguration needs a command with a configuration");
+            : call.Fail("method checkConfiguration needs a command with a configuration, or a rollback");
 
     private async Task<ControlReply> RunAsync(ControlCall call, OperatorCommand given,
         Func<ConfigurationDocument, ControlCall, Task<ImmutableArray<FileError>>>? checkServices)
@@ -35,6 +38,13 @@ internal sealed class CommandRequests(PendingCommands commands, DocumentReader d
         var findings = document is null ? [] : await validate(document, command);
         if (!command.Force && DocumentReplies.Refusal(findings) is { } refusal) return call.Refuse(refusal);
         if (await guard.RefuseAsync(command, document, call.Cancellation) is { } stop) return call.Refuse(stop);
+        var risks = command.Kind is not (CommandKind.Configure or CommandKind.RollBack) ? null
+            : await Task.Run(() => review(command, document), call.Cancellation);
+        // The engine can check only a submitted configuration.
+        if (checkServices is not null && document is null)
+            return call.Reply with { Answer = new(null, null), Review = risks };
+        if (checkServices is null && risks?.Permits(call.Request.Confirmation) == false)
+            return call.Refuse(new(RejectionCode.Unconfirmed, RiskReview.Unconfirmed)) with { Review = risks };
         try
         {
             var response = await commands.SubmitAsync(command with { Actor = call.ActorOf(command.Actor) }, proposed,
@@ -42,7 +52,7 @@ internal sealed class CommandRequests(PendingCommands commands, DocumentReader d
             if (response.Rejection is { } rejection) return call.Refuse(rejection);
             if (checkServices is null) DocumentReplies.Warn(findings, warn);
             else response = new(null, DocumentReplies.Refusal(await checkServices(document!, call)));
-            return call.Reply with { Answer = response };
+            return call.Reply with { Answer = response, Review = risks };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -7,6 +7,7 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
+using static Ha.Api.Rest.Requests.ConfirmationQuery;
 
 namespace Ha.Api.Cluster.Configuration;
 
@@ -47,11 +48,12 @@ internal static class ConfigurationEndpoints
                 "Returns 202 with an operation to poll.")
             .Accepts<ConfigurationDocument>("application/json")
             .WithMetadata(
-                new BodyLimit(ConfigurationReader.MaxBytes), new KnownQuery([Why, Force]), TakesIdempotencyKey.Yes,
+                new BodyLimit(ConfigurationReader.MaxBytes), new KnownQuery([Why, Force, Confirm, BaseVersion]),
+                TakesIdempotencyKey.Yes,
                 new KnownHeader("If-Match", "The ETag of getConfiguration, such as \"2.0\".", IsRequired: true))
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.VersionNeeded, ProblemType.VersionConflict, ProblemType.InvalidConfiguration,
-                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
+                ProblemType.ServiceWouldStop, ProblemType.ConfirmationNeeded, ProblemType.KeyReused);
         configuration.MapGet("/history", History).WithName("listConfigurationVersions")
             .WithSummary("List configuration versions")
             .WithDescription(
@@ -60,6 +62,10 @@ internal static class ConfigurationEndpoints
             .WithSummary("Get a configuration version")
             .WithDescription("Returns a retained version in the format of getConfiguration.")
             .WithProblems(ProblemType.UnknownVersion);
+        configuration.MapGet("/history/{version}/risks", Risks).WithName("reviewRollback").Need(Right.Configure)
+            .WithSummary("Get the risks of a rollback")
+            .WithDescription("Returns who would gain access to what by a rollback to this version.")
+            .WithProblems(ProblemType.UnknownVersion, ProblemType.InvalidConfiguration, ProblemType.VersionConflict);
         configuration.MapGet("/differences", Differences).WithName("compareConfigurations")
             .WithSummary("Compare two configuration versions")
             .WithDescription(
@@ -73,10 +79,10 @@ internal static class ConfigurationEndpoints
                 "Creates a new version with the content of an earlier one. Returns 202 with an operation to poll, " +
                 "or 404 for a version that cannot exist. An earlier version that this node lacks is requested from " +
                 "the coordinator, and the operation fails if it is not retained there either.")
-            .WithMetadata(TakesIdempotencyKey.Yes)
+            .WithMetadata(new KnownQuery([Confirm, BaseVersion]), TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.UnknownVersion, ProblemType.VersionConflict, ProblemType.InvalidConfiguration,
-                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
+                ProblemType.ServiceWouldStop, ProblemType.ConfirmationNeeded, ProblemType.KeyReused);
         configuration.MapGet("/conflicts", Conflicts).WithName("listConfigurationConflicts")
             .WithSummary("List open configuration conflicts")
             .WithDescription(
@@ -87,10 +93,10 @@ internal static class ConfigurationEndpoints
             .WithDescription(
                 "Keeps one node's version of one or all objects in conflict, and changes nothing else. Returns 202 " +
                 "with an operation to poll, or 404 if no open conflict has such a version.")
-            .WithMetadata(TakesIdempotencyKey.Yes)
+            .WithMetadata(new KnownQuery([Confirm, BaseVersion]), TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.UnknownVersion, ProblemType.VersionConflict, ProblemType.InvalidConfiguration,
-                ProblemType.ServiceWouldStop, ProblemType.KeyReused);
+                ProblemType.ServiceWouldStop, ProblemType.ConfirmationNeeded, ProblemType.KeyReused);
     }
 
     private static async Task<Ok<Page<ObjectConflict>>> Conflicts(AgentClient agent, CancellationToken cancel) =>
@@ -119,6 +125,23 @@ internal static class ConfigurationEndpoints
         string version, AgentClient agent, CancellationToken cancel) =>
         await FindMissing(agent, [version], cancel) is { } missing
             ? missing : new DocumentResult(await FetchAsync(agent, version, cancel), agent.State.Snapshot);
+
+    private static async Task<Results<Ok<RiskReview>, ProblemResult>> Risks(
+        string version, AgentClient agent, AgentQueues queues, HttpContext context)
+    {
+        if (await FindMissing(agent, [version], context.RequestAborted) is { } missing) return missing;
+        var command = CommandSender.Command(context, CommandKind.RollBack, null)
+            with { ToVersion = version, Force = true };
+        return await queues.DryRunAsync(
+            new(ControlMethod.CheckConfiguration) { Command = command }, context.RequestAborted) switch
+        {
+            { Answer.Rejection: { } rejection } => rejection.ToProblem(),
+            { Review: { } review } => TypedResults.Ok(review),
+            { Answer: not null } =>
+                new ProblemResult(ProblemType.VersionConflict, "The configuration has just changed. Retry."),
+            var other => AgentQueues.ProblemOf(other),
+        };
+    }
 
     private static async Task<Ok<Page<ConfigurationView>>> History(AgentClient agent, CancellationToken cancel) =>
         TypedResults.Ok(new Page<ConfigurationView>(await HistoryAsync(agent, cancel), null));

@@ -46,13 +46,16 @@ internal sealed class CommandSender(
             if (earlier.ResultId is not null && operations.Find(earlier.ResultId) is { } made)
                 return new(new AcceptedOperation(made), null);
         }
-        var reply = await agent.RequestAsync(new(ControlMethod.Command) { Command = command }, context.RequestAborted);
+        var confirmation = ConfirmationQuery.Of(context.Request);
+        if (confirmation is not null) AuditNote.Of(context).Set("confirm", AuditNote.Word(true));
+        var reply = await agent.RequestAsync(
+            new(ControlMethod.Command) { Command = command, Confirmation = confirmation }, context.RequestAborted);
         var response = reply.Answer ?? throw new AgentUnavailableException(
             AgentFault.Refused, "The agent neither accepted nor rejected the command.");
         if (response.Rejection is { } rejection)
         {
             log.CommandAnswered(command.Actor, Describe(command), $"rejected: {rejection.Detail}");
-            return new(null, rejection.ToProblem());
+            return new(null, rejection.ToProblem() with { Review = reply.Review });
         }
         var accepted = operations.Accept(Queued(response.OperationId!, command));
         if (key.Hash is not null) keys.Complete(key.Hash, accepted.Id);

@@ -54,8 +54,11 @@ internal static class ConfigurationCheckEndpoint
             };
             var reply = await queues.DryRunAsync(
                 new(ControlMethod.CheckConfiguration) { Command = command }, context.RequestAborted);
-            return reply.Answer is not { } answer ? AgentQueues.ProblemOf(reply)
-                : TypedResults.Ok(check with { Remarks = [.. answer.Rejection?.ToRemarks() ?? [], .. check.Remarks] });
+            return reply.Answer is not { } answer ? AgentQueues.ProblemOf(reply) : TypedResults.Ok(check with
+            {
+                Remarks = [.. answer.Rejection?.ToRemarks() ?? [], .. check.Remarks],
+                Risks = reply.Review?.Risks ?? [], BaseVersion = reply.Review?.BaseVersion,
+            });
         }
         finally
         {

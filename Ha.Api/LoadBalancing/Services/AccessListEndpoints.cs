@@ -20,17 +20,17 @@ internal static class AccessListEndpoints
             .Produces<Page<AccessListStatus>>();
         lists.MapPost("", AddAsync).WithName("createAccessList").WithSummary("Create an access list")
             .WithDescription("A service or a path rule uses it by naming it in 'accessList'.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit);
+            .ChangesServices().WithMetadata(Limit);
         lists.MapGet("/{id}", GetAsync).WithName("getAccessList").WithSummary("Get an access list")
             .WithDescription("Returns one item of listAccessLists, with its 'tag' as the ETag.")
             .Produces<AccessListStatus>();
         lists.MapPut("/{id}", PutAsync).WithName("putAccessList").WithSummary("Create or replace an access list")
             .WithMetadata(new AcceptsResponse(typeof(AccessListStatus), "list"))
             .WithDescription("The change applies to all services that use the list; *** keeps a stored hash.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch);
+            .ChangesServices().WithMetadata(Limit, IfMatch);
         lists.MapDelete("/{id}", RemoveAsync).WithName("deleteAccessList").WithSummary("Delete an access list")
             .WithDescription("Removes the list from all nodes. Returns 409 while it is in use.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch);
+            .ChangesServices().WithMetadata(IfMatch);
     }
 
     private static async Task<IResult> ListAsync(AgentQueues agent, HttpContext context)

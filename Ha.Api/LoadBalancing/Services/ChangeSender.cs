@@ -27,8 +27,11 @@ internal sealed class ChangeSender(
         var earlier = key.Hash is null ? EarlierRequest.None : keys.Remember(key.Hash, key.Fingerprint!);
         if (earlier.OtherRequest) return new ProblemResult(ProblemType.KeyReused, ProblemType.KeyReused.Help);
 
+        var confirmation = ConfirmationQuery.Of(context.Request);
+        if (confirmation is not null) note.Set("confirm", AuditNote.Word(true));
         var reply = earlier.ResultId is { } id ? await agent.FindRolloutAsync(id, context.RequestAborted)
-            : await agent.ChangeAsync(request with { Actor = actor }, context.RequestAborted);
+            : await agent.ChangeAsync(
+                request with { Actor = actor, Confirmation = confirmation }, context.RequestAborted);
         if (earlier.ResultId is not null && reply.Rejection?.Kind == ChangeRejectionKind.NotFound)
         {
             return new ProblemResult(ProblemType.Conflict,

@@ -20,12 +20,11 @@ internal static class ServiceEndpoints
         "Raw lines, new virtual IPs, loopback and link-local servers, and changes that would reveal a masked value " +
         "need the permission 'configure'.";
 
-    public static readonly KnownParameter Preview = new("preview",
+    private static readonly KnownParameter Preview = new("preview",
         "Change nothing, and return 200 with the generated configuration, its differences and HAProxy's errors.",
         ["true", "false"]);
     public static readonly KnownHeader IfMatch =
         new(HeaderNames.IfMatch, "The ETag, or 'tag', that the object must still have.");
-    public static readonly AlternativeResponse PreviewResponse = new(typeof(ServicePreview));
     public static readonly BodyLimit Limit = new(LoadBalancerRoutes.MaxBodyBytes);
 
     public static ProblemResult OtherId =>
@@ -33,6 +32,10 @@ internal static class ServiceEndpoints
 
     public static ProblemResult Unknown(string id) =>
         new(ProblemType.NotFound, $"Service '{id}' does not exist. GET /api/v1/services lists the services.");
+
+    public static RouteHandlerBuilder ChangesServices(this RouteHandlerBuilder route) => route
+        .StartsRollout(Preview, ConfirmationQuery.Confirm, ConfirmationQuery.BaseVersion)
+        .WithMetadata(new AlternativeResponse(typeof(ServicePreview))).WithProblems(ProblemType.ConfirmationNeeded);
 
     public static void MapServices(this RouteGroupBuilder api)
     {
@@ -44,23 +47,23 @@ internal static class ServiceEndpoints
             .Produces<Page<ServiceStatus>>();
         services.MapPost("", AddAsync).WithName("createService").WithSummary("Create a service")
             .WithDescription($"A listen address that is not a virtual IP becomes one. {Restrictions}")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit);
+            .ChangesServices().WithMetadata(Limit);
         services.MapGet("/{id}", GetAsync).WithName("getService").WithSummary("Get a service")
             .WithDescription("Returns one item of listServices, with its 'tag' as the ETag.")
             .Produces<ServiceStatus>();
         services.MapPut("/{id}", PutAsync).WithName("putService").WithSummary("Create or replace a service")
             .WithMetadata(new AcceptsResponse(typeof(ServiceStatus), "service"))
             .WithDescription($"Send the result of getService or its 'service'; *** keeps a value. {Restrictions}")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, Limit, IfMatch);
+            .ChangesServices().WithMetadata(Limit, IfMatch);
         services.MapDelete("/{id}", RemoveAsync).WithName("deleteService").WithSummary("Delete a service")
             .WithDescription("Removes the service from HAProxy on all nodes. Its virtual IPs and certificates remain.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse, IfMatch);
+            .ChangesServices().WithMetadata(IfMatch);
         api.MapPost("/address-changes", ChangeAddressAsync).WithName("changeAddress").WithTags("Services")
             .Need(Right.Configure).WithSummary("Give the services of a virtual IP another one")
             .WithDescription(
                 "The services listen on both addresses. Repeat the request with 'closeOld' when no client uses the "
                 + "old one. Its virtual IP remains.")
-            .StartsRollout(Preview).WithMetadata(PreviewResponse);
+            .ChangesServices();
         api.MapGet("/service-templates", ListTemplates).WithName("listServiceTemplates").WithTags("Services")
             .WithSummary("List service templates")
             .WithDescription("Set the id, addresses and servers of a template's 'service', and create it.");

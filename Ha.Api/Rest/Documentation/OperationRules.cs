@@ -113,6 +113,15 @@ internal sealed class OperationRules : IOperationFilter
 
     private static void Describe(OpenApiOperation operation, KnownParameter known)
     {
+        if (!known.IsBound)
+        {
+            (operation.Parameters ??= []).Add(new OpenApiParameter
+            {
+                Name = known.Name, In = ParameterLocation.Query,
+                Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+            });
+        }
+
         if (operation.Parameters?.OfType<OpenApiParameter>()
             .SingleOrDefault(parameter => parameter.Name == known.Name) is not { } parameter)
             throw new InvalidOperationException($"{operation.OperationId} has no query parameter '{known.Name}'.");

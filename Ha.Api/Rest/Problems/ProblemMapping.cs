@@ -32,6 +32,7 @@ internal static class ProblemMapping
             RejectionCode.CannotBeFenced => ProblemType.CannotBeFenced,
             RejectionCode.ServiceWouldStop => ProblemType.ServiceWouldStop,
             RejectionCode.UnknownServer => ProblemType.UnknownServer,
+            RejectionCode.Unconfirmed => ProblemType.ConfirmationNeeded,
         };
         return new ProblemResult(type, rejection.Detail)
         {
@@ -49,8 +50,10 @@ internal static class ProblemMapping
         ChangeRejectionKind.Outdated => ProblemType.PreconditionFailed,
         ChangeRejectionKind.Conflict => ProblemType.Conflict,
         ChangeRejectionKind.Unavailable => ProblemType.ChangeUnavailable,
+        ChangeRejectionKind.Unconfirmed => ProblemType.ConfirmationNeeded,
     }, rejection.Detail)
     {
+        Review = rejection.Review,
         Errors = rejection.Errors,
         RetryAfter = rejection.Kind == ChangeRejectionKind.Unavailable ? BusyRetry : null,
     };

@@ -17,6 +17,8 @@ internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult,
 
     public Rollout? Rollout { get; init; }
 
+    public RiskReview? Review { get; init; }
+
     public int? StatusCode => OtherStatus ?? Type.Status;
 
     public static ProblemResult Malformed(params ImmutableArray<ProblemError> errors) =>
@@ -43,6 +45,8 @@ internal sealed record ProblemResult(ProblemType Type, string Detail) : IResult,
             Retryable = Type.Retryable,
             Errors = Errors,
             Rollout = Rollout,
+            Risks = Review?.Risks,
+            BaseVersion = Review?.BaseVersion,
         };
         await response.WriteAsJsonAsync(httpContext.Features.Get<ProblemMask>()?.Invoke(problem) ?? problem,
             ApiJson.Readable.Problem, MediaType, httpContext.RequestAborted);

@@ -107,6 +107,11 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         "/api/v1/configuration, edit it and send it back. To stop its omitted groups, retry with ?force=true (for a " +
         "rollback: \"force\": true).");
 
+    public static readonly ProblemType ConfirmationNeeded = new("confirmation-needed", 409,
+        "The change needs confirmation",
+        "'risks' names who would gain access to what. To accept them, retry with ?confirm=true. Add 'baseVersion' " +
+        "from this response, so that the confirmation does not count after another change.");
+
     public static readonly ProblemType UnknownVersion = new("unknown-version", 404,
         "Unknown configuration version",
         "GET /api/v1/configuration/history lists the retained versions.");
@@ -212,7 +217,7 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
         MalformedRequest, Unauthorized, Forbidden, NotFound, UnknownNode, UnknownGroup, MethodNotAllowed, NodeNotOnline,
         NodeInStandby, NoOtherNode, WrongBelief, NotReady, Blocked, UnknownVersion, VersionConflict,
         VersionNeeded, InvalidConfiguration, UnknownResource, UnknownServer, WrongResourceType, TooManyIntents,
-        ConfigurationDrift, CannotBeFenced, ServiceWouldStop, Conflict,
+        ConfigurationDrift, CannotBeFenced, ServiceWouldStop, ConfirmationNeeded, Conflict,
         CursorExpired, TooLarge,
         UnsupportedMediaType, KeyReused, Busy, TooManyRequests, InternalError, NotReloaded, AgentRefused,
         AgentNotRunning, NoState, StorageUnavailable, NotInRole, AgentNoAnswer, BackupFailed, OtherError,

@@ -40,6 +40,9 @@ internal sealed record KnownParameter(
     /// <summary>Whether it is a non-negative integer without further limits.</summary>
     public bool IsNumber { get; init; }
 
+    /// <summary>Whether the endpoint takes it as an argument. Otherwise shared code reads it.</summary>
+    public bool IsBound { get; init; } = true;
+
     public static KnownParameter Limit(int usual, int max) =>
         new("limit", "The maximum number of items per page.", Limits: (1, max, usual));
 }

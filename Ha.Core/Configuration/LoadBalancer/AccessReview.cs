@@ -1,6 +1,6 @@
 namespace Ha.Core.Configuration.LoadBalancer;
 
-/// <summary>Finds protected content that a client can reach without its protection.</summary>
+/// <summary>Finds the protection of each URL, and protected content that a client can reach without it.</summary>
 /// <param name="services">With the content of their access lists.</param>
 public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
 {
@@ -16,14 +16,20 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         select new Entrance(backend, prefix),
     ];
 
+    internal IEnumerable<ServiceDefinition> Services => ByService.Select(static all => all.First().Service);
+
     private ILookup<string, Entrance> ByService => field ??= entrances.ToLookup(static one => one.Service.Id);
 
-    private ILookup<HostPort, (ServiceRoute Route, Entrance Entrance)> Routes => field ??= (
+    private ILookup<(Port Port, string Host), (Entrance Entrance, bool ReachesBackend)> BySite => field ??= (
         from entrance in entrances
-        from port in entrance.Ports
+        from listener in ServiceListener.Of(entrance.Service)
+        from port in Port.Of(listener)
         from host in entrance.Hosts
-        select (port, Value: (new ServiceRoute(host, entrance.Prefix, ""), entrance)))
-        .ToLookup(static entry => entry.port, static entry => entry.Value);
+        select (Site: (port, host), Value: (entrance, listener.ReachesBackend)))
+        .ToLookup(static entry => entry.Site, static entry => entry.Value);
+
+    private ILookup<Port, string> Hosts =>
+        field ??= BySite.ToLookup(static site => site.Key.Port, static site => site.Key.Host);
 
     private ILookup<(HostPort Server, bool IsProtected), Entrance> ByServer => field ??= (
         from entrance in entrances from server in entrance.Servers select (server, entrance))
@@ -31,61 +37,76 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
 
     /// <summary>What a service exposes of protected ones, and what others expose of it.</summary>
     /// <param name="includesOtherHosts">Whether to name sites that a server may separate by their host names.</param>
-    public IEnumerable<string> Exposures(string id, bool includesOtherHosts) => (
-        from own in ByService[id]
-        from other in own.Servers.SelectMany(server => ByServer[(server, !own.Zone.IsProtected)]).Distinct()
-        let pair = own.Zone.IsProtected ? (Closed: own, Open: other) : (Closed: other, Open: own)
-        from warning in Exposures(pair.Closed, pair.Open, includesOtherHosts).Take(1)
-        select warning).Distinct().Take(MaxWarnings);
+    public IEnumerable<string> Exposures(string id, bool includesOtherHosts) =>
+        Exposures(id, includesOtherHosts, static (_, _, _) => true).Select(static risk => risk.Text);
 
-    /// <summary>The protection that a change removes, also by rerouting a path, and late revocations.</summary>
-    public IEnumerable<string> LossesSince(AccessReview before) => (
-        from entrance in ChangedSince(before).SelectMany(id => before.ByService[id].Concat(ByService[id]))
-        from port in entrance.Ports
-        from host in entrance.Hosts
-        let old = before.Find(port, host, entrance.Prefix) ?? before.Counterpart(entrance)
-        where old is not null
-        let next = Find(port, host, entrance.Prefix)
-        where next is { IsRedirect: false }
-        select Loss(old, next, Show(port, host, entrance.Prefix))).OfType<string>().Distinct().Take(MaxWarnings);
+    /// <summary>The warning for a change that takes access away; empty for any other.</summary>
+    public IEnumerable<string> RevocationsSince(AccessReview before) => ChangedSince(before)
+        .SelectMany(id => ByService[id])
+        .Any(next => before.Counterpart(next) is { } old && Revokes(old.Zone, next.Zone)) ? [LateRevocation] : [];
 
     /// <summary>The ids of the services that are added, changed or removed.</summary>
     public IEnumerable<string> ChangedSince(AccessReview before) => ByService.Concat(before.ByService)
-        .Select(static service => service.Key).Distinct().Where(id => !ServiceEquality.AreEqual(
-            ByService[id].FirstOrDefault()?.Service, before.ByService[id].FirstOrDefault()?.Service));
+        .Select(static service => service.Key).Distinct()
+        .Where(id => !ServiceEquality.AreEqual(ServiceOf(id), before.ServiceOf(id)));
 
-    private static string Show(HostPort port, string host, string prefix) =>
-        (host.Length == 0 ? $"{port}" : port.Port is 80 or 443 ? host : $"{host}:{port.Port}") + prefix.TrimEnd('/');
+    /// <summary>The exposures by routes that did not lead to those servers before.</summary>
+    internal IEnumerable<ChangeRisk> ExposuresSince(AccessReview before, string id) =>
+        Exposures(id, includesOtherHosts: true, (closed, open, host) => !before.ByService[open.Service.Id].Any(old =>
+            !old.Zone.IsProtected && (old.Hosts is [""] || old.Hosts.Contains(host))
+            && old.Servers.Intersect(closed.Servers).Any()
+            && UrlPaths.ResolvesWithin(open.ServerPath, old.ServerPath)));
 
-    private static string? Loss(Entrance earlier, Entrance next, string site)
-    {
-        var old = earlier.Zone;
-        if (!old.IsProtected) return next.Zone.Access.Deny.Except(old.Access.Deny).Any() ? LateRevocation : null;
-        if (!next.Zone.IsProtected)
-            return $"This site becomes public: anyone can use {site} through service {next.Service.Id}.";
-        var (before, after) = (old.Access, next.Zone.Access);
-        var lost = before.HasCredentials() && !after.HasCredentials() ? "credentials"
-            : !before.Allow.IsEmpty && after.Allow.IsEmpty ? "an allowed address"
-            : before.Satisfy != SatisfyMode.Any && after.Satisfy == SatisfyMode.Any
-                ? "more than " + (after with { AccessList = null }).Describe()
-                    + (next.Zone.ClientAuthorities is null ? "" : ", besides their certificate")
-            : old.ClientAuthorities is not null && next.Zone.ClientAuthorities is null ? "a certificate" : null;
-        if (lost is not null) return $"Clients of {site} no longer need {lost}.";
-        if (earlier.Service.TrustedProxies is not null && next.Service.TrustedProxies is null
-            && after is not { Allow.IsEmpty: true, Deny.IsEmpty: true })
-            return $"The address lists of {site} apply to a proxy itself, and no longer to its clients.";
-        return Revokes(before, after) || (old.ClientAuthorities is { } known && known != next.Zone.ClientAuthorities)
-            ? LateRevocation : null;
-    }
+    internal ServiceDefinition? ServiceOf(string id) => ByService[id].FirstOrDefault()?.Service;
+
+    internal IEnumerable<Port> PortsOf(string id) =>
+        ServiceOf(id) is { } service ? ServiceListener.Of(service).SelectMany(Port.Of) : [];
+
+    internal IEnumerable<string> HostsOn(Port port) => Hosts[port];
+
+    internal IEnumerable<string> PrefixesOf(Port port, string host) =>
+        Patterns(host).SelectMany(pattern => BySite[(port, pattern)]).Select(static route => route.Entrance.Prefix);
+
+    /// <summary>Null if no service takes the request, or it is only redirected to HTTPS.</summary>
+    internal Entrance? Serving(Port port, string host, string path) =>
+        Matches(port, host, path, UrlPaths.IsWithin).FirstOrDefault() is ({ } entrance, true) ? entrance : null;
+
+    /// <summary>Whether a service has a route for a request, even one that another route overrides.</summary>
+    internal bool Routes(string id, Port port, string host, string path) => Matches(port, host, path, UrlPaths.IsWithin)
+        .Any(route => route.ReachesBackend && route.Entrance.Service.Id == id);
+
+    /// <summary>The entrance of the same service for that prefix; its first one if it had other paths.</summary>
+    internal Entrance? Counterpart(Entrance other) => ByService[other.Service.Id]
+        .Where(own => UrlPaths.IsWithin(other.Prefix, own.Prefix)).MaxBy(static own => own.Prefix.Length)
+        ?? ByService[other.Service.Id].FirstOrDefault();
+
+    // In order of precedence.
+    private static IEnumerable<string> Patterns(string host) =>
+        new[] { host, CertificateChoice.WildcardOf(host), "" }.Distinct();
 
     // HAProxy's old worker serves its connections by the old rules.
-    private static bool Revokes(AccessRule before, AccessRule after) =>
-        before.Allow.Except(after.Allow).Any() || after.Deny.Except(before.Deny).Any()
-        || (before.BasicAuth?.Users ?? []).Except(after.BasicAuth?.Users ?? []).Any();
-
-    private IEnumerable<string> Exposures(Entrance closed, Entrance open, bool includesOtherHosts)
+    private static bool Revokes(ServiceZone old, ServiceZone next)
     {
-        var hosts = open.Hosts.FindAll(host => includesOtherHosts || host.Length == 0 || IsSameSite(host));
+        var (before, after) = (old.Access, next.Access);
+        return after.Deny.Except(before.Deny).Any() || (old.IsProtected && next.IsProtected
+            && (before.Allow.Except(after.Allow).Any()
+                || (before.BasicAuth?.Users ?? []).Except(after.BasicAuth?.Users ?? []).Any()
+                || (old.ClientAuthorities is { } known && known != (next.ClientAuthorities ?? known))));
+    }
+
+    private IEnumerable<ChangeRisk> Exposures(
+        string id, bool includesOtherHosts, Func<Entrance, Entrance, string, bool> counts) => (
+        from own in ByService[id]
+        from other in own.Servers.SelectMany(server => ByServer[(server, !own.Zone.IsProtected)]).Distinct()
+        let pair = own.Zone.IsProtected ? (Closed: own, Open: other) : (Closed: other, Open: own)
+        from risk in Exposures(pair.Closed, pair.Open, includesOtherHosts, counts).Take(1)
+        select risk).Distinct().Take(MaxWarnings);
+
+    private IEnumerable<ChangeRisk> Exposures(
+        Entrance closed, Entrance open, bool includesOtherHosts, Func<Entrance, Entrance, string, bool> counts)
+    {
+        var hosts = open.Hosts.FindAll(host =>
+            (includesOtherHosts || host.Length == 0 || IsSameSite(host)) && counts(closed, open, host));
         if (hosts.Count == 0) return [];
         var (inner, outer) = (UrlPaths.Resolve(closed.ServerPath), UrlPaths.Resolve(open.ServerPath));
         var isWhole = inner.StartsWith(outer, StringComparison.Ordinal);
@@ -97,43 +118,28 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         return from port in open.Ports
             from host in hosts
             where path == open.Prefix || Find(port, host, path) is not { Zone.IsProtected: true }
-            select $"Service {open.Service.Id} serves {Show(port, host, path)} to anyone, from the servers that "
-                + $"service {closed.Service.Id} protects at {UrlPaths.Show(closed.Prefix)}. Protect it too"
-                + (IsSameSite(host) ? "." : ", unless the servers separate the sites by host name.");
+            let site = Entrance.Show(port, host, path)
+            select new ChangeRisk(RiskKind.ExposedServers, $"services/{open.Service.Id}", "anyone", site,
+                $"Service {open.Service.Id} serves {site} to anyone, from the servers that service {closed.Service.Id} "
+                + $"protects at {UrlPaths.Show(closed.Prefix)}. Protect it too"
+                + (IsSameSite(host) ? "." : ", unless the servers separate the sites by host name."));
 
         bool IsSameSite(string host) =>
             closed.Hosts.Contains(host) || closed.Hosts is [""] || open.Service.Mode > ServiceMode.Http;
     }
 
-    private Entrance? Find(HostPort port, string host, string path) => Routes[port]
-        .Where(entry => entry.Route.Covers(host) && UrlPaths.ResolvesWithin(path, entry.Route.Path))
-        .OrderBy(static entry => entry.Route.Match).ThenByDescending(static entry => entry.Route.Path.Length)
-        .Select(static entry => entry.Entrance).FirstOrDefault();
+    private Entrance? Find(HostPort port, string host, string path) =>
+        Matches(new(port, IsUdp: false), host, path, UrlPaths.ResolvesWithin).FirstOrDefault().Entrance;
 
-    // The same change may have moved the service to another port or name.
-    private Entrance? Counterpart(Entrance other) =>
-        ByService[other.Service.Id].FirstOrDefault(own => own.Prefix == other.Prefix);
+    private IEnumerable<(Entrance Entrance, bool ReachesBackend)> Matches(
+        Port port, string host, string path, Func<string, string, bool> isWithin) => Patterns(host).SelectMany(
+        pattern => BySite[(port, pattern)].Where(route => isWithin(path, route.Entrance.Prefix))
+            .OrderByDescending(static route => route.Entrance.Prefix.Length));
 
-    private sealed class Entrance(ServiceBackend backend, string prefix)
+    internal sealed record Port(HostPort Address, bool IsUdp)
     {
-        public ServiceDefinition Service => backend.Owner;
-
-        public string Prefix => prefix;
-
-        public ServiceZone Zone => field ??= backend.ZoneOf(prefix);
-
-        public bool IsRedirect => backend.Settings.RedirectTo is not null
-            || (Zone.Rule is { RedirectTo: not null } rule && Redirects.InnerPath(Service, rule) is null);
-
-        public string ServerPath => backend.Rewrite(prefix);
-
-        public List<string> Hosts =>
-            field ??= [.. Service.Hosts.Select(static host => host.ToLowerInvariant()).DefaultIfEmpty("")];
-
-        public IEnumerable<HostPort> Ports => ServiceListener.Of(Service)
-            .Where(static listener => listener.RedirectPort is null).Select(static listener => listener.Address);
-
-        public IEnumerable<HostPort> Servers =>
-            IsRedirect ? [] : backend.Settings.Servers.Select(static server => HostPort.Parse(server.Address));
+        public static IEnumerable<Port> Of(ServiceListener listener) =>
+            listener.Addresses.SelectMany(static address => new Port[] { new(address, false), new(address, true) })
+                .Where(port => port.IsUdp ? listener.UsesUdp : listener.UsesTcp);
     }
 }

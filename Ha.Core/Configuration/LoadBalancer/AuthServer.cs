@@ -53,6 +53,11 @@ public sealed class AuthServer
         .Select(static entry => entry.Access.ForwardAuth).FirstOrDefault(static auth => auth is not null) is { } found
         ? new(service, found) : null;
 
+    /// <summary>The services that ask a server which they did not ask before.</summary>
+    public static IEnumerable<ServiceDefinition> NewIn(ServiceTopology next, ServiceTopology old) =>
+        next.Services.Where(service => Of(service) is { } server && !old.Services.Any(known =>
+            known.Id == service.Id && ServiceEquality.AreEqual(Of(known)?.AnonymousCheck, server.AnonymousCheck)));
+
     internal void WriteRules(string condition, RenderContext context, HaproxyWriter output)
     {
         var identity = preset.Identity.Union(OwnHeaders.Select(static name => name.ToLowerInvariant()));

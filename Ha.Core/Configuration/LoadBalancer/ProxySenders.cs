@@ -13,7 +13,7 @@ internal static class ProxySenders
 
     private const string Variable = "sess.ha_sender";
 
-    private static readonly ImmutableArray<string> PrivateNetworks =
+    public static readonly ImmutableArray<string> PrivateNetworks =
     [
         "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16", "127.0.0.0/8",
         "fc00::/7", "fe80::/10", "::1",

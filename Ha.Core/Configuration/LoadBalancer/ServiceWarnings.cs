@@ -40,7 +40,18 @@ public sealed class ServiceWarnings(
             yield return $"The redirect appends each path, so / leads to {url}/. For one page, make it exact.";
     }
 
-    private static string? FindAllowedProxy(ServiceDefinition service)
+    /// <summary>Whether neither the service nor a proxy in front of it can end TLS.</summary>
+    internal static bool IsUnencrypted(ServiceDefinition service) =>
+        service is { Certificates.IsEmpty: true, TrustedProxies: null };
+
+    internal static string OfPasswords(ServiceDefinition service) =>
+        $"Anyone on the network path can read the passwords of {service.Id}, because it has no certificate. Add one.";
+
+    internal static string OfProxy(string allowed) =>
+        $"The trusted proxy {allowed} is in an allow list, so a request for which it names no client is admitted. Add "
+        + "the proxy to the deny list, which then applies only to such requests.";
+
+    internal static string? FindAllowedProxy(ServiceDefinition service)
     {
         // The PROXY protocol names every client.
         if (service.AcceptProxy == true) return null;
@@ -77,18 +88,12 @@ public sealed class ServiceWarnings(
                 + "state a client's address, and allow lists must contain the proxy too. Add it with --trusted-proxy.";
         }
 
-        if (service is { Certificates.IsEmpty: true, TrustedProxies: null }
-            && AuthServer.Of(service)?.NeedsHttps == true)
+        if (IsUnencrypted(service) && AuthServer.Of(service)?.NeedsHttps == true)
             yield return "Authelia rejects every request of a site without HTTPS. Add a certificate.";
-        if (FindAllowedProxy(service) is { } proxy)
-        {
-            yield return $"The trusted proxy {proxy} is in an allow list, so a request for which it names no client "
-                + "is admitted. Add the proxy to the deny list, which then applies only to such requests.";
-        }
+        if (FindAllowedProxy(service) is { } proxy) yield return OfProxy(proxy);
 
         var users = PasswordHashes.UserLists([service]).SelectMany(static list => list.Users).ToList();
-        if (users.Count > 0 && service is { Certificates.IsEmpty: true, TrustedProxies: null })
-            yield return "Passwords cross the network unencrypted, because the service has no certificate. Add one.";
+        if (users.Count > 0 && IsUnencrypted(service)) yield return OfPasswords(service);
         if (users.Find(static user =>
             PasswordHashes.Milliseconds(user.PasswordHash!) > PasswordHashes.CheapMilliseconds) is { } costly)
         {

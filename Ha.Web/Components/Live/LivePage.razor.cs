@@ -27,6 +27,7 @@ public sealed partial class LivePage
 
     private Permissions permissions = Permissions.Unknown;
     private CommandPlan? plan;
+    private CommandPlan? amended;
     private (ChangePlan Plan, TaskCompletionSource<ChangeOutcome> Closed)? change;
     private string? secret;
     private int done;
@@ -177,7 +178,7 @@ public sealed partial class LivePage
     {
         // The dialog opens once for each instance, and a button can pass the same plan twice.
         this.plan = plan with { };
-        fault = null;
+        (fault, amended) = (null, null);
         nextFocus = null;
         return mark.OfferAsync(new(plan.Title.TrimEnd('?')) { ReturnsSecret = plan.Secret is not null }, plan.Evidence);
     }
@@ -206,12 +207,14 @@ public sealed partial class LivePage
 
     private async Task ConfirmAsync(ConfirmDialog.Confirmation given)
     {
-        if (this.plan is not { } plan || sending) return;
+        if (this.plan is null || sending) return;
+        var plan = amended ?? this.plan;
         sending = true;
         mark.NoteSending();
         var until = given.For is { } span ? Now.ClusterNow + span : (DateTimeOffset?)null;
         var answered = await new CommandSequence(SendAsync, lease.Feed, Time).RunAsync(
-            [.. plan.Preceding.Append(plan.Request).Select(request => request(given.Reason, until))], stop.Token);
+            [.. plan.Preceding.Append(plan.Request).Select(request => request(given.Reason, until))
+                .Select(command => command with { Path = Url.Confirming(command.Path, plan.Review) })], stop.Token);
         sending = false;
         switch (answered)
         {
@@ -236,7 +239,7 @@ public sealed partial class LivePage
                 nextFocus = "outcome";
                 break;
             case CommandOutcome.Refused { Fault: var fault }:
-                this.fault = fault;
+                (this.fault, amended) = (fault, plan.After(fault));
                 mark.NoteResponse(ChangeOutcome.None);
                 return;
         }

@@ -32,13 +32,13 @@ public sealed class AccessReviewTests : IDisposable
     }
 
     [Fact]
-    public void RemovedProtection_IsAWarning_AlsoIfAnotherServiceGetsThePath()
+    public void RemovedProtection_IsARisk_AlsoIfAnotherServiceGetsThePath()
     {
         cluster.Put(Admin, Site("shop"));
         var removal = cluster.Send(new() { Action = ServiceAction.Remove, Id = "admin", Preview = true }).Preview!;
 
-        Assert.Contains("/admin ", Assert.Single(removal.Warnings));
-        Assert.Contains("/admin ", Assert.Single(Warnings(Admin with { Allow = [] })));
+        Assert.Equal($"{Vip}:80/admin", Assert.Single(removal.Risks).What);
+        Assert.Contains("/admin", Assert.Single(Warnings(Admin with { Allow = [] })));
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class AccessReviewTests : IDisposable
     {
         cluster.Put(Admin);
 
-        Assert.Empty(Warnings(Admin with { Allow = [.. Admin.Allow, "192.0.2.7"] }));
+        Assert.Empty(Warnings(Admin with { Allow = [.. Admin.Allow, "192.0.2.7"] }, withRisks: false));
         Assert.Single(Warnings(Admin));
         Assert.Single(Warnings(Admin with { Deny = ["10.0.0.7"] }));
     }
@@ -57,10 +57,10 @@ public sealed class AccessReviewTests : IDisposable
         var proxied = Admin with { TrustedProxies = new() { Networks = ["10.0.0.7"] } };
 
         Assert.Empty(Warnings(proxied with { Deny = ["10.0.0.7"] }));
-        Assert.Contains("10.0.0.7", Assert.Single(Warnings(proxied)));
+        Assert.Contains("10.0.0.7", Assert.Single(Warnings(proxied, withRisks: false)));
         Assert.Single(ServiceWarnings.OfAccess(proxied with { Allow = ["10.0.0.1/8"] }));
-        Assert.Single(Warnings(proxied with { Allow = ["10.0.0.0/8, 192.0.2.7"] }));
-        Assert.Single(Warnings(Admin));
+        Assert.Single(Warnings(proxied with { Allow = ["10.0.0.0/8, 192.0.2.7"] }, withRisks: false));
+        Assert.Single(Warnings(Admin), static warning => warning.Contains("10.0.0.7"));
     }
 
     [Fact]
@@ -69,7 +69,8 @@ public sealed class AccessReviewTests : IDisposable
         var site = WithPassword("secret") with { Allow = ["10.0.0.0/8"], Satisfy = SatisfyMode.Any };
         var before = Warnings(site);
 
-        Assert.Contains(Vip, Assert.Single(Warnings(site with { Allow = ["0.0.0.0/0"] }).Except(before)));
+        Assert.Single(Warnings(site with { Allow = ["0.0.0.0/0"] }).Except(before),
+            static warning => warning.Contains(Vip));
     }
 
     [Fact]
@@ -197,10 +198,12 @@ public sealed class AccessReviewTests : IDisposable
     private static ServiceDefinition WithPassword(string password) =>
         Site("shop") with { BasicAuth = new() { Users = [new() { Name = "anna", Password = password }] } };
 
-    private ImmutableArray<string> Warnings(ServiceDefinition service)
+    private ImmutableArray<string> Warnings(ServiceDefinition service, bool withRisks = true)
     {
-        var reply = cluster.Send(new() { Action = ServiceAction.Put, Service = service });
+        var request = new ServiceRequest { Action = ServiceAction.Put, Service = service };
+        var risks = withRisks ? [] : cluster.Send(request with { Preview = true }).Preview!.Risks;
+        var reply = cluster.Send(request);
         Assert.Null(reply.Rejection);
-        return reply.Rollout!.Warnings ?? [];
+        return [.. (reply.Rollout!.Warnings ?? []).Except(risks.Select(static risk => risk.Text))];
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Configuration.Documents;
@@ -12,16 +13,13 @@ public sealed class RollbackGuardTests
     private static readonly ServiceDefinition Shop = new() { Id = "shop" };
 
     [Fact]
-    public void ChangedAndRemovedPasswords_AreNamedOnce_AndNeedForce()
+    public void ChangedAndRemovedPasswords_AreNamedOnce()
     {
         var (earlier, present) = (Listed(Users("anna:1", "bert:1", "carl:1")), Listed(Users("anna:2", "carl:1")));
 
         Assert.Equal([new("anna", "access list staff"), new("bert", "access list staff")],
             RevivedPassword.In(earlier, present));
-        var rejection = Reject(earlier, present, force: false)!;
-        Assert.Equal(RejectionCode.InvalidConfiguration, rejection.Code);
-        Assert.All(["anna", "bert"], user => Assert.Contains(user, rejection.Detail, StringComparison.Ordinal));
-        Assert.Null(Reject(earlier, present, force: true));
+        Assert.Equal("anna, bert", Risks(earlier, present).Single(static risk => risk.Subject == "services").Who);
     }
 
     [Fact]
@@ -46,7 +44,7 @@ public sealed class RollbackGuardTests
 
     [Fact]
     public void RollbackThatOnlyRemovesAUser_IsAccepted() =>
-        Assert.Null(Reject(Listed(Users("anna:1")), Listed(Users("anna:1", "bert:1")), force: false));
+        Assert.Empty(Risks(Listed(Users("anna:1")), Listed(Users("anna:1", "bert:1"))));
 
     [Fact]
     public void DeletedCertificate_IsNamed_EvenIfForced()
@@ -59,11 +57,8 @@ public sealed class RollbackGuardTests
     }
 
     [Fact]
-    public void VersionThatOnlyTheCoordinatorHas_NeedsForce()
-    {
-        Assert.Equal(RejectionCode.UnknownVersion, Reject(new(), With(Shop), force: false, "1.0")?.Code);
-        Assert.Null(Reject(new(), With(Shop), force: true, "1.0"));
-    }
+    public void VersionThatOnlyTheCoordinatorHas_NeedsConfirmation() =>
+        Assert.Equal(RiskKind.Unlisted, Assert.Single(Risks(new(), With(Shop), isStored: false)).Kind);
 
     private static BasicAuthentication Users(params string[] users) => new()
     {
@@ -78,15 +73,26 @@ public sealed class RollbackGuardTests
             AccessLists = [new() { Id = "staff", Access = new() { BasicAuth = users } }],
         };
 
-    private static CommandRejection? Reject(
-        ConfigurationDocument earlier, ConfigurationDocument present, bool force, string version = "2.0")
+    private static ImmutableArray<ChangeRisk> Risks(
+        ConfigurationDocument earlier, ConfigurationDocument present, bool isStored = true)
+    {
+        using var cluster = new ServiceCluster();
+        cluster.Adopt(earlier);
+        var version = isStored ? $"{cluster.Document.Version}" : "1.7";
+        cluster.Adopt(present);
+        var guard = new RiskGuard(cluster.Host with { Node = "s2" }, cluster.Generator);
+        OperatorCommand command = new() { Id = "1", Kind = CommandKind.RollBack, Actor = "anna", ToVersion = version };
+        return guard.Review(command, submitted: null)!.Risks;
+    }
+
+    private static CommandRejection? Reject(ConfigurationDocument earlier, ConfigurationDocument present, bool force)
     {
         var history = ConfigurationHistory.Empty.Adopt(earlier with { Version = new(2, 0) }, "anna", default, "")
             .Adopt(present with { Version = new(3, 0) }, "anna", default, "");
         FileSetContent set = new("lb", new(),
             [new() { Path = "/certs/kept.pem", Hash = "", Size = 1, Origin = FileOrigin.Certificates }]);
         return RollbackGuard.Reject(
-            new() { Id = "1", Kind = CommandKind.RollBack, Actor = "anna", ToVersion = version, Force = force },
-            history, () => [set], isCoordinator: false);
+            new() { Id = "1", Kind = CommandKind.RollBack, Actor = "anna", ToVersion = "2.0", Force = force },
+            history, () => [set]);
     }
 }

@@ -137,8 +137,12 @@ internal sealed class ServiceCluster : IDisposable
         Snapshot = ExampleCluster.Pair() with { HasConfigurationConflict = true };
     }
 
-    public ControlReply Send(ServiceRequest request) => Task.Run(() =>
-        requests.RespondAsync(new() { Id = 1, Method = ControlMethod.Services, Services = request }, "test")).Result;
+    /// <summary>Confirms any risk.</summary>
+    public ControlReply Send(ServiceRequest request) => Send(request, new());
+
+    public ControlReply Send(ServiceRequest request, Confirmation? confirmation) => Task.Run(() =>
+        requests.RespondAsync(new(ControlMethod.Services) { Services = request, Confirmation = confirmation }, "test"))
+        .Result;
 
     public ImmutableArray<UrlRoute> Test(string url, string? client = null) =>
         Send(new() { Action = ServiceAction.TestUrl, Test = new(url, client) }).Routes!.Value;

@@ -113,8 +113,8 @@ internal sealed class LoadBalancerClient(LabNode node)
     private ControlReply? Send(FileRequest request) =>
         ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Files, Files = request });
 
-    private ControlReply? Send(ServiceRequest request) =>
-        ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Services, Services = request });
+    private ControlReply? Send(ServiceRequest request) => ControlClient.Request(
+        node, new() { Id = 1, Method = ControlMethod.Services, Services = request, Confirmation = new() });
 
     private ControlReply? Send(CertificateRequestMessage request) =>
         ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Certificates, Certificates = request });

@@ -6,7 +6,7 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.LoadBalancing.Services;
 
 /// <summary>The warnings of a change that its author gets with or without a preview.</summary>
-internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
+internal sealed class ChangeWarnings(ServiceHost host, ServiceGenerator files)
 {
     private const int MaxWarnings = 20, MaxPassthroughs = 3, FewConnections = 1000;
 
@@ -18,7 +18,7 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
         var changed = next.Services.Where(service =>
             request.IsOfList() ? AccessRules.Uses(service, id) : service.Id == id).ToList();
         var review = new AccessReview(next.Services);
-        var warnings = review.LossesSince(new(old.Services))
+        var warnings = review.RevocationsSince(new(old.Services))
             .Concat(changed.SelectMany(service => review.Exposures(service.Id, includesOtherHosts: true)))
             .Concat(changed.SelectMany(ServiceWarnings.OfAccess))
             .Concat(changed.SelectMany(ReviewOf(old, next).Of))
@@ -120,16 +120,11 @@ internal sealed class ChangeRisks(ServiceHost host, ServiceGenerator files)
                 + $"{context.MaxConnections} connections. Raise maxconn in its global section.");
         }
 
-        if (server is null || old.Services.Any(known => known.Id == service.Id
-            && ServiceEquality.AreEqual(AuthServer.Of(known)?.AnonymousCheck, server.AnonymousCheck))) return warnings;
-        return host.CheckServers(haproxy, server.AnonymousCheck, context) switch
-        {
-            [{ Check.Code: >= 200 and < 300 }] => warnings.Append("The authentication server admits a request without "
-                + "credentials, so this site would be public. Use the URL of its endpoint for proxies."),
-            [{ State: HaproxyServerState.Down, Check.Code: null or 0 }] => warnings.Append("The authentication server "
-                + $"does not respond to {host.Node}, so protected requests will get status 503. Check its URL."),
-            _ => warnings,
-        };
+        if (server is null || AuthServer.NewIn(next, old).All(asking => asking.Id != service.Id)) return warnings;
+        return host.CheckServers(haproxy, server.AnonymousCheck, context)
+            is not [{ State: HaproxyServerState.Down, Check.Code: null or 0 }] ? warnings
+            : warnings.Append($"The authentication server does not respond to {host.Node}, so protected requests will "
+                + "get status 503. Check its URL.");
     }
 
     private IEnumerable<string> Coalescing(

@@ -1,0 +1,87 @@
+using System.Buffers.Binary;
+using System.Net;
+
+namespace Ha.Core.Configuration.LoadBalancer;
+
+/// <summary>A set of IPv4 and IPv6 addresses, whichever networks it was written as.</summary>
+internal sealed class AddressSet
+{
+    public static readonly AddressSet None = Of([]), All = Of(["0.0.0.0/0", "::/0"]);
+
+    // In ascending order, and without overlaps.
+    private readonly List<Block> blocks;
+
+    private AddressSet(List<Block> blocks) => this.blocks = blocks;
+
+    public bool IsEmpty => blocks.Count == 0;
+
+    public static AddressSet Of(IEnumerable<string> networks)
+    {
+        List<Block> merged = [];
+        foreach (var block in networks.Select(Block.Parse)
+            .OrderBy(static block => block.IsV6).ThenBy(static block => block.First))
+        {
+            if (merged is not [.., var last] || last.EndsBefore(block)) merged.Add(block);
+            else merged[^1] = last with { Last = UInt128.Max(last.Last, block.Last) };
+        }
+
+        return new(merged);
+    }
+
+    public AddressSet Except(AddressSet other)
+    {
+        var (kept, next) = (new List<Block>(), 0);
+        foreach (var block in blocks)
+        {
+            while (next < other.blocks.Count && other.blocks[next].EndsBefore(block)) next++;
+            var rest = block;
+            for (var at = next; rest is not null && at < other.blocks.Count && !rest.EndsBefore(other.blocks[at]); at++)
+            {
+                var hole = other.blocks[at];
+                if (hole.First > rest.First) kept.Add(rest with { Last = hole.First - 1 });
+                rest = hole.Last < rest.Last ? rest with { First = hole.Last + 1 } : null;
+            }
+
+            if (rest is not null) kept.Add(rest);
+        }
+
+        return new(kept);
+    }
+
+    public AddressSet Intersect(AddressSet other) => Except(Except(other));
+
+    public override string ToString() => All.Except(this).IsEmpty ? "any address"
+        : NameList.Of(blocks.ConvertAll(static block => block.Show())).Text;
+
+    private sealed record Block(bool IsV6, UInt128 First, UInt128 Last)
+    {
+        private int Bytes => IsV6 ? 16 : 4;
+
+        public static Block Parse(string text)
+        {
+            var network = ForwardedService.ParseNetwork(text);
+            var bytes = network.BaseAddress.GetAddressBytes();
+            var address = bytes.Aggregate(UInt128.Zero, static (value, next) => (value << 8) | next);
+            var hostBits = (bytes.Length * 8) - network.PrefixLength;
+            var hosts = hostBits == 0 ? UInt128.Zero : UInt128.MaxValue >> (128 - hostBits);
+            return new(IsV6: bytes.Length > 4, address & ~hosts, address | hosts);
+        }
+
+        public bool EndsBefore(Block other) => IsV6 == other.IsV6 ? Last < other.First : other.IsV6;
+
+        public string Show()
+        {
+            var hosts = Last - First;
+            return First == Last ? Show(First)
+                : (hosts & unchecked(hosts + 1)) != 0 || (First & hosts) != 0 ? $"{Show(First)} to {Show(Last)}"
+                : $"{Show(First)}/{(Bytes * 8) - (int)UInt128.PopCount(hosts)}";
+        }
+
+        private string Show(UInt128 address)
+        {
+            var bytes = new byte[16];
+            BinaryPrimitives.WriteUInt128BigEndian(bytes, address);
+            return $"{new IPAddress(bytes.AsSpan(bytes.Length - Bytes))}";
+        }
+    }
+}
