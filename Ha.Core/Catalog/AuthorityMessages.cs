@@ -72,6 +72,13 @@ public static class AuthorityMessages
     public static Message AuthorityIsolatedReleases(string node, string peer) =>
         Message.Of($"Node {node} reaches neither {peer} nor a ping node and releases its resources.");
 
+    public static Message AuthorityUnreachedReleases(string node, string peer) =>
+        Message.Of($"Node {node} releases its resources: clients reach its virtual IPs on {peer}, and not on {node}.");
+
+    public static Message AuthorityLeavesAddresses(string node, string peer) =>
+        Message.Of($"No heartbeats pass between {node} and {peer}, but {peer} still serves clients. Node {node} leaves "
+            + $"its virtual IPs there.");
+
     /// <summary>The owner is isolated in classic mode.</summary>
     public static Message AuthorityIsolatedKeeps(string node, string peer) =>
         Message.Of($"Node {node} reaches neither {peer} nor a ping node but keeps its resources. Split-brain is "
@@ -103,6 +110,8 @@ public static class AuthorityMessages
         Message.Of($"contact has just returned, and {peer}, which served last, may be about to rejoin");
 
     public static Message AuthorityNoPingNode() => Message.Of($"the node reaches neither its peer nor a ping node");
+
+    public static Message AuthorityUnreached() => Message.Of($"clients reach the peer, and not this node");
 
     public static Message AuthorityNoArbiter() => Message.Of($"the node reaches neither its peer nor the arbiter");
 

@@ -18,6 +18,9 @@ public static class ConnectivityMessages
     public static TransitionCause PingNodeUpCause(string pingNode, string node) =>
         new(CauseKind.ConnectivityRestored, node, Message.Of($"node {node} can reach ping node {pingNode} again"));
 
+    public static TransitionCause AddressUnreachableCause(string address, string node) =>
+        new(CauseKind.ConnectivityLost, node, Message.Of($"clients cannot reach {address} on node {node}"));
+
     public static Message IsolationBegan(string node) => Message.Of(
         $"Node {node} is isolated: all peers are unreachable and all ping nodes are down. "
         + $"Check its network interface, cable and switch.");

@@ -6,6 +6,10 @@ public static class MoveMessages
     public static Message MoveUnreachable(string address, int port, string node, Message suspect) =>
         Message.Of($"port {port} of {address} was unreachable on {node}. Likely cause: {suspect}");
 
+    public static Message MoveTargetClosed(string address, string node) =>
+        Message.Of($"clients would lose {address}, because its ports are closed on {node}; open them in the firewall "
+            + $"of {node}, or use --force if they are closed only to the other nodes");
+
     public static Message MoveSuspectsLink(string node) =>
         Message.Of($"the firewall or the switch port of {node} drops the traffic of this address");
 

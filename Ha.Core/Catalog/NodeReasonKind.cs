@@ -146,4 +146,10 @@ public enum NodeReasonKind
 
     /// <summary>The node was silent, and the subject, another node, has taken over early.</summary>
     TakenOverEarly,
+
+    /// <summary>A node whose heartbeats are lost is seen to serve the group.</summary>
+    ServedElsewhere,
+
+    /// <summary>The other nodes cannot connect to the node on the ports of the subject, a virtual IP.</summary>
+    ClosedToClients,
 }

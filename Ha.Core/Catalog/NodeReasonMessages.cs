@@ -61,6 +61,8 @@ public static class NodeReasonMessages
             NodeReasonKind.ServiceRestarting => Message.Of($"is waiting for {subject} to restart"),
             NodeReasonKind.FewerPingNodes => Message.Of($"reaches fewer ping nodes than {subject} ({evidence})"),
             NodeReasonKind.CutOff => Message.Of($"has lost its own network and leaves it to its peer"),
+            NodeReasonKind.ServedElsewhere => Message.Of($"leaves it to a node that serves it without heartbeats"),
+            NodeReasonKind.ClosedToClients => Message.Of($"cannot be reached on the ports of {subject}"),
             NodeReasonKind.HeldByHeartbeat => Message.Of($"has ceded it to the Heartbeat peer"),
             NodeReasonKind.VrrpBackup => Message.Of($"is a VRRP backup"),
             NodeReasonKind.RunsKeepalived => Message.Of($"runs keepalived"),

@@ -15,8 +15,13 @@ public static class StandstillMessages
     public static Message StandstillPeerHoldsGrant(string peer, string arbiter) =>
         Message.Of($"{peer} holds the grant of the {arbiter}");
 
-    public static Message StandstillPeerHoldsAddress(string peer) =>
-        Message.Of($"it receives no heartbeats, but {peer} responds for a virtual IP");
+    public static Message HealthPeerServesWithoutHeartbeats(string node, IReadOnlyList<string> absent) =>
+        Message.Of($"no heartbeats pass between {node} and {absent:and}; clients are still served, so {node} stays "
+            + $"passive");
+
+    public static Message RemedyAdmitHeartbeats(string node, IReadOnlyList<string> absent) =>
+        Message.Of($"check that the agent runs on {absent:and}, and that the firewalls there and on {node} admit the "
+            + $"heartbeats (UDP port 694 by default)");
 
     public static Message HealthVoteMissing(Message cause) =>
         Message.Of($"no failover is possible, because the remaining nodes would have no quorum: {cause}");

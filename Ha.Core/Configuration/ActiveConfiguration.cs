@@ -29,8 +29,18 @@ public sealed record ActiveConfiguration
             field = value;
             resources = IndexOf(value);
             groups = value.DistinctBy(static group => group.Id).ToDictionary(static group => group.Id);
+            ObservedAddresses =
+            [
+                .. value.Where(static group => !group.IsClone && group.Resources.All(
+                        static resource => resource is { IsVip: true, AddressKind: AddressKind.Link }))
+                    .SelectMany(static group => group.Resources).Select(static resource => resource.Id),
+            ];
         }
     }
+
+    /// <summary>The members of the groups that consist of virtual IPs on a link. Probes decide on their owner.
+    /// </summary>
+    public ImmutableArray<string> ObservedAddresses { get; private init; } = [];
 
     // Indexed, because each plan makes thousands of lookups.
     private readonly Dictionary<string, Entry> resources = [];

@@ -43,6 +43,6 @@ public enum AuthorityObstacle
     /// <summary>The standby of an unprotected pair reaches neither its peer nor any other host.</summary>
     NoNetwork = 7,
 
-    /// <summary>No heartbeat of the peer arrives, but its host responds for a virtual IP.</summary>
+    /// <summary>A peer's heartbeats are lost, but it still serves a virtual IP.</summary>
     PeerHoldsAddress = 8,
 }

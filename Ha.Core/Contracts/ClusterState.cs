@@ -55,6 +55,10 @@ public sealed record NodeSituation
     /// <summary>The virtual IPs that it has lost with its authority, and no node has run since; null if none.</summary>
     public ImmutableArray<string>? ReleasedAddresses { get; init; }
 
+    /// <summary>What it sees of the nodes as a client; null while no member sees a failure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<NodeSighting>? Sightings { get; init; }
+
     /// <summary>Whether it needs the arbiter's grant to serve without its peer, and cannot get it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CannotGetGrant { get; init; }
@@ -92,6 +96,9 @@ public sealed record ClusterState
 
     /// <summary>Groups that a peer may still serve, because this node seems to be cut off; usually empty.</summary>
     public ImmutableArray<string> LeftToLostPeer { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>Groups that a node outside the membership is seen to serve; usually empty.</summary>
+    public ImmutableArray<string> ServedByLostPeer { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Services whose loaded configuration differs between members; usually empty.</summary>
     public ImmutableArray<string> Drifting { get; init => field = value.IsDefault ? [] : value; } = [];

@@ -112,8 +112,9 @@ public sealed class ClusterEngine
 
     private void Settle()
     {
-        // 1. Which nodes are members.
+        // 1. Which nodes are members, and which of them clients reach.
         AgreeOnView();
+        membership.ObserveClients();
         controller.ShareWithHeartbeat();
         stepDown.YieldToOneWayPeer();
 
@@ -193,7 +194,11 @@ public sealed class ClusterEngine
             case ProbeAnswered response:
                 membership.Note(response);
                 break;
-            case AddressServed or SightingsChanged:
+            case AddressServed served:
+                membership.Served.Note(served);
+                break;
+            case SightingsChanged seen:
+                membership.Sightings.Note(seen);
                 break;
             case ProbeWithheld:
                 membership.NoteWithheldProbe();

@@ -70,6 +70,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
         controller.Compare(peer, report);
         executor.Compare(peer, report);
         fencing.Connectivity.NotePeer(peer, report);
+        membership.Sightings.Compare(peer, report);
 
         membership.Store(peer, report);
         controller.NoteReport(before, report);
@@ -102,6 +103,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
             KeepsResources = nodes.KeepsResources,
             Resources = [.. local.All.Select(resource => resource.Report(step.At))],
             Intents = executor.Intents,
+            Sightings = membership.Sightings.Shared,
         };
         controller.NoteActive(report.Resources);
         if (!nodes.AnyListens()) return;

@@ -7,8 +7,8 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine;
 
 /// <summary>
-/// Releases this node's resources when a peer has taken over without it. A peer that receives nothing at all is the
-/// faulty one: this node then keeps its addresses and announces them again.
+/// Releases this node's resources when a peer has taken over without it. A peer that receives nothing at all, or
+/// that clients cannot reach, is the faulty one: this node then keeps its addresses and announces them again.
 /// </summary>
 internal sealed class StepDown(EngineOptions options, EngineStep step, RunningConfiguration running,
     ClusterTransport transport, ResourceExecutor executor, ClusterMembership membership, ClusterFencing fencing,
@@ -29,7 +29,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         rivals.Note(report.Subject, step.At);
         foreach (var peer in nodes.Peers)
         {
-            if (!peer.IsDeaf || membership.Network.IsCutOff) continue;
+            if (!IsFaulty(peer) || membership.Network.IsCutOff) continue;
             local.AnnounceAgain(resource, step.Effects);
             return;
         }
@@ -65,7 +65,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         {
             if (peer is not { State: NodeState.HalfConnected, Report: { } report } || local.Releasing) continue;
             var hasTakenOver = HasReplacedUs(report);
-            if (peer.IsDeaf)
+            if (IsFaulty(peer))
             {
                 KeepClientsFrom(peer, hasTakenOver);
                 continue;
@@ -82,6 +82,10 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
 
         YieldToHeartbeat();
     }
+
+    // With protection, the peer's claim has authority whether or not clients reach it.
+    private bool IsFaulty(Peer peer) => peer.IsDeaf || (peer.State == NodeState.HalfConnected
+        && running.Active.Protection == ProtectionMode.Unprotected && membership.Sightings.FailsOn(peer));
 
     private void KeepClientsFrom(Peer deaf, bool claims)
     {

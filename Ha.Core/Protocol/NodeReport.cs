@@ -79,6 +79,9 @@ internal sealed record NodeReport
     /// <summary>As <see cref="NodeSituation.ReleasedAddresses"/>.</summary>
     public ImmutableArray<string>? ReleasedAddresses { get; init; }
 
+    /// <summary>As <see cref="NodeSituation.Sightings"/>.</summary>
+    public ImmutableArray<NodeSighting>? Sightings { get; init; }
+
     /// <summary>What on this node prevents an early takeover.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public EarlyObstacle EarlyObstacle { get; init; }

@@ -2,7 +2,7 @@ using Ha.Core.Configuration;
 
 namespace Ha.Core.Scheduling;
 
-/// <summary>Bans a group from a node because another node reaches more ping nodes.</summary>
+/// <summary>Bans a group from a node because another node has a better network.</summary>
 public sealed record ConnectivityBan(string Group, string Node, NodeReason Why)
 {
     public LocationConstraint ToConstraint() => new()

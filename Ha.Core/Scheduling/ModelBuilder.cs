@@ -115,12 +115,14 @@ internal static class ModelBuilder
 
     private static IEnumerable<LocationConstraint> HeldElsewhere(ClusterState state) =>
         from @group in state.HeldByHeartbeat.Concat(state.CededByVrrp).Concat(state.LeftToLostPeer)
+            .Concat(state.ServedByLostPeer)
         from node in state.Nodes
         where node.Presence == NodePresence.Member
         select new LocationConstraint
         {
             Id = $"heartbeat-{@group}", Resource = @group, Node = node.Name, Score = -Score.Infinity,
-            Why = new NodeReason(state.LeftToLostPeer.Contains(@group) ? NodeReasonKind.CutOff
+            Why = new NodeReason(state.ServedByLostPeer.Contains(@group) ? NodeReasonKind.ServedElsewhere
+                : state.LeftToLostPeer.Contains(@group) ? NodeReasonKind.CutOff
                 : state.CededByVrrp.Contains(@group) ? NodeReasonKind.VrrpBackup : NodeReasonKind.HeldByHeartbeat),
         };
 

@@ -31,6 +31,7 @@ internal sealed class NodeBans
     private HashSet<(string Group, string Node)> waiting;
     private ImmutableArray<ConditionBan> conditions;
     private ImmutableArray<ConnectivityBan> connectivity;
+    private ImmutableArray<ConnectivityBan> unreached;
     private ImmutableArray<Detour> detours;
 
     public NodeBans(ActiveConfiguration configuration, ClusterState state)
@@ -40,6 +41,7 @@ internal sealed class NodeBans
         conditions = ConditionBans.Find(configuration, state);
         failures = FailureBans.Find(configuration, state);
         connectivity = ConnectivityBans.Find(configuration, state);
+        unreached = ReachBans.Find(configuration, state);
         detours = [.. Detours.Find(configuration, state), .. EarlyOwners.Find(configuration, state)];
         failed = [.. failures.Select(static ban => (ban.Group, ban.Node))];
         waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
@@ -57,7 +59,7 @@ internal sealed class NodeBans
 
     public IEnumerable<LocationConstraint> Constraints => Health.Select(ban => ban.ToConstraint())
         .Concat(conditions.Select(ban => ban.ToConstraint()))
-        .Concat(connectivity.Select(ban => ban.ToConstraint()))
+        .Concat(connectivity.Concat(unreached).Select(ban => ban.ToConstraint()))
         .Concat(failures.Where(ban => ban.Resources.IsEmpty && !retried.Contains((ban.Group, ban.Node)))
             .Select(ban => new LocationConstraint
             {
@@ -77,17 +79,18 @@ internal sealed class NodeBans
     /// <returns>False if nothing was lifted, so the plan is final.</returns>
     public bool Lift(ClusterPlan plan)
     {
-        if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty)
-            return false;
+        if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty
+            && unreached.IsEmpty) return false;
         var nowhere = FindUnplaced(plan);
-        if (LiftDetours(nowhere) || LiftConnectivity(nowhere)) return true;
+        if (LiftDetours(nowhere) || LiftConnectivity(ref connectivity, nowhere)) return true;
         if (HealthBans.Lift(configuration, state, Health, nowhere) is { IsEmpty: false } lifted)
         {
             Overruled = [.. Overruled, .. lifted];
             return true;
         }
 
-        return LiftFailures(nowhere) || LiftConditions(nowhere);
+        // Any node that clients reach is better than one that they do not.
+        return LiftFailures(nowhere) || LiftConditions(nowhere) || LiftConnectivity(ref unreached, nowhere);
     }
 
     /// <summary>The current and upcoming retries under the final plan.</summary>
@@ -164,11 +167,12 @@ internal sealed class NodeBans
         !retried.Contains((ban.Resource, ban.Node!)) && failed.Contains((ban.Resource, ban.Node!));
 
     // A better network is a reason to move, never one not to run.
-    private bool LiftConnectivity(Dictionary<string, ResourceGroup> nowhere)
+    private static bool LiftConnectivity(
+        ref ImmutableArray<ConnectivityBan> bans, Dictionary<string, ResourceGroup> nowhere)
     {
-        var before = connectivity.Length;
-        connectivity = connectivity.RemoveAll(ban => nowhere.ContainsKey(ban.Group));
-        return connectivity.Length < before;
+        var before = bans.Length;
+        bans = bans.RemoveAll(ban => nowhere.ContainsKey(ban.Group));
+        return bans.Length < before;
     }
 
     // The group stays despite the unmet precondition, because no other node is better.

@@ -13,7 +13,7 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
         "Arrival EventLog LinkMonitor MessageSender NodeIdentity ReceptionMonitor Retransmission")]
     [InlineData("Executor", "ResourceExecutor",
         "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
-    [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork SilentOwner ViewChange")]
+    [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork ServedAddresses Sightings SilentOwner ViewChange")]
     [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability SplitEvidence")]
     [InlineData("Controller", "ClusterController",
         "AwaitedDocument ChangeWatch CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands")]

@@ -65,6 +65,7 @@ public sealed record CommandLine
                           stalls: a pair without protection that tolerates stalls, and takes over early
                           witness: the pair of setup with a witness, which may fail or lose its state
                           guarantees: the clusters of setup, judged by what their clients experience
+                          reach: the same clusters, with a firewall or a changed host on one node
           --mode NAME     classic, fencing, quorum or arbiter: what all clusters have against two owners (drawn)
           --large         engines ration plans and reports as with 400 resources
           --jobs N        seeds that run side by side (all processors)
@@ -148,7 +149,7 @@ public sealed record CommandLine
         "--nodes" => $"a number from 2 to {SimulatedWorld.MaxNodes}",
         "--seeds" => $"a number from 1 to {MaxSeeds}",
         "--jobs" => "a number from 1 to 64",
-        "--profile" => "drawn, lan250, ties, checks, troubles, all, warm, stalls, witness or guarantees",
+        "--profile" => "drawn, lan250, ties, checks, troubles, all, warm, stalls, witness, guarantees or reach",
         "--mode" => "classic, fencing, quorum or arbiter",
         _ => "a whole number",
     };

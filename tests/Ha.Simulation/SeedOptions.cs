@@ -40,6 +40,9 @@ public enum ClusterMix
 
     /// <summary>The clusters that setup generates, with clients, and single faults around each timer.</summary>
     Guarantees = 9,
+
+    /// <summary>The same clusters, with one firewall or changed host of <see cref="Faults.ReachMatrix"/>.</summary>
+    Reach = 10,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

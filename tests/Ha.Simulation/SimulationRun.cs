@@ -54,6 +54,7 @@ public static class SimulationRun
     {
         options = options.Of(seed);
         if (options.Mix == ClusterMix.Guarantees) return GuaranteeDraw.Draw(new SplitMix64(seed ^ 0x6A7E));
+        if (options.Mix == ClusterMix.Reach) return ReachMatrix.Draw(seed);
         if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
         if (options.Mix == ClusterMix.Witness) options = options with { Nodes = 2, Mode = SafetyMode.Arbiter };
         // Streams of their own: more draws in one do not change the other.

@@ -67,8 +67,8 @@ internal sealed class ClusterController
         Cluster = new KnownCluster(step, nodes, running, membership, fencing, executor, Sharing);
         Commands = new CommandTracker(step, nodes, events, running, intents, Sharing, Cluster, manual);
         moves = new HeartbeatMoves(nodes, running, intents, Sharing, Commands);
-        var drift = new DriftGuard(options, step, running, intents, files, Cluster);
-        Placement = new PlacementCommands(step, nodes, running, intents, Cluster, Commands, moves, drift);
+        var moveGuard = new MoveGuard(options, step, running, intents, files, Cluster);
+        Placement = new PlacementCommands(step, nodes, running, intents, Cluster, Commands, moves, moveGuard);
         pace = new PlanningPace(options, step, nodes, work);
         transition = new ActiveTransition(options, step, nodes, sender, events, local);
         reporter = new GroupStateReporter(options, step, events, running, Cluster);

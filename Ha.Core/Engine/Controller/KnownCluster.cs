@@ -53,6 +53,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         HeldByHeartbeat = sharing.HeldByPeer(),
         CededByVrrp = Vrrp.Ceded(),
         LeftToLostPeer = membership.Network.PossiblyServing is { } lost ? OnlyOn(lost) : [],
+        ServedByLostPeer = [.. running.Active.Groups.Where(membership.Served.Contains).Select(static one => one.Id)],
         Drifting = [.. executor.Files.KnownDrift.Keys],
         At = at.Wall,
     };
@@ -205,6 +206,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
                 Leaving = nodes.IsLeaving, IsCoordinator = nodes.IsCoordinator,
                 Resources = [.. executor.Resources.All.Select(resource => resource.Report(at))],
                 Checks = executor.Checks,
+                Sightings = membership.Sightings.Shared,
                 OutdatedGroups = executor.Files.OutdatedGroups(index),
             };
         }
@@ -227,6 +229,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             IsCoordinator = nodes.View?.Coordinator == index,
             Resources = ResourcesOf(peer),
             Checks = peer.Report?.Checks ?? [],
+            Sightings = peer.Report?.Sightings,
             OutdatedGroups = executor.Files.OutdatedGroups(index),
             ReportAgeMs = (long)(at - peer.ReportedAt).TotalMilliseconds,
         };

@@ -2,13 +2,13 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>Validates the commands that change the intents, and applies them on the coordinator.</summary>
 internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, RunningConfiguration running,
-    IntentStore intents, KnownCluster cluster, CommandTracker commands, HeartbeatMoves moves, DriftGuard drift)
+    IntentStore intents, KnownCluster cluster, CommandTracker commands, HeartbeatMoves moves, MoveGuard guard)
 {
-    public CommandRejection? Refuse(OperatorCommand command) => RefuseInState(command) ?? drift.Refuse(command);
+    public CommandRejection? Refuse(OperatorCommand command) => RefuseInState(command) ?? guard.Refuse(command);
 
     /// <summary>The configuration drift that a forced command overrides; null if there is none.</summary>
     public string? FindOverriddenDrift(OperatorCommand command) =>
-        command.Force ? drift.FindDriftingMove(command) : null;
+        command.Force ? guard.FindDriftingMove(command) : null;
 
     /// <summary>Starts a command that needs the cooperation of a Heartbeat peer; false for any other.</summary>
     public bool TryBeginWithHeartbeat(string id, OperatorCommand command) => moves.Begin(id, command);
@@ -19,7 +19,7 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
         commands.NoteStart(id, command);
         intents.Change(command is Command.SetServer server
             ? ServerIntentRules.Apply(server, intents.Current, step.Now.Wall)
-            : CommandRules.Apply(command, intents.Current, running.Active.Groups, drift.OtherNodeFor));
+            : CommandRules.Apply(command, intents.Current, running.Active.Groups, guard.OtherNodeFor));
     }
 
     public ServerChange? Resolve(ServerChange? change) =>

@@ -69,7 +69,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
 
     // Such a group has no node in the plan, but has not failed.
     private bool IsUndecided(GroupPlacement placement, ClusterState state) => cluster.Vrrp.Elects(placement.Group)
-        || state.LeftToLostPeer.Contains(placement.Group)
+        || state.LeftToLostPeer.Contains(placement.Group) || state.ServedByLostPeer.Contains(placement.Group)
         || (placement is { Node: null, Blocked: false }
             && running.Active.GroupNamed(placement.Group)?.FailbackDelay is not null
             && state.Nodes.Any(node => node.Presence == NodePresence.Member

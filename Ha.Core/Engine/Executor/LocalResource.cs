@@ -76,9 +76,6 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
 
     public string WaitsFor => Condition.Current.Description.Text;
 
-    /// <summary>The MAC address of the host that keeps this virtual IP from starting; null if there is none.</summary>
-    public string? ForeignHolder => Condition.Current is { Kind: WaitKind.AddressInUse } wait ? wait.Subject : null;
-
     /// <summary>The connections that remain after the address has moved.</summary>
     public ClientDrain? Drain { get; set; }
 

@@ -30,6 +30,7 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     private MonotonicTime othersSince = MonotonicTime.Never;
     private long completedRequest;
     private long? requestBeforeLeave;
+    private bool isOffered;
 
     public GrantCession Cession => cession;
 
@@ -68,12 +69,13 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
         }
     }
 
-    private TimeSpan QueryInterval => IsAboutToBeFree && GrantUntil <= step.At
+    private TimeSpan QueryInterval => IsAboutToBeFree && (GrantUntil <= step.At || isOffered)
         ? TimeSpan.FromTicks(running.Safety.ArbiterLease.Ticks / 40) : QueryTimeout;
 
-    // A peer that has left is just returning the grant, and that of a failed peer is just expiring.
+    // A peer that has left is just returning the grant, and that of a lost peer is just expiring or being ceded.
     private bool IsAboutToBeFree => nodes.Peers is [var peer] && (peer.State == NodeState.Left
-        || (peer.State == NodeState.Dead && step.At - peer.Heartbeats.Last < 2 * running.Safety.ArbiterLease));
+        || (peer.State == NodeState.Dead && step.At - peer.Heartbeats.Last < 2 * running.Safety.ArbiterLease)
+        || (peer.State == NodeState.HalfConnected && step.At - peer.Echo.SentAt < 2 * running.Safety.ArbiterLease));
 
     public ArbiterEvidence Evidence()
     {
@@ -109,6 +111,8 @@ internal sealed class ArbiterGrants(EngineStep step, NodeTable nodes, EventLog e
     {
         NextDeadline = MonotonicTime.Never;
         if (!running.Safety.HasArbiter || (nodes.View is null && !isServing)) return;
+        if (uplink == Uplink.Lost && !isOffered) nextQuery = step.At;
+        isOffered = uplink == Uplink.Lost || step.At < yieldsUntil;
         // While a request is open, its response causes the next step. A deadline that is already due would spin.
         var isOpen = requestedAt != MonotonicTime.Never;
         NextDeadline = MonotonicTime.Min(GrantUntil > step.At ? GrantUntil : MonotonicTime.Never,

@@ -28,7 +28,8 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     /// authority that it derived from the grant has ended: the peer can get a returned grant immediately.
     /// </summary>
     public bool WantsGrant => running.Safety.HasArbiter && quorum.Current.SeenFullView && (HasCededGrant
-        ? step.At < arbiter.GrantUntil && (Holdings.Current != HeldResources.Nothing || step.At < renewal.Until)
+        ? step.At < arbiter.GrantUntil && (Holdings.Current != HeldResources.Nothing
+            || (running.Safety.Watchdog is not null && step.At < renewal.Until))
         : YieldsGrant
         ? (local.AnyActive || (HoldsGrant && !nodes.IsLeaving))
             && renewal.Until > MonotonicTime.Max(ProvenUntil(), step.At)

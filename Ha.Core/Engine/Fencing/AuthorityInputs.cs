@@ -76,6 +76,22 @@ public enum PingEvidence
     NotConfigured = 4,
 }
 
+/// <summary>Where this node's prober sees the virtual IPs served.</summary>
+[Flags]
+public enum AddressEvidence
+{
+    None = 0,
+
+    /// <summary>It sees the peer serve none that this node should leave to it.</summary>
+    NotOnPeer = 1,
+
+    /// <summary>The peer serves one that this node does not have.</summary>
+    OnPeer = 2,
+
+    /// <summary>The peer serves one that this node has too, and that clients do not reach here.</summary>
+    OnlyOnPeer = 4,
+}
+
 /// <summary>What this node runs that needs authority.</summary>
 [Flags]
 public enum HeldResources
@@ -128,6 +144,8 @@ public readonly record struct AuthorityInputs
     public required ArbiterEvidence Arbiter { get; init; }
 
     public required PingEvidence Ping { get; init; }
+
+    public required AddressEvidence Served { get; init; }
 
     public required HeldResources Holds { get; init; }
 

@@ -23,6 +23,9 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
 
     public PingEvidence Ping { get; init; } = PingEvidence.Some | PingEvidence.Lost | PingEvidence.NotConfigured;
 
+    public AddressEvidence Served { get; init; } =
+        AddressEvidence.NotOnPeer | AddressEvidence.OnPeer | AddressEvidence.OnlyOnPeer;
+
     public HeldResources Holds { get; init; } = HeldResources.Nothing | HeldResources.Clones | HeldResources.Exclusive;
 
     public YesNo SeenFullView { get; init; } = YesNo.No | YesNo.Yes;
@@ -34,7 +37,7 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
         AuthorityAction.NormalPolicy or AuthorityAction.TakeOverNow or AuthorityAction.KeepAndFence
             or AuthorityAction.KeepAndRetryFencing or AuthorityAction.KeepWhileGranted
             or AuthorityAction.KeepUnprotected or AuthorityAction.TakeOverUnprotected
-            or AuthorityAction.TakeOverAfterDelay
+            or AuthorityAction.TakeOverAfterDelay or AuthorityAction.LeaveAddresses
             or AuthorityAction.TakeOverAfterLease => true,
         AuthorityAction.WaitForAll or AuthorityAction.ReleaseNow or AuthorityAction.StayPassive
             or AuthorityAction.Wait or AuthorityAction.FenceThenTakeOver or AuthorityAction.WaitAndRetryFencing
@@ -57,7 +60,8 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
     {
         AuthorityAction.NormalPolicy or AuthorityAction.TakeOverNow => EventSeverity.Info,
         AuthorityAction.KeepAndFence or AuthorityAction.FenceThenTakeOver or AuthorityAction.KeepWhileGranted
-            or AuthorityAction.TakeOverAfterDelay or AuthorityAction.StayPassive => EventSeverity.Warning,
+            or AuthorityAction.TakeOverAfterDelay or AuthorityAction.StayPassive
+            or AuthorityAction.LeaveAddresses => EventSeverity.Warning,
         AuthorityAction.WaitForAll or AuthorityAction.ReleaseNow or AuthorityAction.Wait
             or AuthorityAction.ReleaseAtAuthorityEnd or AuthorityAction.KeepAndRetryFencing => EventSeverity.Error,
         AuthorityAction.WaitAndRetryFencing or AuthorityAction.TakeOverAfterLease or AuthorityAction.KeepUnprotected
@@ -80,6 +84,7 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
         && (Watchdog & inputs.Watchdog) != YesNo.None
         && (Arbiter & inputs.Arbiter) != ArbiterEvidence.None
         && (Ping & inputs.Ping) != PingEvidence.None
+        && (Served & inputs.Served) != AddressEvidence.None
         && (Holds & inputs.Holds) != HeldResources.None
         && (SeenFullView & inputs.SeenFullView) != YesNo.None
         && (Mode & inputs.Mode) != UnprotectedMode.None;
@@ -140,4 +145,8 @@ public enum AuthorityAction
 
     /// <summary>Start what the peer had; nothing protects against the peer going on.</summary>
     TakeOverUnprotected = 15,
+
+    /// <summary>Like <see cref="TakeOverUnprotected"/>, but without the groups that the peer is seen to serve.
+    /// </summary>
+    LeaveAddresses = 16,
 }

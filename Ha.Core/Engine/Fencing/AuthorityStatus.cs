@@ -1,11 +1,10 @@
-using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>What keeps the members from serving, and what would if one of them were gone.</summary>
 internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration running, QuorumTracker quorum,
-    ArbiterGrants arbiter, Fencer fencer, OwnNetwork network, LocalResourceSet local)
+    ArbiterGrants arbiter, Fencer fencer, OwnNetwork network, ServedAddresses served)
 {
     public AuthoritySnapshot? Read()
     {
@@ -43,7 +42,7 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
     private AuthorityObstacle FindObstacle()
     {
         if (!quorum.Current.SeenFullView) return AuthorityObstacle.WaitsForAll;
-        if (nodes.IsPair && RespondsForAddress(nodes.Peers[0])) return AuthorityObstacle.PeerHoldsAddress;
+        if (served.Any) return AuthorityObstacle.PeerHoldsAddress;
         if (network.PossiblyServing is not null) return AuthorityObstacle.NoNetwork;
         if (quorum.IsMissing) return AuthorityObstacle.NoQuorum;
         if (nodes.Peers.Where(peer => !nodes.IsMember(peer) && !fencer.IsConfirmed(peer.Name, peer.Generation))
@@ -58,10 +57,6 @@ internal sealed class AuthorityStatus(NodeTable nodes, RunningConfiguration runn
             _ => absent.Exists(CannotBeFenced) ? AuthorityObstacle.FencingFailed : AuthorityObstacle.None,
         };
     }
-
-    private bool RespondsForAddress(Peer peer) =>
-        peer.State == NodeState.Dead && running.Active.Protection == ProtectionMode.Unprotected
-        && local.All.Any(resource => resource.ForeignHolder is { } hardware && peer.Hardware.Contains(hardware));
 
     private bool CannotBeFenced(Peer peer) => running.FencingEnabled && peer.State == NodeState.Dead
         && fencer.EvidenceFor(peer.Name, peer.Generation) == FencingEvidence.Unreachable;

@@ -76,12 +76,18 @@ public static class AuthorityTable
         new("17 veto", ReleaseNow, AuthorityIsolatedReleases)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
             Ping = PingEvidence.Lost, Holds = Anything, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
+        new("17 unreached", ReleaseNow, AuthorityUnreachedReleases)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Served = AddressEvidence.OnlyOnPeer, Holds = Exclusive, Reason = AuthorityUnreached() },
         new("17", KeepUnprotected, AuthorityIsolatedKeeps)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
             Ping = PingEvidence.Lost, Holds = Exclusive },
         new("18 veto", Wait, AuthorityIsolatedWaits)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
             Ping = PingEvidence.Lost, Holds = Nothing, Mode = UnprotectedMode.Veto, Reason = AuthorityNoPingNode() },
+        new("18 served", LeaveAddresses, AuthorityLeavesAddresses)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
+            Served = AddressEvidence.OnPeer },
         new("19", KeepUnprotected, AuthorityKeepsUnprotected)
         { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = ArbiterEvidence.NotConfigured,
             Holds = Exclusive },

@@ -59,7 +59,7 @@ internal sealed class ClusterFencing
         authority = new Authority(options, step, nodes, running, local, Quorum, arbiter, pair);
         gate = new StartGate(options, step, nodes, running, membership, Quorum, Connectivity, authority);
         automatic = new AutomaticFencing(options, step, nodes, running, local, fencer, work, authority);
-        status = new AuthorityStatus(nodes, running, Quorum, arbiter, fencer, membership.Network, local);
+        status = new AuthorityStatus(nodes, running, Quorum, arbiter, fencer, membership.Network, membership.Served);
         released = new ReleasedAddresses(step, nodes, local);
     }
 

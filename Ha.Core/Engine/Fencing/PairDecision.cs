@@ -35,6 +35,7 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
                 : YesNo.No,
             Arbiter = arbiter.Evidence(),
             Ping = reach.Evidence(),
+            Served = reach.Addresses(peer),
             Holds = holdings.Current,
             SeenFullView = hasSeenAll ? YesNo.Yes : YesNo.No,
             Mode = running.Safety.Unprotected == UnprotectedTakeover.Veto ? UnprotectedMode.Veto

@@ -5,7 +5,7 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine.Fencing;
 
 /// <summary>
-/// Uses the ping nodes to place groups, and to distinguish a dead peer from a partition or isolation.
+/// Uses the ping nodes and the prober to place groups, and to distinguish a dead peer from a partition or isolation.
 /// </summary>
 internal sealed class Reachability(EngineOptions options, EngineStep step, NodeTable nodes, EventLog events,
     RunningConfiguration running, LocalResourceSet local, Fencer fencer, ClusterMembership membership)
@@ -25,8 +25,10 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     public Uplink Gateway { get; set; }
 
     public Uplink Uplink => nodes.View is not { Members.Length: 1 } ? Uplink.Unknown
-        : IsIsolated || Gateway == Uplink.Lost ? Uplink.Lost
-        : pings.Responding is not null ? Uplink.Works : Gateway;
+        : IsIsolated || Gateway == Uplink.Lost
+            || (nodes.IsPair && membership.Sightings.FavoursPeer(nodes.Peers[0], mustServe: false)) ? Uplink.Lost
+        : pings.Responding is not null || (nodes.IsPair && membership.Sightings.FailsOn(nodes.Peers[0])) ? Uplink.Works
+        : Gateway;
 
     public bool HasPingNodes => pings.Any;
 
@@ -100,6 +102,10 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
             step.RequestPlanBy(SteadyFrom(report, nodes.Find(node)?.ReportedAt ?? step.At));
         }
     }
+
+    public AddressEvidence Addresses(Peer peer) =>
+        membership.Sightings.FavoursPeer(peer, mustServe: true) ? AddressEvidence.OnlyOnPeer
+        : membership.Served.Any ? AddressEvidence.OnPeer : AddressEvidence.NotOnPeer;
 
     public PingEvidence Evidence() => !pings.Any ? PingEvidence.NotConfigured
         : pings.Evidence(needsProof: running.Safety.Unprotected == UnprotectedTakeover.Veto && !local.AnyActive);

@@ -59,7 +59,7 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
                     or AuthorityAction.FenceThenTakeOver or AuthorityAction.KeepAndRetryFencing
                     or AuthorityAction.WaitAndRetryFencing or AuthorityAction.KeepUnprotected:
                     return null;
-                case AuthorityAction.TakeOverUnprotected:
+                case AuthorityAction.TakeOverUnprotected or AuthorityAction.LeaveAddresses:
                     if (reach.WaitForIsolated() is not { } wait) return null;
                     NextDeadline = MonotonicTime.Min(NextDeadline, wait.End);
                     return wait.Why;
@@ -86,9 +86,17 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
         {
             // A node not seen since this agent started may be serving, or may have served until just now.
             if (peer.State is not (NodeState.Dead or NodeState.HalfConnected or NodeState.Unknown)) continue;
+            if (HasStoodDown(peer)) continue;
             // Until all members confirmed this view, one of them may have renewed the unreachable node's authority. So
             // may an earlier generation of this node.
             var receivedAt = peer.Generation == 0 ? nodes.WaitingSince : peer.Heartbeats.Last;
+            // An echo from another view renews nothing, so heartbeats that still arrive do not prolong the wait.
+            if (peer.IsAlive && !nodes.IsMember(peer))
+            {
+                receivedAt = MonotonicTime.Min(
+                    receivedAt, MonotonicTime.Max(membership.ViewInstalledAt, peer.Heartbeats.Since));
+            }
+
             var end = MonotonicTime.Max(receivedAt, nodes.AgreedView.Members.Length > 1 ? confirmed : default) + wait;
             if (end <= step.At) continue;
             NextDeadline = MonotonicTime.Min(NextDeadline, end);
@@ -97,4 +105,10 @@ internal sealed class StartGate(EngineOptions options, EngineStep step, NodeTabl
 
         return null;
     }
+
+    // Alone in its view, it can start nothing without the grant, which this node has.
+    private bool HasStoodDown(Peer peer) => nodes.IsPair && peer is { IsDeaf: true, Report: { } report }
+        && report.View == peer.AnnouncedView.ToString() && !nodes.IsMember(peer)
+        && report.Resources.All(resource => resource is { State: ResourceState.Stopped, Busy: null }
+            || (running.Active.Find(resource.Id) is { } defined && !running.Active.NeedsAuthority(defined)));
 }

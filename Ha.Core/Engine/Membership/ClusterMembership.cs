@@ -48,6 +48,8 @@ internal sealed class ClusterMembership
         stalled = new StalledPeer(options, step, running, events, prober, margin);
         Network = new OwnNetwork(step, nodes, running, events, work, prober);
         SilentOwner = new SilentOwner(step, nodes, prober);
+        Sightings = new Sightings(options, step, nodes, running, local);
+        Served = new ServedAddresses(options, step, nodes, running, local, work, stalled, Sightings);
         detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, stalled);
         statuses = new StatusReader(options, step, nodes, transport, views);
         Stalls = new LocalStalls(options, step, nodes, events, local, reception, work);
@@ -64,6 +66,12 @@ internal sealed class ClusterMembership
 
     public OwnNetwork Network { get; }
 
+    public Sightings Sightings { get; }
+
+    public ServedAddresses Served { get; }
+
+    public MonotonicTime ViewInstalledAt => views.InstalledAt;
+
     /// <summary>Whether no medium of this node works.</summary>
     public bool IsDisconnected => reception.IsDisconnected;
 
@@ -71,8 +79,8 @@ internal sealed class ClusterMembership
     {
         get
         {
-            var next = MonotonicTime.Min(
-                heartbeats.NextDeadline, views.NextDeadline, SilentOwner.NextDeadline, Network.NextDeadline);
+            var next = MonotonicTime.Min(heartbeats.NextDeadline, views.NextDeadline, SilentOwner.NextDeadline,
+                Network.NextDeadline, Sightings.NextDeadline, Served.NextDeadline);
             foreach (var peer in Nodes.Peers) next = MonotonicTime.Min(next, detector.NextDeadlineOf(peer));
             return step.At < Nodes.GraceEnd ? MonotonicTime.Min(next, Nodes.GraceEnd) : next;
         }
@@ -108,7 +116,15 @@ internal sealed class ClusterMembership
     {
         stalled.DiscountStall(stall.Gap);
         SilentOwner.Restart();
+        Served.DiscountStall(stall.Gap);
         Stalls.Begin(stall.Gap);
+    }
+
+    /// <summary>Brings up to date what clients reach. Call in every step, once the view is known.</summary>
+    public void ObserveClients()
+    {
+        Sightings.Advance();
+        Served.Advance();
     }
 
     public void BeginLeaving() => Nodes.IsLeaving = true;

@@ -34,7 +34,7 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         && (peer.State == NodeState.Dead || peer.IsDeaf) && prober.HoldsAddress(peer) ? peer : null;
 
     public MonotonicTime NextDeadline => Watched is not { } peer ? MonotonicTime.Never
-        : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, SilenceOf(peer))
+        : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, peer.SilentFrom)
         : !IsInDoubt ? MonotonicTime.Never : trustedAt == MonotonicTime.Never ? nextProbeAt : trustedAt;
 
     // Neighbours that did not respond before prove nothing by their silence.
@@ -66,7 +66,7 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
     /// <summary>Call when time has passed, and after each heartbeat.</summary>
     public void Advance()
     {
-        if (Watched is not { } peer || HasContact(peer)) EndDoubt();
+        if (Watched is not { } peer || peer.HasContact(step.At, work.MaxDeadtime)) EndDoubt();
         else if (doubtedAt == MonotonicTime.Never) doubtedAt = nextProbeAt = step.At;
         if (step.At >= trustedAt) Trust();
         if (step.At < NextDeadline) return;
@@ -103,11 +103,6 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         if (PossiblyServing is not null) step.RequestPlan();
         isTrusted = doubtedAt != MonotonicTime.Never;
     }
-
-    private static MonotonicTime SilenceOf(Peer peer) => peer.Heartbeats.Last + (peer.Deadtime / 2);
-
-    private bool HasContact(Peer peer) =>
-        peer.IsAlive && step.At < SilenceOf(peer) && peer.ReceivesOurs(work.MaxDeadtime / 2);
 
     private void EndDoubt()
     {

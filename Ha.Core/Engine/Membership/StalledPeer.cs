@@ -32,6 +32,9 @@ internal sealed class StalledPeer(EngineOptions options, EngineStep step, Runnin
     /// </summary>
     public bool IsServiceSilent => step.At - Interval >= unansweredSince;
 
+    /// <summary>Whether the silent peer's kernel has kept responding after its service had stopped.</summary>
+    public bool IsServiceHung => hostAt > respondedAt + (2 * Interval) && IsServiceSilent;
+
     private StallTolerance Tolerance => running.Active.StallTolerance;
 
     private TimeSpan Interval => new(Math.Max(options.Deadtime.Ticks / ProbesPerDeadtime, MinInterval.Ticks));

@@ -134,6 +134,8 @@ internal sealed class ViewAgreement(EngineOptions options, EngineStep step, Node
     }
 
     /// <summary>Since when it is known here that every member is in the view; null while it is not.</summary>
+    public MonotonicTime InstalledAt => confirmations.InstalledAt;
+
     public MonotonicTime? ConfirmedSince() => confirmations.CompleteSince(nodes.AgreedView);
 
     // After a partition, the other side's nodes respond one by one. A view with only the first would evict the rest,

@@ -4,13 +4,14 @@ namespace Ha.Core.Engine.Membership;
 internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, NodeTable nodes)
 {
     private ulong confirmed;
-    private MonotonicTime installedAt;
     private MonotonicTime confirmedAt;
+
+    public MonotonicTime InstalledAt { get; private set; }
 
     public void Begin()
     {
         confirmed = NodeTable.Bit(nodes.LocalIndex);
-        installedAt = step.At;
+        InstalledAt = step.At;
         confirmedAt = default;
     }
 
@@ -40,12 +41,12 @@ internal sealed class ViewConfirmations(EngineOptions options, EngineStep step, 
     public bool HaveFailed(MembershipView view, ulong highestEpoch)
     {
         if (AreComplete(view)) return false;
-        if (step.At >= installedAt + (options.Keepalive * 4)) return true;
+        if (step.At >= InstalledAt + (options.Keepalive * 4)) return true;
         if (highestEpoch <= view.Id.Epoch) return false;
         // A newer view was proposed, and a member has not joined although it has echoed a later heartbeat.
         foreach (var peer in nodes.Peers)
         {
-            if (view.Contains(peer.Member) && !Has(peer) && peer.Echo.SentAt >= installedAt) return true;
+            if (view.Contains(peer.Member) && !Has(peer) && peer.Echo.SentAt >= InstalledAt) return true;
         }
 
         return false;

@@ -92,6 +92,8 @@ internal sealed class Peer
 
     public Member Member => new(Index, Generation);
 
+    public MonotonicTime SilentFrom => Heartbeats.Last + (Deadtime / 2);
+
     public bool IsAlive =>
         State is NodeState.Joining or NodeState.Online or NodeState.Leaving or NodeState.HalfConnected;
 
@@ -99,6 +101,10 @@ internal sealed class Peer
     /// Measured at its last heartbeat, so that a failed peer is not mistaken for an asymmetric partition.
     /// </summary>
     public bool ReceivesOurs(TimeSpan within) => Echo.Exists && Heartbeats.Last - Echo.SentAt <= within;
+
+    /// <summary>Whether heartbeats have passed both ways within half a deadtime.</summary>
+    public bool HasContact(MonotonicTime now, TimeSpan maxDeadtime) =>
+        IsAlive && now < SilentFrom && ReceivesOurs(maxDeadtime / 2);
 
     public void EndGeneration()
     {

@@ -50,17 +50,23 @@ public static class Standstill
             && !problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated))
             && !problem.Is(nameof(ClusterHealthMessages.HealthAddressDuplicate))
             && !problem.Is(nameof(ClusterHealthMessages.HealthGroupBlocked)));
+        if (authority.Obstacle == AuthorityObstacle.PeerHoldsAddress)
+        {
+            problems.Insert(0, Problems.Warning(
+                node, HealthPeerServesWithoutHeartbeats(node, absent), RemedyAdmitHeartbeats(node, absent)).On(node));
+            return;
+        }
+
         var message = HealthNodeInMinority(node, absent, authority.Obstacle switch
         {
             AuthorityObstacle.NoNetwork => StandstillWithoutNetwork(),
             AuthorityObstacle.NoQuorum => StandstillWithoutQuorum(),
             AuthorityObstacle.PeerHoldsGrant => StandstillPeerHoldsGrant(peer, arbiter),
-            AuthorityObstacle.PeerHoldsAddress => StandstillPeerHoldsAddress(peer),
             AuthorityObstacle.GrantCeded => AuthorityMessages.AuthorityGrantCeded(),
             _ => StandstillWithoutGrant(arbiter),
         });
 
-        // Only the grant or the address proves that another node is running.
+        // Only the grant proves that another node is running.
         problems.Insert(0, Remedy(cluster) is { } remedy
             ? Problems.Down(node, message, remedy).On(node) with { IsUrgent = true }
             : Problems.Warning(node, message, reconnect).On(node));

@@ -18,7 +18,7 @@ internal sealed class GroupGaps(OutageCauses causes)
     private static readonly TimeSpan UndoWindow = TimeSpan.FromSeconds(65);
 
     /// <summary>The silence after which a peer no longer counts as responding for an address.</summary>
-    private static readonly TimeSpan LinkSilence = TimeSpan.FromSeconds(1.2);
+    private static readonly TimeSpan LinkSilence = TimeSpan.FromSeconds(0.4);
 
     /// <summary>A probe that has failed is repeated within this time.</summary>
     private static readonly TimeSpan ProbeRetry = TimeSpan.FromMilliseconds(300);

@@ -40,6 +40,18 @@ internal sealed partial class ScenarioNode
                 }
 
                 break;
+            case ProbeAddresses:
+                foreach (var peer in cluster.Names.Select(other => cluster[other])
+                    .Where(other => other != this && other.ServesWithoutHeartbeats))
+                {
+                    foreach (var address in peer.running.ToList())
+                    {
+                        cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1),
+                            () => Step(new AddressServed(address, peer.Name)));
+                    }
+                }
+
+                break;
             case AppendEvent append when append.Event.Node == Name:
                 Events.Add(append.Event);
                 cluster.Transcript.AppendLine($"{cluster.Now} {Machine} {append.Event.Kind}: {append.Event.Sentence}");

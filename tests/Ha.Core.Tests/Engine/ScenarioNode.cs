@@ -167,6 +167,11 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
 
     public ClusterState PlannerState => engine!.State(Clock);
 
+    /// <summary>Whether the peers' probes still reach its virtual IPs when the heartbeats are cut.</summary>
+    public bool ServesWithoutHeartbeats { get; set; }
+
+    public void Sees(params ImmutableArray<NodeSighting> sightings) => Step(new SightingsChanged(sightings));
+
     public void SeesGateway(Uplink state) => Step(new GatewayChanged(state));
 
     public void ExpectRestart() => Step(StallExpected.Restart);

@@ -44,8 +44,9 @@ public sealed class AuthorityDocumentTests(ITestOutputHelper output)
             * 1_000_000));
 
     private static string Print(AuthorityRow row) => $"| {row.Id} | {Of(row.Peer)} "
-        + $"| {Of(row.Fencing)} | {Of(row.Arbiter)} | {Of(row.Watchdog)} | {Of(row.Ping)} | {Of(row.SeenFullView)} "
-        + $"| {Of(row.Holds)} | {Of(row.Mode)} | {row.Action} | {row.Describe("A", "B").Text} |";
+        + $"| {Of(row.Fencing)} | {Of(row.Arbiter)} | {Of(row.Watchdog)} | {Of(row.Ping)} | {Of(row.Served)} "
+        + $"| {Of(row.SeenFullView)} | {Of(row.Holds)} | {Of(row.Mode)} | {row.Action} "
+        + $"| {row.Describe("A", "B").Text} |";
 
     // A column that matches everything is empty.
     private static string Of<T>(T pattern) where T : struct, Enum

@@ -91,6 +91,17 @@ public sealed class AuthorityReachScenarios
         new("16", (cluster, _) => Cut(cluster)) { Configured = Arbitrated },
         new("17 veto", (cluster, pings) => CutOff("s1", cluster, pings)) { Configured = Veto },
         new("17", (cluster, pings) => CutOff("s1", cluster, pings)),
+        new("17 unreached", (cluster, _) =>
+        {
+            Cut(cluster);
+            cluster["s1"].Sees(new(HaproxyCluster.Address, "s1", Sight.Failed, Sight.Blind),
+                new(HaproxyCluster.Address, "s2", Sight.Served, Sight.Served));
+        }) { HasClone = true },
+        new("18 served", (cluster, _) =>
+        {
+            cluster["s1"].ServesWithoutHeartbeats = true;
+            Cut(cluster);
+        }) { HasClone = true },
         new("18 veto", (cluster, pings) => CutOff("s2", cluster, pings)) { Configured = Veto },
         new("19", (cluster, _) => Cut(cluster)),
         new("20", (cluster, _) => Cut(cluster)),

@@ -14,6 +14,7 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         Peer = PeerEvidence.Ok, Fencing = FencingEvidence.NotConfigured,
         Watchdog = YesNo.No, Arbiter = ArbiterEvidence.NotConfigured, Ping = PingEvidence.NotConfigured,
         Holds = HeldResources.Nothing, SeenFullView = YesNo.Yes, Mode = UnprotectedMode.Classic,
+        Served = AddressEvidence.NotOnPeer,
     };
 
     internal static T[] Values<T>() where T : struct, Enum =>
@@ -25,12 +26,13 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         from watchdog in Values<YesNo>()
         from arbiter in Values<ArbiterEvidence>()
         from ping in Values<PingEvidence>()
+        from served in Values<AddressEvidence>()
         from holds in Values<HeldResources>()
         from seen in Values<YesNo>()
         select new AuthorityInputs
         {
             Peer = peer, Fencing = fencing, Watchdog = watchdog, Arbiter = arbiter,
-            Ping = ping, Holds = holds, SeenFullView = seen, Mode = mode,
+            Ping = ping, Served = served, Holds = holds, SeenFullView = seen, Mode = mode,
         };
 
     [Fact]
@@ -39,43 +41,45 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         var hits = AuthorityTable.Rows.ToDictionary(row => row.Id, _ => 0);
         foreach (var mode in Values<UnprotectedMode>())
         {
-            Assert.Equal(2880, Combinations(mode).Count());
+            Assert.Equal(8640, Combinations(mode).Count());
             foreach (var inputs in Combinations(mode)) hits[AuthorityTable.Decide(inputs).Id]++;
         }
 
-        Assert.Equal(2 * 2880, hits.Values.Sum());
+        Assert.Equal(2 * 8640, hits.Values.Sum());
         output.WriteLine(string.Join('\n', hits.Select(hit => $"{hit.Key,-12}{hit.Value,6}")));
         Assert.DoesNotContain(0, hits.Values);
         Assert.Equal(hits.Count, AuthorityTable.Rows.Length);
     }
 
-    // One line per row: how many of the 2,880 it decides in classic and in veto mode. A change here is a change of who
+    // One line per row: how many of the 8,640 it decides in classic and in veto mode. A change here is a change of who
     // may act, and is made only with docs/internals/partition-handling.md.
     [Theory]
-    [InlineData("1", 720, 720)]
-    [InlineData("2", 720, 720)]
-    [InlineData("3", 360, 360)]
-    [InlineData("4", 540, 540)]
-    [InlineData("5", 72, 72)]
-    [InlineData("6", 36, 36)]
-    [InlineData("5 ceded", 72, 72)]
-    [InlineData("6 ceded", 36, 36)]
-    [InlineData("7", 36, 36)]
-    [InlineData("7 clones", 8, 8)]
-    [InlineData("8", 8, 8)]
-    [InlineData("9", 56, 56)]
-    [InlineData("10", 36, 36)]
-    [InlineData("11", 72, 72)]
-    [InlineData("12", 12, 12)]
-    [InlineData("13", 12, 12)]
-    [InlineData("14", 12, 12)]
-    [InlineData("15", 24, 24)]
-    [InlineData("16", 12, 12)]
-    [InlineData("17", 4, 0)]
-    [InlineData("17 veto", 0, 8)]
-    [InlineData("18 veto", 0, 4)]
+    [InlineData("1", 2160, 2160)]
+    [InlineData("2", 2160, 2160)]
+    [InlineData("3", 1080, 1080)]
+    [InlineData("4", 1620, 1620)]
+    [InlineData("5", 216, 216)]
+    [InlineData("6", 108, 108)]
+    [InlineData("5 ceded", 216, 216)]
+    [InlineData("6 ceded", 108, 108)]
+    [InlineData("7", 108, 108)]
+    [InlineData("7 clones", 24, 24)]
+    [InlineData("8", 24, 24)]
+    [InlineData("9", 168, 168)]
+    [InlineData("10", 108, 108)]
+    [InlineData("11", 216, 216)]
+    [InlineData("12", 36, 36)]
+    [InlineData("13", 36, 36)]
+    [InlineData("14", 36, 36)]
+    [InlineData("15", 72, 72)]
+    [InlineData("16", 36, 36)]
+    [InlineData("17", 8, 0)]
+    [InlineData("17 unreached", 12, 8)]
+    [InlineData("17 veto", 0, 24)]
+    [InlineData("18 veto", 0, 12)]
+    [InlineData("18 served", 32, 24)]
     [InlineData("19", 8, 8)]
-    [InlineData("20", 24, 16)]
+    [InlineData("20", 48, 32)]
     public void Row_DecidesAsManyCombinationsAsItDid(string row, int classic, int veto)
     {
         Assert.Equal(classic, Combinations(UnprotectedMode.Classic).Count(i => AuthorityTable.Decide(i).Id == row));

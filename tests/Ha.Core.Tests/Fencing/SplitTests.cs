@@ -59,7 +59,7 @@ public sealed class SplitTests(ITestOutputHelper output)
         {
             Peer = peer,
             Fencing = peerFenced ? FencingEvidence.Confirmed : sight.Fencing, Watchdog = shared.Watchdog,
-            Arbiter = sight.Arbiter, Ping = sight.Ping,
+            Arbiter = sight.Arbiter, Ping = sight.Ping, Served = AddressEvidence.NotOnPeer,
             Holds = side.Holds ? HeldResources.Exclusive : HeldResources.Nothing,
             SeenFullView = side.Seen, Mode = shared.Mode,
         });

@@ -154,6 +154,12 @@ public enum FaultKind
     /// </summary>
     FilesDiffer = 54,
 
+    /// <summary>The node's own firewall drops what amount names (<see cref="Blocked"/>).</summary>
+    Firewall = 55,
+
+    /// <summary>The node's network is configured differently: amount is a <see cref="HostChange"/>.</summary>
+    HostChanged = 56,
+
     /// <summary>An operator gives a command on a node, valid or not.</summary>
     Command = 60,
 
@@ -223,6 +229,9 @@ public sealed record Fault(
     /// <summary>When it is over.</summary>
     public long End => At + Duration;
 
+    /// <summary>Whether it is one of <see cref="ReachMatrix"/>.</summary>
+    public bool IsOfHost => Kind is FaultKind.Firewall or FaultKind.HostChanged;
+
     /// <summary>One line for traces, naming only what matters.</summary>
     public override string ToString()
     {
@@ -231,7 +240,9 @@ public sealed record Fault(
         if (Node >= 0) text += $" node {SimulationProfile.NodeName(Node)}";
         if (Peer >= 0) text += $" peer {SimulationProfile.NodeName(Peer)}";
         if (Medium >= 0) text += $" medium {Medium}";
-        if (Amount != 0) text += $" amount {Amount}";
+        if (Kind == FaultKind.Firewall) text += $": {(Blocked)Amount}";
+        else if (Kind == FaultKind.HostChanged) text += $": {(HostChange)Amount}";
+        else if (Amount != 0) text += $" amount {Amount}";
         if (Order is not null) text += $": {Describe(Order)}";
         if (Edit is not null) text += $": {Edit}";
         return text;

@@ -19,9 +19,13 @@ internal static class GuaranteeDraw
     /// <summary>Early takeover, the leases, the deadtime, the announcements after it, and the tolerance.</summary>
     private static readonly int[] TimersMs = [300, 1_000, 1_500, 2_000, 2_000, 2_000, 3_000, 4_200, 10_000, 13_000];
 
+    /// <summary>Three nodes, a pair with a witness, and a plain pair.</summary>
+    public static IReadOnlyList<SimulationProfile> Clusters { get; } = SetupClusters();
+
     public static (SimulationProfile Profile, FaultPlan Plan) Draw(SplitMix64 random)
     {
-        var profile = Cluster(random);
+        // The plain pair is drawn twice as often.
+        var profile = Clusters[Math.Min(random.Next(0, 4), 2)];
         var (faults, active) = History(random, profile);
         // After the shorter wait, a requested drain is still in progress.
         var at = (faults is [.., var last] ? last.End : 0) + (random.Chance(1, 2) ? Formed : Aftermath);
@@ -30,7 +34,7 @@ internal static class GuaranteeDraw
         return (profile, new FaultPlan { Faults = [.. faults], Calms = [new(end, -1, end + Micros.Second)] });
     }
 
-    private static SimulationProfile Cluster(SplitMix64 random)
+    private static SimulationProfile[] SetupClusters()
     {
         var pair = new SimulationProfile
         {
@@ -38,10 +42,10 @@ internal static class GuaranteeDraw
             Deadtime = SetupTimers.Deadtime, Initdead = SetupTimers.Initdead,
         };
         var options = (pair with { EarlyTakeover = EarlyTakeoverDefaults.Delay }).Document().Options!;
-        return random.Next(0, 4) switch
-        {
-            0 => pair with { Nodes = 3 },
-            1 => pair with
+        return
+        [
+            pair with { Nodes = 3 },
+            pair with
             {
                 Mode = SafetyMode.Arbiter,
                 Safety = new()
@@ -50,8 +54,8 @@ internal static class GuaranteeDraw
                     ArbiterLease = SelfFencing.WitnessLease(watchdog: null),
                 },
             },
-            _ => pair with { EarlyTakeover = options.EarlyTakeover, StallTolerance = options.StallTolerance },
-        };
+            pair with { EarlyTakeover = options.EarlyTakeover, StallTolerance = options.StallTolerance },
+        ];
     }
 
     private static (List<Fault> Faults, int Active) History(SplitMix64 random, SimulationProfile profile) =>
@@ -65,7 +69,7 @@ internal static class GuaranteeDraw
             _ => ([new(FaultKind.MachineFrozen, Formed, Micros.Second, Node: 0)], 1),
         };
 
-    private static Fault Move(long at, int to) => new(FaultKind.Command, at, Node: to, Order: new OperatorCommand
+    public static Fault Move(long at, int to) => new(FaultKind.Command, at, Node: to, Order: new OperatorCommand
     {
         Id = $"move-{at}", Kind = CommandKind.Takeover, Node = SimulationProfile.NodeName(to), Actor = "simulation",
     });

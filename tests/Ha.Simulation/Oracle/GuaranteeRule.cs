@@ -3,7 +3,7 @@ using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;
 
-/// <summary>Guarantees 1 to 3 of docs/concepts/guarantees.md, for one fault at a time.</summary>
+/// <summary>Guarantees 1 to 3 and 7 of docs/concepts/guarantees.md, for one fault at a time.</summary>
 public sealed class GuaranteeRule(SimulationProfile profile)
 {
     /// <summary>A lost heartbeat is repeated, and a restarted agent joins, within this time.</summary>
@@ -17,8 +17,15 @@ public sealed class GuaranteeRule(SimulationProfile profile)
 
     private bool IsRequested => fault?.Kind is FaultKind.Command or FaultKind.GracefulStop;
 
-    private bool SparesActive => fault is not null && !IsRequested && fault.Node != active && fault.Peer != active
-        && fault.Kind != FaultKind.MediumDown;
+    internal bool IsOfHost => fault is { IsOfHost: true };
+
+    private bool SparesActive => fault is not null && !IsRequested && fault.Peer != active
+        && fault.Kind != FaultKind.MediumDown && (fault.Node != active || (IsOfHost && MayKeep(HostPaths.Of(fault))));
+
+    // A failover with a witness also waits for the lease of an owner that cannot return its grant.
+    private long MovedBy => fault!.At + Micros.From(profile.Deadtime) + Micros.Second
+        + (profile.Safety.HasArbiter && !HostPaths.Of(fault).ReachesWitness
+            ? Micros.From(profile.Safety.ArbiterLease) : 0);
 
     private bool IsShort => fault is { Kind: not FaultKind.PowerLost } && fault.Duration < Micros.From(
         profile.EarlyTakeover is null ? profile.Deadtime - (profile.Keepalive * 3 / 2) : profile.Deadtime) - Latency;
@@ -46,7 +53,14 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     {
         outage += SimulatedClients.Interval;
         if (SparesActive) Fail("G1 outage", now, "a new client is not served");
+        if (IsOfHost && now > MovedBy && now < fault!.End) Fail("G7 outage", now, "a new client is not served");
         if (now > fault?.End + Micros.From(3 * profile.Deadtime)) Fail("L1 clients", now, "the outage continues");
+    }
+
+    /// <summary>A node that does not serve answers ARP for the address, beside one that does.</summary>
+    internal void Misleads(long now, int node)
+    {
+        if (IsOfHost && now > MovedBy) Fail("G7 second owner", now, $"{Name(node)} draws clients away");
     }
 
     internal void Cut(long now, int node)
@@ -75,6 +89,11 @@ public sealed class GuaranteeRule(SimulationProfile profile)
             ? new("G3 outage", world.Now, $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off: {fault}")
             : hasCutActive && !off.hasCutActive ? new("G3 cut", world.Now, $"off cuts no connection: {fault}") : null;
     }
+
+    // Protection comes first: an owner without quorum, or with neither its peer nor the witness, releases.
+    private bool MayKeep(HostPaths paths) => paths.Serves
+        && (paths is { ReceivesHeartbeats: true, SendsHeartbeats: true }
+            || (profile.Nodes == 2 && (!profile.Safety.HasArbiter || paths.ReachesWitness)));
 
     private static string Name(int node) => SimulationProfile.NodeName(node);
 

@@ -20,6 +20,9 @@ internal sealed class NetworkLink(SplitMix64 random, int minimum, int mean)
 
     public bool Cut { get; private set; }
 
+    /// <summary>Whether a host drops the heartbeats, while other frames pass.</summary>
+    public bool Filtered { get; private set; }
+
     public int Loss { get; private set; }
 
     public int Duplication { get; private set; }
@@ -53,7 +56,7 @@ internal sealed class NetworkLink(SplitMix64 random, int minimum, int mean)
 
     public void Heal()
     {
-        Cut = false;
+        Cut = Filtered = false;
         Loss = Duplication = Reordering = Corruption = Truncation = Delay = LongestBurst = 0;
         Largest = int.MaxValue;
         CloggedUntil = 0;
@@ -70,6 +73,7 @@ internal sealed class NetworkLink(SplitMix64 random, int minimum, int mean)
         else if (fault.Kind == FaultKind.LargeLost) Largest = Math.Min(Largest, fault.Amount);
         else if (fault.Kind == FaultKind.BurstLoss) LongestBurst = Math.Max(LongestBurst, fault.Amount);
         else if (fault.Kind == FaultKind.Clog) CloggedUntil = Math.Max(CloggedUntil, fault.End);
+        else if (fault.IsOfHost && HostPaths.Of(fault).HasLink) Filtered = true;
         else Cut = true;
     }
 }

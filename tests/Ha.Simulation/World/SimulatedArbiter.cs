@@ -11,7 +11,11 @@ namespace Ha.Simulation.World;
 /// <param name="Generation">The life that asks.</param>
 /// <param name="Want">Take or renew the grant, or give it back.</param>
 /// <param name="TimesOutAt">When the asker gives up.</param>
-public sealed record ArbiterRequest(long Number, int Node, uint Generation, bool Want, long TimesOutAt);
+public sealed record ArbiterRequest(long Number, int Node, uint Generation, bool Want, long TimesOutAt)
+{
+    /// <summary>A holder without an uplink offers the grant, and a peer with one claims it.</summary>
+    public Uplink Uplink { get; init; }
+}
 
 /// <summary>
 /// The arbiter: one linearizable register with a lease, on a machine of its own with its own clock. It may be down,
@@ -30,6 +34,9 @@ public sealed class SimulatedArbiter
     private long grantsFrom;
     private long epoch = 1;
     private long revision;
+
+    /// <summary>Null unless the holder offers the grant.</summary>
+    private bool? isClaimed;
 
     /// <summary>An arbiter that has granted nothing.</summary>
     /// <param name="lease">How long a grant holds.</param>
@@ -92,9 +99,15 @@ public sealed class SimulatedArbiter
             return Say(request, held >= 0 && held != request.Node ? ArbiterGrant.Others : ArbiterGrant.Unknown);
         }
 
-        if (held >= 0 && held != request.Node) return Say(request, ArbiterGrant.Others);
+        if (held >= 0 && held != request.Node)
+        {
+            if (request.Uplink == Uplink.Works && isClaimed == false) isClaimed = true;
+            return Say(request, ArbiterGrant.Others);
+        }
+
         if (now < grantsFrom) return Say(request, ArbiterGrant.Unknown);
         if (held != request.Node) revision++;
+        isClaimed = request.Uplink == Uplink.Lost ? held == request.Node && isClaimed == true : null;
         holder = request.Node;
         // Its own clock is as wrong as any.
         expiresAt = now + lease + (lease * rate / 1_000_000);
@@ -113,6 +126,7 @@ public sealed class SimulatedArbiter
     private ArbiterResponded Say(ArbiterRequest request, ArbiterGrant grant) => new()
     {
         Number = request.Number, Grant = grant, Epoch = epoch, Revision = revision,
+        IsClaimed = grant == ArbiterGrant.Mine && isClaimed == true,
         Lease = grant == ArbiterGrant.Mine ? Micros.Span(lease) : TimeSpan.Zero,
     };
 }

@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Simulation.Faults;
@@ -24,6 +25,9 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     private const long AnnouncementTime = 2_300 * Micros.Millisecond;
 
     private readonly Holder[] holders = [.. world.Nodes.Select(static node => new Holder(node))];
+    private readonly SimulatedProber[] probers =
+        [.. world.Nodes.Select(node => new SimulatedProber(world, node, Address))];
+
     private readonly int service = world.Checker.Cluster.IndexOf(Service);
     private Holder? routed;
 
@@ -46,6 +50,7 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         {
             holder.AnnouncesUntil = Now + AnnouncementTime;
             Announce(holder);
+            if (run is { Kind: OperationKind.Start, Counterpart: null } && Rule.IsOfHost) ReportConflicts(holder);
         }
 
         if (run.Kind == OperationKind.Start)
@@ -74,8 +79,15 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     internal void Send()
     {
         foreach (var holder in holders) Advance(holder);
+        if (Now % SimulatedProber.Interval == 0) Array.ForEach(probers, static prober => prober.Round());
+        if (holders.Any(one => one.IsOwner && Responds(one) && PathsOf(one).Serves))
+        {
+            var decoys = holders.Where(one => one.IsOwner && PathsOf(one) is { AnswersArp: true, Serves: false });
+            foreach (var decoy in decoys) Rule.Misleads(Now, decoy.Node.Index);
+        }
+
         if (routed is { HasAddress: true } && Responds(routed) && routed.Node.Host[service] == ResourceTruth.Running
-            && !world.Suffers(Now, routed.Node, FaultKind.Hung))
+            && !world.Suffers(Now, routed.Node, FaultKind.Hung) && PathsOf(routed).Serves)
         {
             routed.HasConnections = true;
             Rule.Served(Now, routed.Node.Index);
@@ -122,6 +134,23 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     {
         if (world.Transmits(Now, holder.Node)) routed = holder;
     }
+
+    // A packet socket sees the other owner's announcement behind any firewall.
+    private void ReportConflicts(Holder claimant)
+    {
+        foreach (var rival in holders.Where(one => one != claimant && one.IsOwner
+            && world.Connects(claimant.Node, one.Node)))
+        {
+            world.Queue.Schedule(Now + Micros.Millisecond, WorldEventKind.HostResponds, rival.Node.Index,
+                (int)rival.Node.Generation, new ShellReported
+                {
+                    Kind = EventKind.AddressConflict, Severity = EventSeverity.Error, Subject = Address,
+                    Message = CommandResultMessages.CommandResultText("simulated conflict"),
+                });
+        }
+    }
+
+    private HostPaths PathsOf(Holder holder) => world.PathsOf(Now, holder.Node);
 
     private bool IsReset(Holder server)
     {

@@ -151,7 +151,8 @@ public sealed class SimulatedHost
 
     /// <summary>Whether an interface has a carrier.</summary>
     public bool HasCarrier(int medium) => !active.Exists(fault =>
-        fault.Kind == FaultKind.NoCarrier && (fault.Medium < 0 || fault.Medium == medium));
+        (fault.Kind == FaultKind.NoCarrier && (fault.Medium < 0 || fault.Medium == medium))
+        || !HostPaths.Of(fault).HasLink);
 
     /// <summary>What a start of a resource would lack now; empty: nothing.</summary>
     /// <param name="resource">The resource.</param>
@@ -162,6 +163,8 @@ public sealed class SimulatedHost
         if (resources[resource].IsVip && !HasCarrier(AddressMedium)) return WaitMessages.WaitForCarrier("eth0");
         foreach (var fault in active)
         {
+            if (resources[resource].IsVip && !HostPaths.Of(fault).HasDefaultRoute)
+                return WaitMessages.WaitForDevice("a default route");
             if (fault.Kind == FaultKind.ThingMissing && fault.Amount % truth.Length == resource
                 && (unseen || IsSeen(fault))) return WaitMessages.WaitForDevice($"/dev/{resources[resource].Id}");
         }

@@ -88,7 +88,7 @@ public sealed class SimulatedNetwork
     public void Begin(long now, Fault fault)
     {
         intruder.Begin(now, fault);
-        if (!IsLinkFault(fault.Kind)) return;
+        if (!IsLinkFault(fault.Kind) && !fault.IsOfHost) return;
         active.Add(fault);
         Recompute();
     }
@@ -138,7 +138,7 @@ public sealed class SimulatedNetwork
     private void Carry(long now, Packet packet, int to, int medium)
     {
         var link = links[Index(packet.From, to, medium)];
-        if (link.Cut) return;
+        if (link.Cut || link.Filtered) return;
         var random = link.Random;
         if (packet.Length > link.Largest || packet.Length > profile.PathLimit)
         {
@@ -243,6 +243,8 @@ public sealed class SimulatedNetwork
             FaultKind.CutPair => (from == fault.Node && to == fault.Peer) || (from == fault.Peer && to == fault.Node),
             FaultKind.OneWay => from == fault.Node && (fault.Peer < 0 || to == fault.Peer),
             FaultKind.Deaf => to == fault.Node,
+            FaultKind.Firewall or FaultKind.HostChanged => (to == fault.Node && !HostPaths.Of(fault).ReceivesHeartbeats)
+                || (from == fault.Node && !HostPaths.Of(fault).SendsHeartbeats),
             _ => fault.Node < 0 || from == fault.Node || to == fault.Node,
         };
     }

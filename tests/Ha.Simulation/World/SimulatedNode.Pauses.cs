@@ -39,7 +39,7 @@ public sealed partial class SimulatedNode
     public void Pause(long now)
     {
         if (State != AgentState.Running) return;
-        State = AgentState.Paused;
+        (State, RanUntil) = (AgentState.Paused, now);
         // An agent never sleeps longer than a quarter of a keepalive: only what is beyond that wake-up shows as a
         // stall.
         plannedWake = Math.Min(wakeAt, now + random.Next(0, (int)(Micros.From(profile.Keepalive) / 4)));

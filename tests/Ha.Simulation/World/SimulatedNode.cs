@@ -87,6 +87,9 @@ public sealed partial class SimulatedNode
     /// <summary>Generation of the present or last life.</summary>
     public uint Generation { get; private set; }
 
+    /// <summary>When the agent last stopped running, and so renewing its leases.</summary>
+    public long RanUntil { get; private set; }
+
     /// <summary>When the agent was asked to stop; -1: it was not.</summary>
     public long ShutdownAskedAt { get; private set; } = -1;
 
@@ -182,7 +185,7 @@ public sealed partial class SimulatedNode
     /// </summary>
     public void LookAround(long now)
     {
-        if (!profile.Unattended || State == AgentState.Down) return;
+        if (!(profile.Unattended || profile.IsFromSetup) || State == AgentState.Down) return;
         for (var medium = 0; medium < carriersLost.Length; medium++)
         {
             var works = Host.HasCarrier(medium);
@@ -204,6 +207,7 @@ public sealed partial class SimulatedNode
     {
         if (engine is null) return;
         RepeatSteps(now);
+        if (State == AgentState.Running) RanUntil = now;
         foreach (var (packet, _) in socket) world.Network.Release(packet);
         socket.Clear();
         waiting.Clear();

@@ -142,11 +142,14 @@ public sealed partial class SimulatedWorld
     private void Ask(long at, SimulatedNode node, QueryArbiter request)
     {
         var query = new ArbiterRequest(
-            request.Number, node.Index, node.Generation, request.Want, at + Micros.From(request.Timeout));
+            request.Number, node.Index, node.Generation, request.Want, at + Micros.From(request.Timeout))
+        {
+            Uplink = request.Uplink,
+        };
         Trace.World(at, node.Index, request.Want ? "> asks the arbiter" : "> gives its grant back");
         // Setup's witness shares the network of the nodes.
-        var reached = Profile.IsFromSetup && !(Transmits(at, node) && Receives(at, node)) ? -1
-            : arbiter.ReachedAt(at, node.Index);
+        var reached = (Profile.IsFromSetup && !(Transmits(at, node) && Receives(at, node)))
+            || !PathsOf(at, node).ReachesWitness ? -1 : arbiter.ReachedAt(at, node.Index);
         if (reached >= 0) Queue.Schedule(reached, WorldEventKind.ArbiterHears, node.Index, 0, query);
         if (reached < 0 || reached >= query.TimesOutAt) Reply(query, query.TimesOutAt, Silence(query));
     }

@@ -28,6 +28,9 @@ public sealed partial class SimulatedWorld
                 case ProbeHost probe:
                     ProbeHost(at, node, probe);
                     break;
+                case ProbeAddresses:
+                    ProbeAddresses(at, node);
+                    break;
                 case AppendEvent append:
                     Trace.Event(at, node.Index, append.Event);
                     EvaluateStandby(at, node, append.Event);

@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Driver;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
@@ -5,8 +6,8 @@ using Ha.Simulation.Oracle;
 namespace Ha.Simulation.World;
 
 /// <summary>
-/// Requests for a virtual IP, which a kernel answers without its agent. Leases never end here, which is the longest
-/// wait that a peer can get.
+/// Requests for a virtual IP, which a kernel answers without its agent. For a tolerated stall, leases never end here,
+/// which is the longest wait that a peer can get.
 /// </summary>
 public sealed partial class SimulatedWorld
 {
@@ -24,7 +25,7 @@ public sealed partial class SimulatedWorld
 
         var (peer, address) = (nodes[1 - node.Index], Checker.Cluster.IndexOf(probe.Resource));
         if (node.Host[address] != ResourceTruth.Stopped || peer.Host[address] != ResourceTruth.Running
-            || IsFrozen(at, peer)
+            || IsFrozen(at, peer) || !PathsOf(at, peer).AcceptsConnections
             || Network.RoundTrip(node.Index, peer.Index) is not { } delay) return;
         Answer(ProbeAim.Host, delay);
         var group = Profile.Groups[Checker.Cluster.Places[address].Group];
@@ -34,6 +35,48 @@ public sealed partial class SimulatedWorld
         Answer(ProbeAim.Service, 2 * delay);
     }
 
+    private void ProbeAddresses(long at, SimulatedNode node)
+    {
+        foreach (var vip in Profile.Groups.SelectMany(static group => group.Resources))
+        {
+            if (!vip.IsVip || Holds(node, vip.Id)) continue;
+            foreach (var peer in nodes.Where(other => other != node && Accepts(node, other, vip.Id)))
+            {
+                // A node learns the MAC addresses of a peer from its report.
+                var name = ReceivedGeneration(node.Index, peer.Index) == 0 ? null
+                    : SimulationProfile.NodeName(peer.Index);
+                Queue.Schedule(at + NeighbourDelay, WorldEventKind.HostResponds, node.Index, (int)node.Generation,
+                    new AddressServed(vip.Id, name));
+            }
+        }
+    }
+
+    /// <summary>Whether a node's kernel has a virtual IP whose lease has not ended.</summary>
+    internal bool Holds(SimulatedNode node, string resource) =>
+        node.Host[Checker.Cluster.IndexOf(resource)] == ResourceTruth.Running
+        && (node.State == AgentState.Running
+            || now - node.RanUntil < Micros.From(Profile.StallTolerance ?? TimeSpan.FromSeconds(SetupTimers.Lease)));
+
+    /// <summary>Whether frames pass between two hosts in both directions.</summary>
+    internal bool Connects(SimulatedNode from, SimulatedNode to) => !IsFrozen(now, to) && !poweredOff[to.Index]
+        && !Network.IsCut(from.Index, to.Index, 0) && !Network.IsCut(to.Index, from.Index, 0);
+
+    /// <summary>Whether a probe finds a virtual IP served. A node without an address can only use ARP.</summary>
+    internal bool Accepts(SimulatedNode from, SimulatedNode to, string resource) =>
+        Holds(to, resource) && Connects(from, to)
+        && (PathsOf(now, from).HasOwnAddress ? PathsOf(now, to).AcceptsConnections : PathsOf(now, to).AnswersArp);
+
+    internal HostPaths PathsOf(long at, SimulatedNode node)
+    {
+        foreach (var fault in plan.Faults)
+        {
+            if (fault.IsOfHost && fault.Node == node.Index && fault.At <= at && at < fault.End)
+                return HostPaths.Of(fault);
+        }
+
+        return HostPaths.Open;
+    }
+
     /// <summary>Whether the packets of hosts outside the cluster reach a node's kernel.</summary>
     internal bool Receives(long at, SimulatedNode node) => IsAttached(at, node) && !Suffers(at, node, FaultKind.Deaf);
 
@@ -41,7 +84,7 @@ public sealed partial class SimulatedWorld
     internal bool Transmits(long at, SimulatedNode node) =>
         IsAttached(at, node) && !Suffers(at, node, FaultKind.OneWay);
 
-    private bool IsAttached(long at, SimulatedNode node) => !IsFrozen(at, node)
+    private bool IsAttached(long at, SimulatedNode node) => !IsFrozen(at, node) && PathsOf(at, node).HasLink
         && !Suffers(at, node, FaultKind.Isolate, FaultKind.NoCarrier, FaultKind.MediumDown, FaultKind.PowerLost);
 
     // A reboot, or the end of an overlapping pause, ends a freeze early.

@@ -251,7 +251,7 @@ public sealed partial record SimulationProfile
         FaultKind.ForeignCluster or FaultKind.WrongKey => Method != AuthenticationMethod.Crc,
         // A watchdog that freezes with its machine protects nobody: no promise about that can be kept.
         FaultKind.MachineFrozen => Safety.Watchdog is null || VirtualMachines,
-        FaultKind.Hung => IsFromSetup,
+        FaultKind.Hung or FaultKind.Firewall or FaultKind.HostChanged => IsFromSetup,
         FaultKind.FailingChecks => !Checks.IsEmpty,
         FaultKind.ServiceKilled or FaultKind.ThingMissing or FaultKind.NoProcess or FaultKind.NoCarrier
             or FaultKind.Deaf or FaultKind.DiskSetBack or FaultKind.FilesDiffer => Unattended,

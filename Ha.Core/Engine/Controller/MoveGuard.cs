@@ -4,39 +4,53 @@ using Ha.Core.Scheduling;
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// Rejects an unforced move to a node where the service's configuration differs or is invalid.
+/// Rejects an unforced move to a node that clients cannot reach, or where the service's configuration differs or is
+/// invalid.
 /// </summary>
-internal sealed class DriftGuard(EngineOptions options, EngineStep step, RunningConfiguration running,
+internal sealed class MoveGuard(EngineOptions options, EngineStep step, RunningConfiguration running,
     IntentStore intents, ServiceFiles files, KnownCluster cluster)
 {
-    public CommandRejection? Refuse(OperatorCommand command) =>
-        !command.Force && FindDriftingMove(command) is { } why
+    public CommandRejection? Refuse(OperatorCommand command) => command.Force ? null
+        : FindDriftingMove(command) is { } why
             ? new(RejectionCode.ConfigurationDrift, $"{why}. Make the configuration valid and identical on all nodes "
                 + "and reload it on each (ha-agent haproxy reload), or force the command")
-            : null;
+        : FindClosedTarget(command) is { } closed ? new(RejectionCode.ServiceWouldStop, closed.Text) : null;
 
     /// <summary>
     /// Describes a move to a node with a differing or invalid service configuration, if there is one.
     /// </summary>
-    public string? FindDriftingMove(OperatorCommand command)
+    public string? FindDriftingMove(OperatorCommand command) => !files.HasProblem() ? null
+        : MovesOf(command, cluster.State(step.Now))
+            .Select(move => files.WhatDiffers(running.Active.GroupOf(move.Resource)!, move.From, move.To))
+            .FirstOrDefault(static why => why is not null);
+
+    private Message? FindClosedTarget(OperatorCommand command)
     {
-        if (command.Kind is not (CommandKind.Standby or CommandKind.Online or CommandKind.Takeover or CommandKind.Move)
-            || !files.HasProblem()) return null;
         var state = cluster.State(step.Now);
+        if (state.Nodes.All(static node => node.Sightings is null)) return null;
+        var reach = new ReachBans(running.Active, state);
+        return MovesOf(command, state).Where(move => reach.IsClosed(move.Resource, move.To))
+            .Select(move => MoveMessages.MoveTargetClosed(running.Active.Find(move.Resource)!.Vip!.Address, move.To))
+            .FirstOrDefault();
+    }
+
+    // The running resources that would change their node only because of the command.
+    private IEnumerable<(string Resource, string From, string To)> MovesOf(OperatorCommand command, ClusterState state)
+    {
+        if (command.Kind is not (CommandKind.Standby or CommandKind.Online or CommandKind.Takeover or CommandKind.Move))
+            yield break;
         var wanted = CommandRules.Apply(Command.Of(command), intents.Current, running.Active.Groups, OtherNodeFor);
         var anyway = TransitionPlanner.Plan(running.Active, state).Graph.Actions;
         var planned = TransitionPlanner.Plan(running.Active, state with { Intents = cluster.WithoutRefusing(wanted) });
         foreach (var action in planned.Graph.Actions)
         {
             if (action.Kind != OperationKind.Start || anyway.Any(action.IsSameAs)
-                || running.Active.GroupOf(action.Resource) is not { IsClone: false } group) continue;
+                || running.Active.GroupOf(action.Resource) is not { IsClone: false }) continue;
             var from = state.Nodes.FirstOrDefault(node => node.Name != action.Node
                 && node.Presence == NodePresence.Member
                 && state.Find(node.Name, action.Resource)?.State == ResourceState.Started);
-            if (from is not null && files.WhatDiffers(group, from.Name, action.Node) is { } why) return why;
+            if (from is not null) yield return (action.Resource, from.Name, action.Node);
         }
-
-        return null;
     }
 
     /// <summary>

@@ -1,0 +1,129 @@
+using Ha.Core.Engine.Executor;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// Finds the virtual IPs that a peer still serves although its heartbeats are lost
+/// (docs/internals/partition-handling.md#ownership-of-addresses).
+/// </summary>
+/// <remarks>
+/// Only a response to a probe after the loss counts, and it expires by itself. So neither a host that fails with its
+/// agent nor a defect of the prober delays a failover.
+/// </remarks>
+internal sealed class ServedAddresses(EngineOptions options, EngineStep step, NodeTable nodes,
+    RunningConfiguration running, LocalResourceSet local, Workload work, StalledPeer stalled, Sightings sightings)
+{
+    private const int ProbesPerDeadtime = 8;
+    private const int ProbesPerResponse = 4;
+
+    private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan MaxInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly ProbeAddresses Probe = new();
+
+    private readonly Dictionary<string, (Peer Peer, MonotonicTime Until)> responses = new(StringComparer.Ordinal);
+    private readonly HashSet<string> served = new(StringComparer.Ordinal);
+    private MonotonicTime nextProbeAt = MonotonicTime.Never;
+
+    /// <summary>Whether a node that is not a member serves a virtual IP.</summary>
+    public bool Any => served.Count > 0;
+
+    public MonotonicTime NextDeadline => nextProbeAt;
+
+    private TimeSpan Interval =>
+        new(Math.Clamp(options.Deadtime.Ticks / ProbesPerDeadtime, MinInterval.Ticks, MaxInterval.Ticks));
+
+    public bool Contains(ResourceGroup group) => Any && group.Resources.Any(vip => served.Contains(vip.Id));
+
+    public void Note(AddressServed response) => Note(response.Resource, response.Node);
+
+    /// <summary>This node has sent no probe during its own stall.</summary>
+    public void DiscountStall(TimeSpan gap)
+    {
+        foreach (var (resource, (peer, until)) in responses.ToList()) responses[resource] = (peer, until + gap);
+    }
+
+    /// <summary>Call in every step, before a plan. It allocates nothing while no result changes.</summary>
+    public void Advance()
+    {
+        if (!IsAnyInDoubt())
+        {
+            nextProbeAt = MonotonicTime.Never;
+            responses.Clear();
+        }
+        else if (nextProbeAt == MonotonicTime.Never || step.At >= nextProbeAt)
+        {
+            if (nextProbeAt == MonotonicTime.Never) AdoptSightings();
+            nextProbeAt = step.At + Interval;
+            step.Effects.Add(Probe);
+        }
+
+        if (!Any && responses.Count == 0) return;
+        foreach (var resource in running.Active.ObservedAddresses) Review(resource);
+        served.RemoveWhere(resource => !running.Active.ObservedAddresses.Contains(resource));
+    }
+
+    private void Review(string resource)
+    {
+        var isServed = responses.TryGetValue(resource, out var last) && step.At < last.Until && IsInDoubt(resource)
+            && !nodes.IsMember(last.Peer) && last.Peer.State != NodeState.Left && !IsImpaired(last.Peer, resource);
+        if (isServed ? !served.Add(resource) : !served.Remove(resource)) return;
+        if (!isServed && last.Peer is { IsAlive: false } or { State: NodeState.HalfConnected })
+            step.NoteCause(NodeMessages.NodeUnreachableCause([last.Peer.Name]));
+        step.RequestPlan();
+        step.RequestSnapshot();
+    }
+
+    private void Note(string resource, string? node)
+    {
+        if (nextProbeAt == MonotonicTime.Never || running.Active.Find(resource) is not { } vip) return;
+        foreach (var peer in nodes.Peers)
+        {
+            // An unknown host is a stranger, unless a peer may have its MAC address.
+            if (node is null ? !HasContact(peer) && (peer.Hardware.IsEmpty || vip.Parameters.ContainsKey("mac"))
+                : node == peer.Name) responses[resource] = (peer, step.At + (Interval * ProbesPerResponse));
+        }
+    }
+
+    // An address that this node has just left to a lost peer must not start again before the first response.
+    private void AdoptSightings()
+    {
+        foreach (var seen in sightings.Latest)
+        {
+            if (seen.Address == Sight.Served && nodes.Find(nodes.IndexOf(seen.Node)) is { } peer
+                && !nodes.IsMember(peer)) Note(seen.Resource, seen.Node);
+        }
+    }
+
+    // A kernel accepts connections for a hung service, and without a route to the clients behind the gateway.
+    private bool IsImpaired(Peer peer, string resource) => stalled.IsServiceHung
+        || running.Active.ReportOf(resource, peer.Report?.Resources ?? []) is { WaitsFor.Length: > 0 };
+
+    private bool IsAnyInDoubt()
+    {
+        var isAnyLost = false;
+        foreach (var peer in nodes.Peers) isAnyLost |= peer.State != NodeState.Left && !HasContact(peer);
+        // VRRP elects the owner while a peer runs keepalived.
+        if (!isAnyLost || !running.Active.Vrrp.IsEmpty) return false;
+        foreach (var resource in running.Active.ObservedAddresses)
+        {
+            if (IsInDoubt(resource)) return true;
+        }
+
+        return false;
+    }
+
+    // Neither this node nor a peer in contact has it.
+    private bool IsInDoubt(string resource)
+    {
+        if (local.Find(resource) is not { MayRun: false } here || here.Phase.IsClaim()) return false;
+        foreach (var peer in nodes.Peers)
+        {
+            if (HasContact(peer) && peer.Report?.MayServe(resource) == true) return false;
+        }
+
+        return true;
+    }
+
+    private bool HasContact(Peer peer) =>
+        peer is { Product: NodeProduct.Heartbeat, IsAlive: true } || peer.HasContact(step.At, work.MaxDeadtime);
+}

@@ -1,0 +1,171 @@
+using Ha.Core.Engine.Executor;
+
+namespace Ha.Core.Engine.Membership;
+
+/// <summary>
+/// What this node's prober sees of each node as a client (docs/internals/partition-handling.md#ownership-of-addresses).
+/// A success counts at once, and a failure after a deadtime, so that a shorter interruption moves nothing.
+/// </summary>
+internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
+    LocalResourceSet local)
+{
+    /// <summary>The prober has waited at least this long before it reports a failure.</summary>
+    private static readonly TimeSpan ProberDelay = TimeSpan.FromMilliseconds(250);
+
+    private readonly Dictionary<(string Resource, string Node), Track> tracks = [];
+    private readonly HashSet<string> everServed = new(StringComparer.Ordinal);
+    private ImmutableArray<NodeSighting> settled = [];
+
+    /// <summary>The prober's latest results, however short they have lasted.</summary>
+    public ImmutableArray<NodeSighting> Latest { get; private set; } = [];
+
+    /// <summary>The results for the report. Null while no node sees a failure, because nothing depends on them.
+    /// </summary>
+    public ImmutableArray<NodeSighting>? Shared { get; private set; }
+
+    public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
+
+    private TimeSpan Patience => options.Deadtime > 2 * ProberDelay ? options.Deadtime - ProberDelay : ProberDelay;
+
+    public void Note(SightingsChanged changed)
+    {
+        Latest = changed.Sightings.RemoveAll(seen => !running.Active.ObservedAddresses.Contains(seen.Resource));
+        var latest = Latest.DistinctBy(static seen => (seen.Resource, seen.Node))
+            .ToDictionary(static seen => (seen.Resource, seen.Node));
+        var served = Latest.Where(static seen => seen.Address == Sight.Served).Select(static seen => seen.Resource)
+            .ToHashSet(StringComparer.Ordinal);
+        everServed.UnionWith(served);
+        foreach (var key in latest.Keys) tracks.TryAdd(key, new Track());
+        foreach (var (key, track) in tracks)
+            track.Follow(latest.GetValueOrDefault(key), served.Contains(key.Resource), step.At + Patience);
+        Settle();
+    }
+
+    /// <summary>Call in every step. It allocates nothing unless a result has changed.</summary>
+    public void Advance()
+    {
+        if (step.At >= NextDeadline) Settle();
+        var isNeeded = HasFailure(settled);
+        foreach (var peer in nodes.Peers) isNeeded |= HasFailure(peer.Report?.Sightings ?? []);
+        var shared = isNeeded ? settled : (ImmutableArray<NodeSighting>?)null;
+        if (shared == Shared) return;
+        if (NewlyFailed(Shared, shared) is { } failed) step.NoteCause(CauseOf(failed));
+        Shared = shared;
+        step.RequestReport();
+        step.RequestPlan();
+    }
+
+    /// <summary>Compares a peer's new report with the one that it is about to replace.</summary>
+    public void Compare(Peer peer, NodeReport report)
+    {
+        if ((peer.Report?.Sightings ?? []).SequenceEqual(report.Sightings ?? [])) return;
+        if (NewlyFailed(peer.Report?.Sightings, report.Sightings) is { } failed) step.NoteCause(CauseOf(failed));
+        step.RequestPlan();
+    }
+
+    /// <summary>Whether clients do not reach a virtual IP of this node, but would reach the peer.</summary>
+    /// <param name="mustServe">Whether the peer must have the address already.</param>
+    public bool FavoursPeer(Peer peer, bool mustServe)
+    {
+        foreach (var there in settled)
+        {
+            if (there.Node == peer.Name && (mustServe ? there.Address : there.Host) == Sight.Served
+                && local.Find(there.Resource) is { State: ResourceState.Started, IsUnmanaged: false } here
+                && (!here.Condition.Current.IsNone || Fails(settled, there.Resource, nodes.LocalName))) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether the peer has a virtual IP that does not accept connections there.</summary>
+    public bool FailsOn(Peer peer) => Fails(Latest, resource: null, peer.Name);
+
+    private static bool Fails(ImmutableArray<NodeSighting> sightings, string? resource, string node)
+    {
+        foreach (var seen in sightings)
+        {
+            if (seen.Address == Sight.Failed && seen.Node == node && seen.Resource == (resource ?? seen.Resource))
+                return true;
+        }
+
+        return false;
+    }
+
+    private static bool HasFailure(ImmutableArray<NodeSighting> sightings)
+    {
+        foreach (var seen in sightings)
+        {
+            if (seen.Address == Sight.Failed || seen.Host == Sight.Failed) return true;
+        }
+
+        return false;
+    }
+
+    private static NodeSighting? NewlyFailed(ImmutableArray<NodeSighting>? before, ImmutableArray<NodeSighting>? now) =>
+        now?.FirstOrDefault(seen => seen.Address == Sight.Failed && !Fails(before ?? [], seen.Resource, seen.Node));
+
+    private TransitionCause CauseOf(NodeSighting failed) => ConnectivityMessages.AddressUnreachableCause(
+        running.Active.Find(failed.Resource)?.Vip?.Address ?? failed.Resource, failed.Node);
+
+    private void Settle()
+    {
+        NextDeadline = MonotonicTime.Never;
+        var next = ImmutableArray.CreateBuilder<NodeSighting>();
+        foreach (var ((resource, node), track) in tracks.OrderBy(static one => one.Key.Resource, StringComparer.Ordinal)
+            .ThenBy(static one => one.Key.Node, StringComparer.Ordinal).ToList())
+        {
+            var (address, host) = (track.Address.At(step.At), track.Host.At(step.At));
+            // An address that this node has never reached may be closed only to it.
+            if (address == Sight.Failed && host != Sight.Failed && !everServed.Contains(resource))
+                address = Sight.Blind;
+            track.HasFailed |= address == Sight.Failed && node != nodes.LocalName;
+            if (track.HasFailed) address = Sight.Failed;
+            var changesAt = MonotonicTime.Min(track.Address.NextChange(step.At), track.Host.NextChange(step.At));
+            NextDeadline = MonotonicTime.Min(NextDeadline, changesAt);
+            if (address != Sight.Blind || host != Sight.Blind)
+                next.Add(new(resource, node, address, host) { IsUnresolved = track.IsUnresolved });
+            else if (!running.Active.ObservedAddresses.Contains(resource)) tracks.Remove((resource, node));
+        }
+
+        if (!next.SequenceEqual(settled)) settled = next.ToImmutable();
+    }
+
+    private readonly record struct LastingSight(MonotonicTime ServedUntil, MonotonicTime FailedFrom)
+    {
+        public static LastingSight None => new(MonotonicTime.LongAgo, MonotonicTime.Never);
+
+        public LastingSight Follow(Sight seen, MonotonicTime lasts) => new(
+            seen == Sight.Served ? MonotonicTime.Never : MonotonicTime.Min(ServedUntil, lasts),
+            seen == Sight.Failed ? MonotonicTime.Min(FailedFrom, lasts) : MonotonicTime.Never);
+
+        public Sight At(MonotonicTime now) =>
+            now >= FailedFrom ? Sight.Failed : now < ServedUntil ? Sight.Served : Sight.Blind;
+
+        public MonotonicTime NextChange(MonotonicTime now) => MonotonicTime.Min(
+            now < ServedUntil ? ServedUntil : MonotonicTime.Never, now < FailedFrom ? FailedFrom : MonotonicTime.Never);
+    }
+
+    private sealed class Track
+    {
+        public LastingSight Address { get; private set; } = LastingSight.None;
+
+        public LastingSight Host { get; private set; } = LastingSight.None;
+
+        public bool IsUnresolved { get; private set; }
+
+        /// <summary>
+        /// Outlasts the address's stay on the node, until it is served anywhere or the node's ports open. An address
+        /// that fails everywhere therefore does not circle.
+        /// </summary>
+        public bool HasFailed { get; set; }
+
+        public void Follow(NodeSighting? seen, bool isServedAnywhere, MonotonicTime lasts)
+        {
+            var opens = seen?.Host == Sight.Served && Host.FailedFrom != MonotonicTime.Never;
+            HasFailed &= !isServedAnywhere && !opens;
+            Address = Address.Follow(seen?.Address ?? Sight.Blind, lasts);
+            Host = Host.Follow(seen?.Host ?? Sight.Blind, lasts);
+            IsUnresolved = seen?.IsUnresolved == true;
+        }
+    }
+}

@@ -1,0 +1,137 @@
+using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
+using static Ha.Core.Tests.Engine.HaproxyCluster;
+
+namespace Ha.Core.Tests.Engine;
+
+/// <summary>The three rules of ownership. s1 has the address and is preferred; HAProxy runs on both nodes.</summary>
+public sealed class OwnershipScenarios
+{
+    private static readonly NodeSighting OpenStandby = new(Address, "s2", Sight.Blind, Sight.Served);
+
+    private static NodeSighting Sees(string node, Sight address, Sight host = Sight.Blind) =>
+        new(Address, node, address, host);
+
+    private static ScenarioCluster Observed()
+    {
+        var cluster = Warm();
+        cluster["s1"].Sees(Sees("s1", Sight.Served), OpenStandby);
+        cluster["s2"].Sees(Sees("s1", Sight.Served, Sight.Served));
+        return cluster;
+    }
+
+    [Fact]
+    public void LostHeartbeats_MoveNothing_AndAreNoOutage_UntilTheOwnerFails()
+    {
+        var cluster = Warm();
+        cluster["s1"].ServesWithoutHeartbeats = true;
+        cluster.CutBoth("s1", "s2");
+        cluster.Run(Long);
+
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+        var standby = cluster["s2"].Snapshot;
+        Assert.Equal(AuthorityObstacle.PeerHoldsAddress, standby.View?.Authority?.Obstacle);
+        Assert.Equal(VerdictLevel.Warning, VerdictRules.Of(standby, standby.TakenAt).Level);
+
+        cluster["s1"].PowerOff();
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second / 2);
+    }
+
+    [Fact]
+    public void NodeThatBootsWithoutHeartbeats_LeavesTheAddress()
+    {
+        var cluster = Warm();
+        cluster["s1"].ServesWithoutHeartbeats = true;
+        cluster["s2"].PowerOff();
+        cluster.CutBoth("s1", "s2");
+        cluster["s2"].Start();
+        cluster.Run(Long);
+
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+    }
+
+    [Fact]
+    public void OwnerThatStillAnswersClients_KeepsTheAddress_ThoughItsPeerIsBlocked()
+    {
+        var cluster = Observed();
+        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster.Run(Long);
+
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+    }
+
+    [Fact]
+    public void UnreachableOwner_LosesTheAddress_AndGetsItBackWhenItsPortsOpen()
+    {
+        var cluster = Observed();
+        cluster["s1"].Sees(Sees("s1", Sight.Failed), OpenStandby);
+        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s2"]), Second);
+        cluster["s1"].Sees(Sees("s2", Sight.Served, Sight.Served));
+        cluster["s2"].Sees(Sees("s1", Sight.Blind, Sight.Failed), Sees("s2", Sight.Served));
+        cluster.Run(Long);
+        Assert.Equal(["s2"], cluster.HoldersOf(Address));
+
+        cluster["s2"].Sees(Sees("s1", Sight.Blind, Sight.Served), Sees("s2", Sight.Served));
+
+        cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s1"]), Second);
+    }
+
+    [Fact]
+    public void AddressThatFailsOnEveryNode_DoesNotCircle()
+    {
+        var cluster = Observed();
+        cluster["s1"].Sees(Sees("s1", Sight.Failed), OpenStandby);
+        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Served));
+        cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s2"]), Second);
+        cluster["s1"].Sees(Sees("s2", Sight.Failed, Sight.Served));
+        cluster["s2"].Sees(Sees("s1", Sight.Blind, Sight.Served), Sees("s2", Sight.Failed));
+        cluster.Run(Long);
+
+        Assert.Equal(1, cluster["s2"].Operations.Count(static one => one.Text == $"Start {Address}"));
+        Assert.Single(cluster.HoldersOf(Address));
+    }
+
+    [Fact]
+    public void PortsThatAreClosedToThePeersEverywhere_MoveNothing()
+    {
+        var cluster = Warm();
+        cluster["s1"].Sees(Sees("s1", Sight.Failed), Sees("s2", Sight.Blind, Sight.Failed));
+        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster.Run(Long);
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+
+        cluster["s1"].Ask(Ask(CommandKind.Takeover) with { Node = "s2" });
+
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+    }
+
+    [Theory]
+    [InlineData(CommandKind.Takeover, "s2")]
+    [InlineData(CommandKind.Standby, "s1")]
+    public void MoveToAClosedNode_IsRejectedUnlessForced(CommandKind kind, string node)
+    {
+        var cluster = Observed();
+        cluster["s1"].Sees(Sees("s1", Sight.Served), Sees("s2", Sight.Blind, Sight.Failed));
+        cluster.Run(Second);
+
+        cluster["s1"].Ask(Ask(kind) with { Node = node });
+        Assert.Equal(RejectionCode.ServiceWouldStop, cluster["s1"].LastAnswer?.Rejection?.Code);
+
+        cluster["s1"].Ask(Ask(kind) with { Node = node, Force = true });
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+    }
+
+    [Fact]
+    public void OwnerDoesNotYieldToAClaimThatClientsCannotReach()
+    {
+        var cluster = Observed();
+        cluster.Cut("s1", "s2");
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+        cluster["s1"].Sees(Sees("s1", Sight.Served), Sees("s2", Sight.Failed, Sight.Failed));
+        cluster["s2"].ReceivesRival(Address);
+        cluster.Run(Long);
+
+        Assert.True(cluster["s1"].Runs(Address), cluster.Transcript.ToString());
+    }
+}
