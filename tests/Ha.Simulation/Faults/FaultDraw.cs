@@ -148,6 +148,8 @@ internal sealed class FaultDraw
             kind, at, 0, AnyNode(), Order: OperatorModel.Draw(random, profile, commands++)),
         FaultKind.Edit or FaultKind.OldDocuments or FaultKind.EditedOffline or FaultKind.ConfirmOff =>
             throw new ArgumentOutOfRangeException(nameof(kind), $"{kind} is drawn by {nameof(AdministrationDraw)}"),
+        FaultKind.Firewall or FaultKind.HostChanged =>
+            throw new ArgumentOutOfRangeException(nameof(kind), $"{kind} is drawn by {nameof(ReachMatrix)}"),
     };
 
     private Fault Pair(FaultKind kind, long at)

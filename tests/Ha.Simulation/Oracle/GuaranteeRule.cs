@@ -23,8 +23,8 @@ public sealed class GuaranteeRule(SimulationProfile profile)
         && fault.Kind != FaultKind.MediumDown && (fault.Node != active || (IsOfHost && MayKeep(HostPaths.Of(fault))));
 
     // A failover with a witness also waits for the lease of an owner that cannot return its grant.
-    private long MovedBy => fault!.At + Micros.From(profile.Deadtime) + Micros.Second
-        + (profile.Safety.HasArbiter && !HostPaths.Of(fault).ReachesWitness
+    private long MaxOutage => Micros.From(profile.Deadtime) + Micros.Second
+        + (profile.Safety.HasArbiter && !HostPaths.Of(fault!).ReachesWitness
             ? Micros.From(profile.Safety.ArbiterLease) : 0);
 
     private bool IsShort => fault is { Kind: not FaultKind.PowerLost } && fault.Duration < Micros.From(
@@ -53,14 +53,14 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     {
         outage += SimulatedClients.Interval;
         if (SparesActive) Fail("G1 outage", now, "a new client is not served");
-        if (IsOfHost && now > MovedBy && now < fault!.End) Fail("G7 outage", now, "a new client is not served");
+        if (IsOfHost && outage > MaxOutage) Fail("G7 outage", now, "a new client is not served");
         if (now > fault?.End + Micros.From(3 * profile.Deadtime)) Fail("L1 clients", now, "the outage continues");
     }
 
     /// <summary>A node that does not serve answers ARP for the address, beside one that does.</summary>
     internal void Misleads(long now, int node)
     {
-        if (IsOfHost && now > MovedBy) Fail("G7 second owner", now, $"{Name(node)} draws clients away");
+        if (IsOfHost && now > fault!.At + MaxOutage) Fail("G7 second owner", now, $"{Name(node)} draws clients away");
     }
 
     internal void Cut(long now, int node)
@@ -83,8 +83,9 @@ public sealed class GuaranteeRule(SimulationProfile profile)
         var off = world.Clients!.Rule;
         if (off.active != active) return null;
         // The phase of the heartbeats decides when a deadtime ends. A deaf owner also waits for guarantee 2.
+        var isDeaf = fault is not null && (fault.Kind == FaultKind.Deaf || !HostPaths.Of(fault).ReceivesHeartbeats);
         var limit = Math.Max(off.outage + Micros.From(profile.Keepalive),
-            fault?.Kind == FaultKind.Deaf ? Micros.From(profile.Deadtime + (profile.Keepalive * 7 / 5)) : 0);
+            isDeaf ? Micros.From(profile.Deadtime + (profile.Keepalive * 7 / 5)) : 0);
         return outage > limit
             ? new("G3 outage", world.Now, $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off: {fault}")
             : hasCutActive && !off.hasCutActive ? new("G3 cut", world.Now, $"off cuts no connection: {fault}") : null;

@@ -21,7 +21,7 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
 
     public void Round()
     {
-        if (node.State != AgentState.Running) return;
+        if (node.State != AgentState.Running || world.Profile.HidesClients) return;
         if (generation != node.Generation)
         {
             (generation, posted) = (node.Generation, []);

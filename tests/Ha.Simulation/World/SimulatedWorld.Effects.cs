@@ -29,7 +29,7 @@ public sealed partial class SimulatedWorld
                     ProbeHost(at, node, probe);
                     break;
                 case ProbeAddresses:
-                    ProbeAddresses(at, node);
+                    FindServed(at, node);
                     break;
                 case AppendEvent append:
                     Trace.Event(at, node.Index, append.Event);

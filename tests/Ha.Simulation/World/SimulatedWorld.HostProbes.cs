@@ -35,11 +35,11 @@ public sealed partial class SimulatedWorld
         Answer(ProbeAim.Service, 2 * delay);
     }
 
-    private void ProbeAddresses(long at, SimulatedNode node)
+    private void FindServed(long at, SimulatedNode node)
     {
         foreach (var vip in Profile.Groups.SelectMany(static group => group.Resources))
         {
-            if (!vip.IsVip || Holds(node, vip.Id)) continue;
+            if (!vip.IsVip || Holds(node, vip.Id) || Profile.HidesClients) continue;
             foreach (var peer in nodes.Where(other => other != node && Accepts(node, other, vip.Id)))
             {
                 // A node learns the MAC addresses of a peer from its report.

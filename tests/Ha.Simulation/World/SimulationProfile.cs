@@ -97,6 +97,9 @@ public sealed partial record SimulationProfile
     /// </summary>
     public bool HidesStalls { get; init; }
 
+    /// <summary>Another such driver: its prober reports nothing, so that heartbeats alone decide.</summary>
+    public bool HidesClients { get; init; }
+
     /// <summary>Resource groups.</summary>
     public ImmutableArray<ResourceGroup> Groups { get; init; } = [Group(0, preferred: 0, scripts: 1)];
 
