@@ -25,14 +25,12 @@ public sealed class NodeMaintenanceTests : PackageScenario
     }
 
     [Fact]
-    public void HostThatFailsAfterItsAgentStopped_IsAnOutage_UntilItsMaintenanceEnds()
+    public void HostThatFailsAfterItsAgentStopped_FailsOver()
     {
         StopAgentInMaintenance();
 
         S1.Host.Die();
-        Eventually(ReportsOutage, S2.StatusText);
 
-        SetMaintenanceOfS1(false);
         WaitUntilServedBy(S2);
     }
 
@@ -42,17 +40,17 @@ public sealed class NodeMaintenanceTests : PackageScenario
         WaitUntilReadyForFailover(S2);
         // The time in which the prepared disks were off is an outage.
         Eventually(() => Incidents(S2) is [_, ..] all && all.TrueForAll(static one => one.IsClosed), S2.StatusText);
-        SetMaintenanceOfS1(true);
+        PutS1InMaintenance();
         S1.Run("systemctl", "stop", "ha-agent");
         Eventually(() => StateOfS1() == NodeState.Dead, S2.Diagnostics);
         LabClock.Pause(TimeSpan.FromSeconds(10));
     }
 
-    private void SetMaintenanceOfS1(bool isOn)
+    private void PutS1InMaintenance()
     {
         var configuration = JsonNode.Parse(S2.Run("ha-agent", "config", "show"))!;
         configuration["nodes"] = new JsonArray(
-            new JsonObject { ["name"] = "s1", ["maintenance"] = isOn }, new JsonObject { ["name"] = "s2" });
+            new JsonObject { ["name"] = "s1", ["maintenance"] = true }, new JsonObject { ["name"] = "s2" });
         S2.Host.Write("/run/changed.json", configuration.ToJsonString());
         S2.Run("ha-agent", "config", "set", "/run/changed.json", "--wait");
     }

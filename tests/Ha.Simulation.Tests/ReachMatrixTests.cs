@@ -2,7 +2,7 @@ using Ha.Simulation.Faults;
 
 namespace Ha.Simulation.Tests;
 
-/// <summary>Guarantee 7 of docs/concepts/guarantees.md, in virtual time.</summary>
+/// <summary>Guarantee 11 of docs/concepts/guarantees.md, in virtual time.</summary>
 [Trait(Category.Name, Category.Ci)]
 public sealed class ReachMatrixTests
 {

@@ -192,8 +192,11 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
         node == nodes.LocalIndex ? nodes.IsLeaving
             : nodes.Find(node) is { State: NodeState.Leaving } or { Report.Leaving: true };
 
-    private bool HasKeptResources(Peer peer) => (peer.Report ?? peer.Past.Report) is { KeepsResources: true }
-        && running.Active.NodesInMaintenance.Contains(peer.Name);
+    // Of a node that has kept only virtual IPs, the probes show when it has failed.
+    private bool HasKeptResources(Peer peer) => (peer.Report ?? peer.Past.Report) is { KeepsResources: true } last
+        && running.Active.NodesInMaintenance.Contains(peer.Name)
+        && !(membership.Served.HasStopped(peer) && last.Resources.All(one => one.State == ResourceState.Stopped
+            || !running.BelongsToOne(one.Id) || running.Active.ObservedAddresses.Contains(one.Id)));
 
     private NodeSituation DescribeNode(string name, int index, MonotonicTime at)
     {

@@ -22,6 +22,7 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
 
     private readonly Dictionary<string, (Peer Peer, MonotonicTime Until)> responses = new(StringComparer.Ordinal);
     private readonly HashSet<string> served = new(StringComparer.Ordinal);
+    private ulong seenServing;
     private MonotonicTime nextProbeAt = MonotonicTime.Never;
 
     /// <summary>Whether a node that is not a member serves a virtual IP.</summary>
@@ -34,6 +35,9 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
 
     public bool Contains(ResourceGroup group) => Any && group.Resources.Any(vip => served.Contains(vip.Id));
 
+    /// <summary>Whether a peer has served an address since it was last a member, and serves none now.</summary>
+    public bool HasStopped(Peer peer) => (seenServing & NodeTable.Bit(peer.Index)) != 0 && !Any;
+
     public void Note(AddressServed response) => Note(response.Resource, response.Node);
 
     /// <summary>This node has sent no probe during its own stall.</summary>
@@ -45,6 +49,11 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
     /// <summary>Call in every step, before a plan. It allocates nothing while no result changes.</summary>
     public void Advance()
     {
+        foreach (var peer in nodes.Peers)
+        {
+            if (nodes.IsMember(peer)) seenServing &= ~NodeTable.Bit(peer.Index);
+        }
+
         if (!IsAnyInDoubt())
         {
             nextProbeAt = MonotonicTime.Never;
@@ -66,6 +75,7 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
     {
         var isServed = responses.TryGetValue(resource, out var last) && step.At < last.Until && IsInDoubt(resource)
             && !nodes.IsMember(last.Peer) && last.Peer.State != NodeState.Left && !IsImpaired(last.Peer, resource);
+        if (isServed) seenServing |= NodeTable.Bit(last.Peer.Index);
         if (isServed ? !served.Add(resource) : !served.Remove(resource)) return;
         if (!isServed && last.Peer is { IsAlive: false } or { State: NodeState.HalfConnected })
             step.NoteCause(NodeMessages.NodeUnreachableCause([last.Peer.Name]));

@@ -352,7 +352,7 @@ public sealed class MaintenanceScenarios
         return cluster;
     }
 
-    private static void MaintainNode(ScenarioCluster cluster, string asked, string node, bool on)
+    internal static void MaintainNode(ScenarioCluster cluster, string asked, string node, bool on)
     {
         Configure(cluster, asked, document => document with
         {

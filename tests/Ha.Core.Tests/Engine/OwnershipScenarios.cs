@@ -15,8 +15,8 @@ public sealed class OwnershipScenarios
     private static ScenarioCluster Observed()
     {
         var cluster = Warm();
-        cluster["s1"].Sees(Sees("s1", Sight.Served), OpenStandby);
-        cluster["s2"].Sees(Sees("s1", Sight.Served, Sight.Served));
+        cluster["s1"].Observes(Sees("s1", Sight.Served), OpenStandby);
+        cluster["s2"].Observes(Sees("s1", Sight.Served, Sight.Served));
         return cluster;
     }
 
@@ -51,10 +51,28 @@ public sealed class OwnershipScenarios
     }
 
     [Fact]
+    public void OwnerInMaintenance_KeepsTheAddressWithoutItsAgent_UntilItsHostFails()
+    {
+        var cluster = Warm(static document => document with
+        {
+            Nodes = [new() { Name = "s1" }, new() { Name = "s2" }],
+        });
+        MaintenanceScenarios.MaintainNode(cluster, "s1", "s1", on: true);
+        cluster["s1"].ServesWithoutHeartbeats = true;
+        cluster["s1"].StopAgentOnly();
+        cluster.Run(Long);
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+
+        cluster["s1"].PowerOff();
+
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+    }
+
+    [Fact]
     public void OwnerThatStillAnswersClients_KeepsTheAddress_ThoughItsPeerIsBlocked()
     {
         var cluster = Observed();
-        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster["s2"].Observes(Sees("s1", Sight.Failed, Sight.Failed));
         cluster.Run(Long);
 
         Assert.Equal(["s1"], cluster.HoldersOf(Address));
@@ -64,15 +82,15 @@ public sealed class OwnershipScenarios
     public void UnreachableOwner_LosesTheAddress_AndGetsItBackWhenItsPortsOpen()
     {
         var cluster = Observed();
-        cluster["s1"].Sees(Sees("s1", Sight.Failed), OpenStandby);
-        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster["s1"].Observes(Sees("s1", Sight.Failed), OpenStandby);
+        cluster["s2"].Observes(Sees("s1", Sight.Failed, Sight.Failed));
         cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s2"]), Second);
-        cluster["s1"].Sees(Sees("s2", Sight.Served, Sight.Served));
-        cluster["s2"].Sees(Sees("s1", Sight.Blind, Sight.Failed), Sees("s2", Sight.Served));
+        cluster["s1"].Observes(Sees("s2", Sight.Served, Sight.Served));
+        cluster["s2"].Observes(Sees("s1", Sight.Blind, Sight.Failed), Sees("s2", Sight.Served));
         cluster.Run(Long);
         Assert.Equal(["s2"], cluster.HoldersOf(Address));
 
-        cluster["s2"].Sees(Sees("s1", Sight.Blind, Sight.Served), Sees("s2", Sight.Served));
+        cluster["s2"].Observes(Sees("s1", Sight.Blind, Sight.Served), Sees("s2", Sight.Served));
 
         cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s1"]), Second);
     }
@@ -81,11 +99,11 @@ public sealed class OwnershipScenarios
     public void AddressThatFailsOnEveryNode_DoesNotCircle()
     {
         var cluster = Observed();
-        cluster["s1"].Sees(Sees("s1", Sight.Failed), OpenStandby);
-        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Served));
+        cluster["s1"].Observes(Sees("s1", Sight.Failed), OpenStandby);
+        cluster["s2"].Observes(Sees("s1", Sight.Failed, Sight.Served));
         cluster.RunUntil(() => cluster.HoldersOf(Address).SequenceEqual(["s2"]), Second);
-        cluster["s1"].Sees(Sees("s2", Sight.Failed, Sight.Served));
-        cluster["s2"].Sees(Sees("s1", Sight.Blind, Sight.Served), Sees("s2", Sight.Failed));
+        cluster["s1"].Observes(Sees("s2", Sight.Failed, Sight.Served));
+        cluster["s2"].Observes(Sees("s1", Sight.Blind, Sight.Served), Sees("s2", Sight.Failed));
         cluster.Run(Long);
 
         Assert.Equal(1, cluster["s2"].Operations.Count(static one => one.Text == $"Start {Address}"));
@@ -96,8 +114,8 @@ public sealed class OwnershipScenarios
     public void PortsThatAreClosedToThePeersEverywhere_MoveNothing()
     {
         var cluster = Warm();
-        cluster["s1"].Sees(Sees("s1", Sight.Failed), Sees("s2", Sight.Blind, Sight.Failed));
-        cluster["s2"].Sees(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster["s1"].Observes(Sees("s1", Sight.Failed), Sees("s2", Sight.Blind, Sight.Failed));
+        cluster["s2"].Observes(Sees("s1", Sight.Failed, Sight.Failed));
         cluster.Run(Long);
         Assert.Equal(["s1"], cluster.HoldersOf(Address));
 
@@ -112,7 +130,7 @@ public sealed class OwnershipScenarios
     public void MoveToAClosedNode_IsRejectedUnlessForced(CommandKind kind, string node)
     {
         var cluster = Observed();
-        cluster["s1"].Sees(Sees("s1", Sight.Served), Sees("s2", Sight.Blind, Sight.Failed));
+        cluster["s1"].Observes(Sees("s1", Sight.Served), Sees("s2", Sight.Blind, Sight.Failed));
         cluster.Run(Second);
 
         cluster["s1"].Ask(Ask(kind) with { Node = node });
@@ -128,7 +146,7 @@ public sealed class OwnershipScenarios
         var cluster = Observed();
         cluster.Cut("s1", "s2");
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
-        cluster["s1"].Sees(Sees("s1", Sight.Served), Sees("s2", Sight.Failed, Sight.Failed));
+        cluster["s1"].Observes(Sees("s1", Sight.Served), Sees("s2", Sight.Failed, Sight.Failed));
         cluster["s2"].ReceivesRival(Address);
         cluster.Run(Long);
 

@@ -170,7 +170,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Whether the peers' probes still reach its virtual IPs when the heartbeats are cut.</summary>
     public bool ServesWithoutHeartbeats { get; set; }
 
-    public void Sees(params ImmutableArray<NodeSighting> sightings) => Step(new SightingsChanged(sightings));
+    public void Observes(params ImmutableArray<NodeSighting> sightings) => Step(new SightingsChanged(sightings));
 
     public void SeesGateway(Uplink state) => Step(new GatewayChanged(state));
 

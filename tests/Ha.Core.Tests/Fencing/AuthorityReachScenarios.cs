@@ -94,7 +94,7 @@ public sealed class AuthorityReachScenarios
         new("17 unreached", (cluster, _) =>
         {
             Cut(cluster);
-            cluster["s1"].Sees(new(HaproxyCluster.Address, "s1", Sight.Failed, Sight.Blind),
+            cluster["s1"].Observes(new(HaproxyCluster.Address, "s1", Sight.Failed, Sight.Blind),
                 new(HaproxyCluster.Address, "s2", Sight.Served, Sight.Served));
         }) { HasClone = true },
         new("18 served", (cluster, _) =>

@@ -3,7 +3,7 @@ using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;
 
-/// <summary>Guarantees 1 to 3 and 7 of docs/concepts/guarantees.md, for one fault at a time.</summary>
+/// <summary>Guarantees 1 to 3 and 11 of docs/concepts/guarantees.md, for one fault at a time.</summary>
 public sealed class GuaranteeRule(SimulationProfile profile)
 {
     /// <summary>A lost heartbeat is repeated, and a restarted agent joins, within this time.</summary>
@@ -53,14 +53,14 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     {
         outage += SimulatedClients.Interval;
         if (SparesActive) Fail("G1 outage", now, "a new client is not served");
-        if (IsOfHost && outage > MaxOutage) Fail("G7 outage", now, "a new client is not served");
+        if (IsOfHost && outage > MaxOutage) Fail("G11 outage", now, "a new client is not served");
         if (now > fault?.End + Micros.From(3 * profile.Deadtime)) Fail("L1 clients", now, "the outage continues");
     }
 
     /// <summary>A node that does not serve answers ARP for the address, beside one that does.</summary>
     internal void Misleads(long now, int node)
     {
-        if (IsOfHost && now > fault!.At + MaxOutage) Fail("G7 second owner", now, $"{Name(node)} draws clients away");
+        if (IsOfHost && now > fault!.At + MaxOutage) Fail("G11 second owner", now, $"{Name(node)} draws clients away");
     }
 
     internal void Cut(long now, int node)
