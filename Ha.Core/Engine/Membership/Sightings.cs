@@ -71,7 +71,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         {
             if (there.Node == peer.Name && (mustServe ? there.Address : there.Host) == Sight.Served
                 && local.Find(there.Resource) is { State: ResourceState.Started, IsUnmanaged: false } here
-                && (!here.Condition.Current.IsNone || Fails(settled, there.Resource, nodes.LocalName))) return true;
+                && (here.WaitsFor.Length > 0 || Fails(settled, there.Resource, nodes.LocalName))) return true;
         }
 
         return false;
