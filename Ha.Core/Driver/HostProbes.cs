@@ -50,3 +50,11 @@ public sealed class SightingsChanged(ImmutableArray<NodeSighting> sightings) : C
 {
     public ImmutableArray<NodeSighting> Sightings { get; } = sightings;
 }
+
+/// <summary>
+/// The sites fail through a virtual IP whose owner sends no heartbeats, and work through this node's own HAProxy.
+/// </summary>
+public sealed class RequestsFailed(string resource) : ClusterInput
+{
+    public string Resource { get; } = resource;
+}

@@ -197,6 +197,9 @@ public sealed class ClusterEngine
             case AddressServed served:
                 membership.Served.Note(served);
                 break;
+            case RequestsFailed failed:
+                membership.Served.Note(failed);
+                break;
             case SightingsChanged seen:
                 membership.Sightings.Note(seen);
                 break;

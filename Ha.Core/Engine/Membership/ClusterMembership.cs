@@ -103,8 +103,9 @@ internal sealed class ClusterMembership
             return;
         }
 
-        stalled.Note(response.By);
-        if (!stalled.IsServiceSilent) SilentOwner.NoteHost(isServing: response.By == ProbeAim.Service);
+        var by = Served.AnyFails ? ProbeAim.Host : response.By;
+        stalled.Note(by);
+        if (!stalled.IsServiceSilent) SilentOwner.NoteHost(isServing: by == ProbeAim.Service);
     }
 
     public void NoteWithheldProbe()

@@ -22,11 +22,15 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
 
     private readonly Dictionary<string, (Peer Peer, MonotonicTime Until)> responses = new(StringComparer.Ordinal);
     private readonly HashSet<string> served = new(StringComparer.Ordinal);
+    private readonly HashSet<string> failing = new(StringComparer.Ordinal);
     private ulong seenServing;
     private MonotonicTime nextProbeAt = MonotonicTime.Never;
 
     /// <summary>Whether a node that is not a member serves a virtual IP.</summary>
     public bool Any => served.Count > 0;
+
+    /// <summary>Whether requests fail through an address in doubt, although it accepts connections.</summary>
+    public bool AnyFails => failing.Count > 0;
 
     public MonotonicTime NextDeadline => nextProbeAt;
 
@@ -39,6 +43,11 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
     public bool HasStopped(Peer peer) => (seenServing & NodeTable.Bit(peer.Index)) != 0 && !Any;
 
     public void Note(AddressServed response) => Note(response.Resource, response.Node);
+
+    public void Note(RequestsFailed failed)
+    {
+        if (IsInDoubt(failed.Resource)) failing.Add(failed.Resource);
+    }
 
     /// <summary>This node has sent no probe during its own stall.</summary>
     public void DiscountStall(TimeSpan gap)
@@ -58,6 +67,7 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
         {
             nextProbeAt = MonotonicTime.Never;
             responses.Clear();
+            failing.Clear();
         }
         else if (nextProbeAt == MonotonicTime.Never || step.At >= nextProbeAt)
         {
@@ -104,8 +114,8 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
         }
     }
 
-    // A kernel accepts connections for a hung service, and without a route to the clients behind the gateway.
-    private bool IsImpaired(Peer peer, string resource) => stalled.IsServiceHung
+    // A kernel accepts connections for a hung service, and without a route to the gateway or the backend servers.
+    private bool IsImpaired(Peer peer, string resource) => stalled.IsServiceHung || failing.Contains(resource)
         || running.Active.ReportOf(resource, peer.Report?.Resources ?? []) is { WaitsFor.Length: > 0 };
 
     private bool IsAnyInDoubt()

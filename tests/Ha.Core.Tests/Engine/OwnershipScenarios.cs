@@ -38,6 +38,19 @@ public sealed class OwnershipScenarios
     }
 
     [Fact]
+    public void SilentOwnerWhoseSitesFail_LosesTheAddress()
+    {
+        var cluster = Warm();
+        cluster["s1"].ServesWithoutHeartbeats = true;
+        cluster.CutBoth("s1", "s2");
+        cluster.Run(2 * Second);
+
+        cluster["s2"].SeesRequestsFail(Address);
+
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second / 2);
+    }
+
+    [Fact]
     public void NodeThatBootsWithoutHeartbeats_LeavesTheAddress()
     {
         var cluster = Warm();

@@ -172,6 +172,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
 
     public void Observes(params ImmutableArray<NodeSighting> sightings) => Step(new SightingsChanged(sightings));
 
+    public void SeesRequestsFail(string address) => Step(new RequestsFailed(address));
+
     public void SeesGateway(Uplink state) => Step(new GatewayChanged(state));
 
     public void ExpectRestart() => Step(StallExpected.Restart);
