@@ -17,7 +17,8 @@ internal sealed class EngineProbes : IDisposable
     /// <summary>The virtual IPs of one request. More of them take turns.</summary>
     private const int MaxAddresses = 64;
 
-    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(500);
+    /// <summary>Shorter than the time for which the engine counts a response.</summary>
+    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(300);
 
     /// <summary>After this time without a segment, a firewall may have closed the port to this node.</summary>
     private static readonly TimeSpan PortValidity = TimeSpan.FromSeconds(4);
