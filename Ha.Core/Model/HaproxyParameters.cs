@@ -43,8 +43,12 @@ public static class HaproxyParameters
     /// <summary>The parameters that the command line of a <see cref="Unit"/> replaces.</summary>
     public static readonly ImmutableArray<string> SetByUnit = [Config, Binary, Socket];
 
-    /// <summary>The parameters that only the agent reads, so that their change needs no restart.</summary>
-    public static readonly ImmutableArray<string> OfSupervision = [CheckUrl, .. Numbers.Select(static one => one.Name)];
+    /// <summary>The values that a reload cannot change. Only the agent reads the other parameters.</summary>
+    public static string?[] OfCommandLine(ImmutableSortedDictionary<string, string> values) =>
+    [
+        values.GetValueOrDefault(Unit), values.GetValueOrDefault(Binary, DefaultBinary),
+        values.GetValueOrDefault(Socket), .. ConfigPaths(values.GetValueOrDefault(Config, DefaultConfig)),
+    ];
 
     public static bool IsUnit(string text) => text.Length <= 255 && text.EndsWith(".service", StringComparison.Ordinal)
         && char.IsAsciiLetterOrDigit(text[0]) && !text.EndsWith("@.service", StringComparison.Ordinal)

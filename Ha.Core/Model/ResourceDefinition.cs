@@ -117,8 +117,7 @@ public sealed record ResourceDefinition
 
     /// <summary>Whether this running resource can take the parameters of its next definition.</summary>
     public bool ChangesInPlaceTo(ResourceDefinition next) => IsHaproxy && next.IsHaproxy
-        && Parameters.RemoveRange(HaproxyParameters.OfSupervision)
-            .SequenceEqual(next.Parameters.RemoveRange(HaproxyParameters.OfSupervision));
+        && HaproxyParameters.OfCommandLine(Parameters).SequenceEqual(HaproxyParameters.OfCommandLine(next.Parameters));
 
     // An address without a lease is never renewed, so it must not continue one that expires.
     private bool HasNoLease => Parameters.GetValueOrDefault(VirtualIpNumbers.Lease.Name)?.TrimStart('0') is "";

@@ -47,7 +47,7 @@ internal static class Detours
     private static bool Serves(ResourceReport? report) => report is { State: ResourceState.Started };
 
     // A group of only virtual IPs that depends only on clones, and that the restart does not stop anyway.
-    private static bool MovesAlone(ActiveConfiguration configuration, ResourceGroup group)
+    public static bool MovesAlone(ActiveConfiguration configuration, ResourceGroup group)
     {
         bool IsOwn(string id) => configuration.GroupNamed(id) == group;
         bool IsClone(string id) => configuration.GroupNamed(id) is { IsClone: true };
@@ -63,7 +63,7 @@ internal static class Detours
         configuration.Model.Orders.Where(order => configuration.GroupNamed(order.Then) == then
             && order.First.All(id => configuration.GroupNamed(id) == first));
 
-    private static LocationConstraint Ban(ResourceGroup group, ResourceDefinition haproxy, string node) => new()
+    public static LocationConstraint Ban(ResourceGroup group, ResourceDefinition haproxy, string node) => new()
     {
         Id = $"detour-{group.Id}", Resource = group.Id, Node = node, Score = -Score.Infinity,
         Why = new NodeReason(NodeReasonKind.ServiceRestarting, haproxy.Id),

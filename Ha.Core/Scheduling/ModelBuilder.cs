@@ -154,10 +154,11 @@ internal static class ModelBuilder
         foreach (var report in node.Resources)
         {
             var definition = configuration.Find(report.Id);
+            var digest = definition?.Digest ?? "";
+            var shown = bans.Postpones(node.Name, report.Id) ? RestartTurns.AsCurrent(report, digest) : report;
             var operations = stopped.Contains((node.Name, report.Id))
                 ? [Stopped(at)]
-                : Operations(bans.Forgives(node.Name, report.Id) ? WithoutFailures(report) : report,
-                    definition?.Digest ?? "", node, at);
+                : Operations(bans.Forgives(node.Name, report.Id) ? WithoutFailures(shown) : shown, digest, node, at);
             if (operations.IsEmpty) continue;
             yield return new ResourceHistory
             {

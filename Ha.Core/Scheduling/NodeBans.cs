@@ -33,6 +33,7 @@ internal sealed class NodeBans
     private ImmutableArray<ConnectivityBan> connectivity;
     private ImmutableArray<ConnectivityBan> unreached;
     private ImmutableArray<Detour> detours;
+    private ImmutableArray<RestartTurn> turns;
 
     public NodeBans(ActiveConfiguration configuration, ClusterState state)
     {
@@ -42,7 +43,12 @@ internal sealed class NodeBans
         failures = FailureBans.Find(configuration, state);
         connectivity = ConnectivityBans.Find(configuration, state);
         unreached = ReachBans.Find(configuration, state);
-        detours = [.. Detours.Find(configuration, state), .. EarlyOwners.Find(configuration, state)];
+        turns = RestartTurns.Find(configuration, state);
+        detours =
+        [
+            .. Detours.Find(configuration, state), .. EarlyOwners.Find(configuration, state),
+            .. turns.SelectMany(static turn => turn.Detours),
+        ];
         failed = [.. failures.Select(static ban => (ban.Group, ban.Node))];
         waiting = [.. conditions.Select(static ban => (ban.Group, ban.Node))];
         clones = [.. configuration.Groups.Where(static group => group.IsClone).Select(static group => group.Id)];
@@ -75,10 +81,16 @@ internal sealed class NodeBans
     /// <summary>Whether earlier failures of a resource on a node are ignored.</summary>
     public bool Forgives(string node, string resource) => forgiven.Count > 0 && forgiven.Contains((node, resource));
 
+    /// <summary>Whether a resource keeps its earlier parameters on a node for now.</summary>
+    public bool Postpones(string node, string resource) => turns.Any(turn =>
+        turn.Resource == resource && turn.Serving.ContainsKey(node)
+        && (turn.IsUnproved || turn.Draining.Contains(node) || IsBeingEmptied(turn, node)));
+
     /// <summary>Lifts bans of groups that have no node: one cause at a time, the best node first.</summary>
     /// <returns>False if nothing was lifted, so the plan is final.</returns>
     public bool Lift(ClusterPlan plan)
     {
+        if (LiftTurns(plan)) return true;
         if (allHealth.IsEmpty && failures.IsEmpty && conditions.IsEmpty && connectivity.IsEmpty && detours.IsEmpty
             && unreached.IsEmpty) return false;
         var nowhere = FindUnplaced(plan);
@@ -153,6 +165,19 @@ internal sealed class NodeBans
 
         return any;
     }
+
+    // No other node can go first.
+    private bool LiftTurns(ClusterPlan plan)
+    {
+        var before = turns.Length;
+        turns = turns.RemoveAll(turn => turn is { IsUnproved: true, HasFailed: false, Draining.IsEmpty: true }
+            && !turn.Serving.Keys.Any(node => IsBeingEmptied(turn, node)) && PlacementsByGroup(plan)[turn.Group]
+                .All(placement => placement.Node is null || turn.Serving.ContainsKey(placement.Node)));
+        return turns.Length < before;
+    }
+
+    private bool IsBeingEmptied(RestartTurn turn, string node) => turn.Detours.Intersect(detours)
+        .Any(detour => turn.Serving[node].Contains(detour.Group) && detour.Bans.Any(ban => ban.Node == node));
 
     // Any other ban outweighs a short wait.
     private bool LiftDetours(Dictionary<string, ResourceGroup> nowhere)

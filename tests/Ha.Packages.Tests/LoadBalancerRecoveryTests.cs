@@ -59,23 +59,18 @@ public sealed class LoadBalancerRecoveryTests(ITestOutputHelper output) : Packag
         Assert.Equal(Connections, open.Open(talking: 0, waiting: Connections, Soon));
         var (from, server) = (LabClock.Now, WebServers.Address(3));
 
-        // HAProxy restarts once for its new argument, when these connections have drained.
-        Parallel.Invoke(
-            () => Run(S1, $"ha-agent service add blog --listen 192.168.1.100:8081 --server {server} --wait"),
-            () =>
-            {
-                probe.WaitUntilServedBy(Lab.S2, Soon);
-                open.Finish(Soon);
-            });
+        string[] Masters() =>
+            [.. Both.Select(static node => node.Run("systemctl", "show", "--value", "-p", "MainPID", "haproxy"))];
+        var masters = Masters();
+
+        Run(S1, $"ha-agent service add blog --listen 192.168.1.100:8081 --server {server} --wait");
+        open.Finish(Soon);
 
         Assert.Equal("web3", SiteResponse.Get(Lab, "http://192.168.1.100:8081/").Body);
         Assert.All(open.All, static connection => Assert.Equal(ConnectionState.Finished, connection.State));
         Assert.Empty(probe.Recording.Broken(from));
-        Assert.DoesNotContain(S1.Snapshot()!.Nodes, static node => node.Mode == NodeMode.Standby);
-        // The completed standby ends the wait, and not the drain timeout of a minute.
-        var operations = S1.Snapshot()!.Operations;
-        Assert.True(operations.First(static one => one.Kind == CommandKind.Online).RequestedAt
-            < operations.First(static one => one.Kind == CommandKind.Standby).RequestedAt.AddMinutes(1));
+        Assert.Equal(masters, Masters());
+        Assert.DoesNotContain(S1.Snapshot()!.Operations, static one => one.Kind == CommandKind.Standby);
     }
 
     private void AddFilesAndAnHttpsService(AcmeAuthority authority)

@@ -25,9 +25,12 @@ internal sealed record HaproxySetup(string Config, ImmutableArray<string> Enviro
     {
         var unit = isSystemdResource ? HaproxyParameters.DistributionUnit
             : parameters.GetValueOrDefault(HaproxyParameters.Unit);
-        return unit is not null && HaproxyUnit.CommandOf(unit) is { } command
-            ? new(string.Join(' ', command.ConfigPaths), command.Environment)
-            : new(parameters.GetValueOrDefault(HaproxyParameters.Config, HaproxyParameters.DefaultConfig), []);
+        if (unit is null || HaproxyUnit.CommandOf(unit) is not { } command)
+            return new(parameters.GetValueOrDefault(HaproxyParameters.Config, HaproxyParameters.DefaultConfig), []);
+        var generated = GeneratedLayout.Beside(command.ConfigPaths.First());
+        var paths = command.ConfigPaths
+            .Where(path => path != generated.Directory || File.Exists(generated.ServicesFile));
+        return new(string.Join(' ', paths), command.Environment);
     }
 
     /// <summary>Where the agent installs the files of services and certificates.</summary>

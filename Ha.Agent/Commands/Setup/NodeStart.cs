@@ -37,7 +37,10 @@ internal static class NodeStart
                 File.AppendAllText(Path.Combine(paths.StateDirectory, AgentPaths.HandedOverFile), unit + "\n");
             }
 
-            if (active && !runsOn) host.Control("stop", unit);
+            // The agent starts an unused HAProxy with the argument for services, which a reload could not add.
+            var isUnused = resources.Any(resource => resource.HaproxyUnit == unit
+                && !HaproxySetup.Of(isSystemdResource: false, resource.Parameters).HasFrontend);
+            if (active && (!runsOn || isUnused)) host.Control("stop", unit);
             var stopped = active && !runsOn;
             if (!enabled && !stopped) continue;
             var changed = (enabled, stopped) switch
@@ -161,7 +164,7 @@ internal static class NodeStart
         return snapshot;
     }
 
-    // The installation of the first services restarts HAProxy.
+    // The installation of the first services can restart an adopted HAProxy.
     private static bool AreFilesUpdating(AgentPaths paths)
     {
         try

@@ -215,7 +215,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     {
         try
         {
-            if (unit is null && Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
+            if (Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
             if (ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.SaveUnchecked(settings.Generated, disabled);
             else ServerStates.Clear(settings.Generated);
         }

@@ -36,11 +36,11 @@ internal sealed partial record UnitCommand(
             [.. variables.Select(static pair => $"{pair.Key}={pair.Value}")]);
     }
 
-    /// <summary>The arguments to append so that HAProxy loads the generated services, if there are any.</summary>
+    /// <summary>The arguments to append so that HAProxy loads the generated services, also later ones.</summary>
     public string[] MissingArguments()
     {
         var generated = GeneratedLayout.Beside(ConfigPaths.First());
-        if (ConfigPaths.Contains(generated.Directory) || !File.Exists(generated.ServicesFile)) return [];
+        if (ConfigPaths.Contains(generated.Directory) || !Directory.Exists(generated.Directory)) return [];
         return Arguments.Contains("--") ? [generated.Directory] : ["-f", generated.Directory];
     }
 

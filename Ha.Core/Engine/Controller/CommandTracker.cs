@@ -209,7 +209,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         command.State == CommandState.Running && !manual.IsInProgress(command.Id) && !Trials.IsPending(command.Id)
         && sharing.Agreement?.IsInProgress(command.Id) != true
         && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && Trials.IsStillNeeded(node)
-            && !switchovers.IsRolledBack(command.Id)))];
+            && !switchovers.IsRolledBack(command.Id))
+        && !(command.Kind is CommandKind.Configure or CommandKind.RollBack
+            && RestartTurns.AwaitDrain(running.Active, cluster.State(step.Now))))];
 
     private void CancelStandby(string node)
     {

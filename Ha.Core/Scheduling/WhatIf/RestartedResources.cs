@@ -11,6 +11,8 @@ public static class RestartedResources
         where present.Find(resource.Id) is { } old
             && old.Digest != resource.Digest && !old.ChangesInPlaceTo(resource)
         select new DocumentFinding(FindingSeverity.Warning, "/resources",
-            $"the change restarts {resource.Id} wherever it runs, which can interrupt its clients",
+            next.GroupOf(resource.Id)?.FindWarmHaproxy() is null
+                ? $"the change restarts {resource.Id} wherever it runs, which can interrupt its clients"
+                : $"the change restarts {resource.Id} in turn, which cuts the connections that cannot move or drain",
             "apply it when that is acceptable");
 }

@@ -41,6 +41,19 @@ public sealed class UnitCommandTests
         Assert.Equal(command, command.AsRunning(["-sf", "12", "13", "-x", "sockpair@4", .. command.Arguments]));
     }
 
+    [Fact]
+    public void Start_NamesTheGeneratedDirectory_BeforeTheFirstService()
+    {
+        using var bench = new HaproxyBench();
+        var (command, generated) = (Expand($"CONFIG={bench.Config}"), bench.Settings.Generated.Directory);
+        Assert.Empty(command.MissingArguments());
+
+        bench.Run(Ha.Core.Contracts.OperationKind.Start);
+
+        Assert.Equal(["-f", generated], command.MissingArguments());
+        Assert.Empty(Expand($"CONFIG={bench.Config}\nEXTRAOPTS=-f {generated}").MissingArguments());
+    }
+
     private static UnitCommand Expand(string file) =>
         UnitCommand.Expand(Debian.StartProgram, Debian.StartArguments, Debian.Environment, [file]);
 }
