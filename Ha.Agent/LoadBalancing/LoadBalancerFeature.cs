@@ -12,6 +12,7 @@ using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Monitoring.Health;
@@ -34,7 +35,6 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly PeerWatch peerWatch;
     private readonly TicketKeys tickets;
     private readonly PendingMigration migration;
-    private readonly BlockedClients blocked;
     private readonly ServicePlanner planner;
     private readonly GeneratedFiles generated;
     private readonly OnDemandThread merges;
@@ -86,7 +86,6 @@ internal sealed class LoadBalancerFeature : Feature
             TimeProvider.System);
         tickets = new(host, TimeProvider.System);
         migration = new(host, Generator, editor, facts, agent.Reports.Warn);
-        blocked = new(editor.InUse, agent.Reports.Warn);
         Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files);
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         Files.Changed += Certificates.Wake;
@@ -130,8 +129,8 @@ internal sealed class LoadBalancerFeature : Feature
     {
         if (Files.IsLeader) FileErrors.Ignore(() => tickets.Rotate(Files.Overview.Sets.Keys));
         FileErrors.Ignore(() => _ = migration.Poll(PendingMigration.CompleteView(Files.Overview)));
-        blocked.Poll(editor.InUse);
         return Files.Findings.Concat(Certificates.Findings)
+            .Concat(Files.IsLeader ? TrustChecks.FindProblems(editor.Current, local.Node) : [])
             .Concat(FindConflicts()).Concat(local.Cluster()?.View is { } view
                 ? peerWatch.Poll(Migrated(editor.Current), view, local.NodesRunning) : []);
     }

@@ -13,4 +13,15 @@ public static class LoadBalancerMessages
 
     public static Message ServicesWithoutListenerRemedy() =>
         Message.Of($"Run 'ha-agent files list' for the cause, and correct it or run 'ha-agent config rollback'");
+
+    public static Message ProxiesUnnamed(string service) => Message.Of(
+        $"the service {service} accepts the PROXY protocol from any sender, so a private host can state any client "
+        + $"address to its servers");
+
+    public static Message ProxiesUnnamedRemedy(string service) =>
+        Message.Of($"Name the proxies with 'ha-agent service set {service} --trusted-proxy NETWORK'");
+
+    public static Message RevokedClientsRemain(string node, int worker) => Message.Of(
+        $"clients that have lost access can keep their connections on {node}, because an old worker of HAProxy does "
+        + $"not respond; end its process {worker}");
 }

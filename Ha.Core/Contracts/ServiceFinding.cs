@@ -11,7 +11,7 @@ namespace Ha.Core.Contracts;
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
-/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
+/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>proxiesUnnamed</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
 /// Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
@@ -116,6 +116,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>A database service has several servers, but no check of their roles.</summary>
     public const string RoleUnchecked = "roleUnchecked";
+
+    /// <summary>A service accepts the PROXY protocol, but names no trusted proxy.</summary>
+    public const string ProxiesUnnamed = "proxiesUnnamed";
 
     /// <summary>The owner of a routed virtual IP announces no route for it.</summary>
     public const string RouteNotAnnounced = "routeNotAnnounced";

@@ -65,6 +65,7 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         var change = run.IsRunning && changes is not null && before is not null
             ? RuntimeChange.Of(changes, of.Generated, before.Files) : null;
         var isCurrent = before is { StillGood: true } && before.Hash == loaded;
+        var revoked = new RevokedClients(host, of);
         write();
         if (change is { IsRotation: true } && !isCurrent)
         {
@@ -73,8 +74,10 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
             return [];
         }
 
-        return change is not null && isCurrent && TryAtRuntime(change, run, of, before!)
+        var errors = change is not null && isCurrent && TryAtRuntime(change, run, of, before!)
             ? Verify(OperationResult.Succeeded()) : Reload(of, definitions);
+        if (state.Run is { IsRunning: true } next && next.Worker != run.Worker) revoked.LockOut(next.Worker);
+        return errors;
     }
 
     private bool TryAtRuntime(RuntimeChange change, ProcessRun run, HaproxySettings of, HaproxyFilesCheck before)

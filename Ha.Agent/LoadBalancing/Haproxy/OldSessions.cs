@@ -69,16 +69,19 @@ internal sealed class OldSessions : IDisposable
     public void Close(HaproxySettings of, SessionCount row)
     {
         var route = $" be={row.Proxy} srv={row.Name} ";
-        List<string> commands = [.. line.Query(of.Socket, of.CheckTimeout, row.Worker, "show sess").Text.Split('\n')
+        List<string> commands = [.. Query(of, row.Worker, "show sess").Text.Split('\n')
             .Where(session => session.Contains(route, StringComparison.Ordinal)).Take(MaxClosedAtOnce)
             .Select(static session => $"shutdown session {session.Split(':', 2)[0]}")];
-        if (commands.Count > 0) line.Query(of.Socket, of.CheckTimeout, row.Worker, commands);
+        if (commands.Count > 0) Query(of, row.Worker, commands);
         lock (gate)
         {
             if (readings.TryGetValue(row.Worker, out var known))
                 readings[row.Worker] = known with { At = MonotonicTime.LongAgo };
         }
     }
+
+    public SocketResponse Query(HaproxySettings of, int worker, params IEnumerable<string> commands) =>
+        line.Query(of.Socket, of.CheckTimeout, worker, commands);
 
     public void Dispose() => line.Dispose();
 

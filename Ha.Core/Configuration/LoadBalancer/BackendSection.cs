@@ -2,7 +2,9 @@ using static Ha.Core.Configuration.LoadBalancer.HaproxyWriter;
 
 namespace Ha.Core.Configuration.LoadBalancer;
 
-internal sealed class BackendSection(ServiceBackend backend, RenderContext context, HaproxyWriter output)
+/// <param name="gate">Its id in <see cref="Gates"/>; null for a backend without the application's clients.</param>
+internal sealed class BackendSection(
+    ServiceBackend backend, RenderContext context, HaproxyWriter output, int? gate = null)
 {
     public const string HttpTimeout = "1min";
 
@@ -156,6 +158,7 @@ internal sealed class BackendSection(ServiceBackend backend, RenderContext conte
             identities.WriteRemoval(backend.Owner, output);
         }
 
+        if (gate is { } id) output.Line(Gates.Rule(id, service.Mode));
         var zones = backend.Zones.Select((_, index) => new AccessLines(backend, index, output)).ToList();
         foreach (var zone in zones) zone.WriteSelection();
         foreach (var zone in zones) zone.WriteAdmission();

@@ -108,21 +108,26 @@ public static class ServiceRenderer
         }
 
         var (guarded, identities) = (new GuardedPaths(services), new IdentityHeaders(services));
-        var headers = new ClientHeaders(services);
+        var (headers, gates) = (new ClientHeaders(services), new Gates());
         foreach (var service in services)
         {
             if (service.Mode == ServiceMode.Forward)
             {
+                gates.Add(ServiceBackend.Of(service).First());
                 ForwardedBackend.WriteProbed(service, output);
                 ForwardedBackend.Write(service, context, output);
                 continue;
             }
 
             var authentication = AuthServer.Of(service);
-            foreach (var backend in ServiceBackend.Of(service).Append(authentication?.SignIn).OfType<ServiceBackend>())
-                new BackendSection(backend, context, output).Write(guarded, identities, headers);
+            foreach (var backend in ServiceBackend.Of(service))
+                new BackendSection(backend, context, output, gates.Add(backend)).Write(guarded, identities, headers);
+            if (authentication?.SignIn is { } pages)
+                new BackendSection(pages, context, output).Write(guarded, identities, headers);
             authentication?.WriteRelay(context, output);
         }
+
+        gates.Write(output);
     }
 
     private static void WriteGlobal(

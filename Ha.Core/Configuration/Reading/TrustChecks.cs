@@ -19,6 +19,15 @@ public static class TrustChecks
         return services.Concat(lists).Take(DocumentFindings.Limit);
     }
 
+    /// <summary>Stored services keep running, because only the operator knows which senders are proxies.</summary>
+    /// <param name="node">The reporting node.</param>
+    public static IEnumerable<ServiceFinding> FindProblems(ConfigurationDocument document, string node) =>
+        from service in document.Services
+        where ProxySenders.AreUnnamed(service)
+        select new ServiceFinding(node, service.Id, ServiceFinding.ProxiesUnnamed,
+            LoadBalancerMessages.ProxiesUnnamed(service.Id).Text,
+            LoadBalancerMessages.ProxiesUnnamedRemedy(service.Id).Text);
+
     private static IEnumerable<DocumentFinding> OfService(string at, ServiceDefinition service)
     {
         var findings = AccessRules.In(service).SelectMany(rule => OfRule(at + rule.Field, rule.Access))

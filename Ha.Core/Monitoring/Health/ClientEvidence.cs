@@ -10,6 +10,7 @@ internal static class ClientEvidence
         ServiceFinding.CertificateExpiry, ServiceFinding.ManagedCertificateExpiry, ServiceFinding.CertificateOrder,
         ServiceFinding.AcmeClientMissing, ServiceFinding.OutdatedProgram, ServiceFinding.DiskFull,
         ServiceFinding.DiskStalled, ServiceFinding.TooManyConnections, ServiceFinding.BackupFailed,
+        ServiceFinding.ProxiesUnnamed,
     ];
 
     /// <summary>Whether another node reaches every virtual IP, and nothing that clients use has a fault.</summary>

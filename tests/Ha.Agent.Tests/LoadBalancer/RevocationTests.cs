@@ -1,7 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
-using System.Text;
-using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Tests.Certificates;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -12,41 +8,42 @@ namespace Ha.Agent.Tests.LoadBalancer;
 /// <summary>Clients that lose their access.</summary>
 public sealed class RevocationTests : HaproxyScenario
 {
-    private const string Blocked = "127.0.1.1", Other = "127.0.2.1";
+    private const string Everyone = "0.0.0.0/0 ::/0";
 
-    [Theory]
-    [InlineData(ServiceMode.Http)]
-    [InlineData(ServiceMode.Tcp)]
-    public void NewlyDeniedClient_LosesItsConnection_AndNoOtherDoes(ServiceMode mode)
+    private static readonly ServiceDefinition Open = Site("site");
+    private static readonly ServiceDefinition Neighbour = Site("other") with { Hosts = ["b.test"] };
+
+    [Fact]
+    public void NarrowerRules_RevokeOnlyTheAddressesThatTheyAffect()
     {
-        var site = Site("site") with { Mode = mode };
-        Start(site, Site("far", 81));
-        var clients = new BlockedClients(Cluster.Document, Assert.Fail);
-        using TcpClient blocked = Open(Blocked, 80), other = Open(Other, 80), far = Open(Blocked, 81);
-        Assert.Equal([true, true, true], [IsServed(blocked), IsServed(other), IsServed(far)]);
+        var (both, one) = (Open with { BasicAuth = Users("a", "b") }, Open with { BasicAuth = Users("a") });
+        var office = both with { Allow = ["128.0.0.0/1", "::/0"], Satisfy = SatisfyMode.Any };
+        var proxied = Open with { Deny = ["10.0.0.1"], TrustedProxies = new() { Networks = ["10.9.0.0/16"] } };
 
-        Cluster.Put(site with { Deny = [Blocked] });
-        Haproxy.Reload();
-        Haproxy.Host.Run(() => clients.Poll(Cluster.Document));
-
-        Assert.Equal([false, true, true], [IsServed(blocked), IsServed(other), IsServed(far)]);
+        Assert.Equal("10.0.0.1/32 fd00::/8", Lost(Open, Open with { Deny = ["10.0.0.1", "fd00::/8"] }));
+        Assert.Equal("10.0.1.0/24", Lost(Open with { Allow = ["10.0.0.0/23"] }, Open with { Allow = ["10.0.0.0/24"] }));
+        Assert.Equal("10.0.0.1/32",
+            Lost(Open, Open with { PathRules = [new() { Path = "/a", Access = new() { Deny = ["10.0.0.1"] } }] }));
+        Assert.Equal("0.0.0.0/1", Lost(office, office with { BasicAuth = one.BasicAuth }));
+        Assert.Equal("10.9.0.0/16", Lost(proxied with { TrustedProxies = null }, proxied));
+        Assert.All([Lost(both, one), Lost(Open, one), Lost(Open), Lost(proxied, proxied with { TrustedProxies = null }),
+            Lost(Open, Open, one with { Id = "admin", Paths = ["/admin"] })],
+            static lost => Assert.Equal(Everyone, lost));
     }
 
     [Fact]
-    public void AllowList_SparesProxies_PublicPaths_AndUnnamedClientsOfASharedPort()
+    public void ChangesThatNarrowNothing_RevokeNothing()
     {
-        var (open, neighbour) = (Site("site"), Site("neighbour") with { Hosts = ["b.test"] });
-        var closed = open with { Allow = [Other] };
-        bool Blocks(ServiceDefinition before, params ServiceDefinition[] after) =>
-            new NewBlocks([before, neighbour], [.. after]).Includes(new(Vip, 80), IPAddress.Parse(Blocked));
+        var closed = Open with { BasicAuth = Users("a"), Allow = ["10.0.0.0/24"], Deny = ["10.0.0.1"] };
+        ServiceDefinition[] wider =
+        [
+            Open, closed with { BasicAuth = Users("b", "a") }, closed with { Allow = ["10.0.0.0/16"] },
+            closed with { Deny = ["10.0.0.1", "10.7.0.1"] }, closed with { Satisfy = SatisfyMode.Any },
+            closed with { Id = "renamed" }, closed with { Listen = [$"{Vip}:81"] }, closed with { Hosts = ["a.test"] },
+            closed with { PathRules = [new() { Path = "/hook", Public = true }] },
+        ];
 
-        Assert.True(Blocks(open, closed));
-        Assert.True(Blocks(open with { Allow = [Blocked, Other] }, closed, neighbour));
-        Assert.True(Blocks(open, open with { Deny = [Blocked] }, neighbour));
-        Assert.False(Blocks(open, closed, neighbour));
-        Assert.False(Blocks(open, closed with { PathRules = [new() { Path = "/hook", Public = true }] }));
-        Assert.False(Blocks(open, closed with { TrustedProxies = new() { Networks = [Blocked] } }));
-        Assert.False(Blocks(open, closed with { AcceptProxy = true }));
+        Assert.All(wider, next => Assert.Equal("", Lost(closed, next)));
     }
 
     [Fact]
@@ -77,32 +74,27 @@ public sealed class RevocationTests : HaproxyScenario
 
         Assert.Equal([403, 200, 200], [StatusOf("lost", 443), StatusOf("ec", 443), StatusOf("twin", 443)]);
         Assert.Equal([403, 200], [StatusOf("ec", 444), StatusOf("twin", 444)]);
+        var earlier = site with { ClientAuthorities = files["middle.crt"] + files["root.crt"] };
+        Assert.Equal([Everyone, "", Everyone], [Lost(earlier, site), Lost(site, earlier),
+            Lost(earlier, site with { ClientAuthorities = files["root.crt"] })]);
         Assert.NotNull(ServiceTopology.FindLatestSetting(Cluster.Document));
         Assert.All([files["root.crt"] + list, $"{chain}-----BEGIN X509 CRL-----\nAAAA\n-----END X509 CRL-----\n",
             chain + list[..^40]], pem => Assert.Equal("/clientAuthorities",
             Cluster.TryPut(site with { ClientAuthorities = pem })?.Errors.Single().Pointer));
     }
 
-    private static bool IsServed(TcpClient client)
+    private static BasicAuthentication Users(params string[] names) => new()
     {
-        try
-        {
-            client.GetStream().Write(Encoding.ASCII.GetBytes("HEAD / HTTP/1.1\r\nHost: a\r\n\r\n"));
-            using var reader = new StreamReader(client.GetStream(), leaveOpen: true);
-            var status = reader.ReadLine();
-            while (reader.ReadLine() is { Length: > 0 }) continue;
-            return status is not null;
-        }
-        catch (IOException)
-        {
-            return false;
-        }
-    }
+        Users = [.. names.Select(static name => new ServiceUser { Name = name, PasswordHash = $"$5${name}" })],
+    };
 
-    private TcpClient Open(string client, int port) => Haproxy.Host.Run(() =>
+    // The addresses that lose the first service. Its neighbour on the port must lose none.
+    private static string Lost(ServiceDefinition before, params ServiceDefinition[] after)
     {
-        var connection = new TcpClient(new IPEndPoint(IPAddress.Parse(client), 0)) { ReceiveTimeout = 60_000 };
-        connection.Connect(IPAddress.Parse(Vip), port);
-        return connection;
-    });
+        static string Record(ServiceDefinition[] services) => ServiceRenderer
+            .Render([Neighbour, .. services], new("/ha", static name => name, "/state")).Files[$"/ha/{Gates.FileName}"];
+        var revocations = Revocations.Between(Record([before]), Record(after));
+        Assert.All(revocations, one => Assert.Equal(ProxyNames.Backend(before), one.Backend));
+        return string.Join(' ', revocations.SelectMany(static one => one.Clients));
+    }
 }

@@ -131,10 +131,13 @@ public sealed class ServiceRequestTests : IDisposable
     public void GeneratedConfiguration_IsPrivateIfAServiceHasSecrets()
     {
         cluster.Put(Site("shop"));
-        Assert.Null(Assert.Single(cluster.Generate().Files).Mode);
+        Assert.Null(ServicesFile().Mode);
 
         cluster.Put(Secretive);
-        Assert.Equal("0600", Assert.Single(cluster.Generate().Files).Mode);
+        Assert.Equal("0600", ServicesFile().Mode);
+
+        Ha.Agent.ManagedFiles.Files.GeneratedFile ServicesFile() =>
+            cluster.Generate().Files.Single(file => file.Path == cluster.Layout.ServicesFile);
     }
 
     [Fact]

@@ -52,6 +52,8 @@ internal sealed class InstalledServices : IDisposable
         Check = new() { Type = ServerCheckType.Tcp, Interval = "100ms" },
     };
 
+    public ImmutableArray<ServiceDefinition> Others { get; set; } = [];
+
     public ImmutableArray<HaproxyServer> Servers =>
         Bench.AwaitStatus().Backends.FirstOrDefault(static backend => backend.Name == "ha.shop")?.Servers ?? [];
 
@@ -129,7 +131,7 @@ internal sealed class InstalledServices : IDisposable
             Certificates = Hosts.ToImmutableDictionary(
                 static host => host, static host => new ServedCertificate([host], default, false, false)),
         };
-        var rendered = ServiceRenderer.Render([Service], context);
+        var rendered = ServiceRenderer.Render([Service, .. Others], context);
         return new(HaproxyBench.Id, new() { Resource = HaproxyBench.Id, Directories = [.. Bench.Settings.Directories] },
         [
             .. rendered.Files.Add(layout.ServicesFile, rendered.ToText()).AddRange(Files).Select(file => new ManagedFile

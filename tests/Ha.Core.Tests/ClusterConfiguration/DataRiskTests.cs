@@ -87,6 +87,17 @@ public sealed class DataRiskTests
     }
 
     [Fact]
+    public void StoredProxyProtocolWithoutProxies_IsAProblem_UntilTheyAreNamed()
+    {
+        const string Accepts = ",'acceptProxy':true", Named = ",'trustedProxies':{'networks':['10.0.0.9']}";
+
+        var found = Assert.Single(TrustChecks.FindProblems(Stored(Database(1, fields: Accepts)), "s1"));
+
+        Assert.Equal(ServiceFinding.ProxiesUnnamed, found.Kind);
+        Assert.Empty(TrustChecks.FindProblems(Stored(Database(1, fields: Accepts + Named)), "s1"));
+    }
+
+    [Fact]
     public void Statements_AreUnreadableForThePreviousRelease()
     {
         Assert.Null(ServiceTopology.FindLatestSetting(Stored(Database(2))));
