@@ -40,13 +40,25 @@ internal sealed class CertificateCommand(RolloutClient client)
         var clock = Stopwatch.StartNew();
         var code = Change(action, name, settings);
         if (code != ExitCode.Done) return code;
-        var progress = $"'ha-agent certificate show {name}' shows its progress";
-        if (!client.Wait)
-        {
-            if (settings?.Source == CertificateSource.Acme) Note($"{name}: the ACME order follows; {progress}");
-            return code;
-        }
+        if (client.Wait) AwaitOrder(name, clock);
+        else if (settings?.Source == CertificateSource.Acme) Note($"{name}: the ACME order follows; {Progress(name)}");
+        return code;
+    }
 
+    /// <summary>Waits for those of these certificates whose ACME order is due or has failed.</summary>
+    /// <exception cref="CommandException">An order has failed, or the time is over.</exception>
+    public void AwaitOrders(IReadOnlyCollection<string> names)
+    {
+        var clock = Stopwatch.StartNew();
+        foreach (var certificate in All().Where(one => names.Contains(one.Name) && one.Source == CertificateSource.Acme
+            && (one.IsOrdering || one.State is CertificateState.Pending or CertificateState.Failing)))
+            AwaitOrder(certificate.Name, clock);
+    }
+
+    private static string Progress(string name) => $"'ha-agent certificate show {name}' shows its progress";
+
+    private void AwaitOrder(string name, Stopwatch clock)
+    {
         var certificate = Find(name);
         if (certificate.IsOrdering) Note($"{name}: waiting for the ACME authority");
         for (; certificate.IsOrdering && clock.Elapsed < client.Timeout; certificate = Find(name))
@@ -54,10 +66,9 @@ internal sealed class CertificateCommand(RolloutClient client)
         if (certificate is { IsOrdering: false, Problem: { } problem })
             throw new CommandException($"the order of {name} failed and will be retried: {problem}", ExitCode.Failed);
         if (certificate.IsOrdering || certificate.State == CertificateState.Pending)
-            throw new CommandException($"the order of {name} has not finished yet; {progress}", ExitCode.Failed);
+            throw new CommandException($"the order of {name} has not finished yet; {Progress(name)}", ExitCode.Failed);
         Note($"{name}: issued by {certificate.Issuer} for {ValueText.Some(certificate.Names)}, "
             + $"valid until {Time(certificate.NotAfter)}");
-        return code;
     }
 
     /// <summary>Uploads files in batches of one rollout each, and stops at the first batch that fails.</summary>

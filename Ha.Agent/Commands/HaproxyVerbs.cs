@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 using static Ha.Agent.Commands.Symbols;
@@ -31,7 +32,7 @@ internal static class HaproxyVerbs
         string name, string description, HaproxyServerAdmin state, params Symbol[] symbols)
     {
         var server = Server();
-        return Operation(name, description, CommandKind.SetServer, (command, line) => command with
+        return Override(name, description, (command, line) => command with
         {
             Server = Change(line, server) with { State = state }, Force = line.GetValue(Force),
         }, [HaproxyResource, .. symbols, server]);
@@ -46,7 +47,7 @@ internal static class HaproxyVerbs
             if (result.Tokens is [var token] && token.Value != Configured && WeightOf(token.Value) is null)
                 result.AddError($"WEIGHT must be a number from 0 to {ServerIntent.MaxWeight}, or '{Configured}'.");
         });
-        return Operation("weight", "Set a server's weight", CommandKind.SetServer,
+        return Override("weight", "Set a server's weight",
             (command, line) => command with
             {
                 Server = Change(line, server) with
@@ -57,6 +58,17 @@ internal static class HaproxyVerbs
                 Force = line.GetValue(Force),
             }, HaproxyResource, For, Force, server, weight);
     }
+
+    private static Command Override(string name, string description,
+        Func<OperatorCommand, ParseResult, OperatorCommand> fill, params Symbol[] symbols) =>
+        Verb(name, description, (paths, line) =>
+        {
+            var blank = OperatorCommands.New(CommandKind.SetServer) with { Reason = line.GetValue(Reason) ?? "" };
+            var wait = Limit(line);
+            var code = OperatorCommands.Run(paths, fill(blank, line), wait);
+            if (code == ExitCode.Done && wait is { } limit) ServerReports.AwaitOverride(paths, blank.Id, limit);
+            return code;
+        }, [.. symbols, Reason, NoWait, Wait, WaitTimeout]);
 
     private static Argument<string> Server()
     {

@@ -13,9 +13,6 @@ namespace Ha.Agent.Commands;
 /// <param name="wait">The time limit; null returns once the cluster has accepted it.</param>
 internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string reason, TimeSpan? wait)
 {
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan PeerTimeout = TimeSpan.FromSeconds(2);
-
     private readonly Stopwatch clock = new();
     private readonly ServiceStatus status = use.Status;
     private readonly string server = use.Name, backend = use.Backend.Name;
@@ -102,44 +99,10 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
     /// <param name="findObstacle">What is still missing on a node; null if nothing is.</param>
     private void Await(ControlClient agent, string failure, Func<string, HaproxyServer, string?> findObstacle)
     {
-        while (true)
-        {
-            List<string> obstacles =
-            [
-                .. from report in Read(agent)
-                   let obstacle = report.Value?.Server is { } state ? findObstacle(report.Key, state)
-                       : "the server is not reported; that needs a responding HAProxy"
-                   where obstacle is not null
-                   select $"{report.Key}: {obstacle}",
-            ];
-            if (obstacles.Count == 0) return;
-            if (clock.Elapsed >= wait)
-            {
-                throw new CommandException($"after {ValueText.Duration(wait.Value)}, {server} {failure} "
-                    + $"({string.Join("; ", obstacles)}); repeat the command to keep waiting", ExitCode.Failed);
-            }
-
-            Thread.Sleep(PollInterval);
-        }
-    }
-
-    // The reports of the online nodes that run the service's HAProxy; null for one that does not respond.
-    private Dictionary<string, ServerStateResponse?> Read(ControlClient agent)
-    {
-        var cluster = agent.ReadSnapshot();
-        var nodes = cluster.Groups.SelectMany(static group => group.Resources)
-            .Where(resource => resource.Id == status.Resource).SelectMany(static resource => resource.Nodes)
-            .Where(static on => on.State == ResourceState.Started).Select(static on => on.Node)
-            .Intersect(cluster.View?.Members ?? []).ToList();
-        var request = new ServerStateRequest(Guid.NewGuid().ToString("N"), status.Resource, backend, server);
-        var peers = new PeerResponses<ServerStateResponse>(nodes.Except([cluster.Node]), PeerTopics.ServerStateResponse,
-            text => JsonSerializer.Deserialize(text, HaJson.Default.ServerStateResponse) is { } response
-                && response.Id == request.Id ? response : null);
-        agent.QueryPeers(
-            PeerTopics.ServerStateRequest.Message(JsonSerializer.Serialize(request, HaJson.Default.ServerStateRequest)),
-            peers, PeerTimeout);
-        return nodes.ToDictionary(static node => node, node => node == cluster.Node
-            ? request.Respond(agent.Request(new(ControlMethod.Haproxy)).Haproxy ?? [])
-            : peers.Received.GetValueOrDefault(node));
+        if (new ServerReports(agent, status.Resource, backend, server).Await(wait!.Value - clock.Elapsed,
+                (node, report) => report?.Server is { } state ? findObstacle(node, state) : ServerReports.Unreported)
+            is not { } obstacles) return;
+        throw new CommandException($"after {ValueText.Duration(wait.Value)}, {server} {failure} ({obstacles}); "
+            + "repeat the command to keep waiting", ExitCode.Failed);
     }
 }

@@ -22,6 +22,9 @@ internal sealed class DatagramChecks(Func<CheckKind, ICheckKind> kinds, Action c
     /// <summary>Linux sends each address one ICMP error a second, after a burst of six.</summary>
     private static readonly TimeSpan ErrorInterval = TimeSpan.FromMilliseconds(1100);
 
+    /// <summary>Other senders can use up a host's errors, so a port that is down needs this long without one.</summary>
+    private static readonly TimeSpan SilenceOfReturn = 9 * ErrorInterval;
+
     private readonly Dictionary<string, MonotonicTime> nextProbeOfHost = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<CheckCompleted> results = new();
     private readonly Dictionary<long, Probe> probing = [];
@@ -44,7 +47,9 @@ internal sealed class DatagramChecks(Func<CheckKind, ICheckKind> kinds, Action c
         while (results.TryDequeue(out var result))
         {
             if (!probing.Remove(result.Number, out var probe)) continue;
-            probe.IsRejected = !result.IsGood || now < probe.RejectsClientsUntil;
+            var silence = probe.State.Verdict == CheckVerdict.Unhealthy ? SilenceOfReturn : TimeSpan.Zero;
+            if (probe.IsUdp && !result.IsGood) probe.RejectedAt = now;
+            probe.IsRejected = !result.IsGood || now < probe.RejectsClientsUntil || now < probe.RejectedAt + silence;
             probe.State.Complete(!probe.IsRejected,
                 result.IsGood && probe.IsRejected ? ForwardingMessages.ForwardingRejected().Text : result.Output, now);
         }
@@ -79,7 +84,8 @@ internal sealed class DatagramChecks(Func<CheckKind, ICheckKind> kinds, Action c
         foreach (var probe in servers.Values.SelectMany(static all => all).Where(static probe => probe.IsUdp))
         {
             var count = counters.GetValueOrDefault(ForwardRules.CounterName(FlowCounter.Rejected, probe.Server.Id));
-            if (count.Packets > probe.Rejections) probe.RejectsClientsUntil = now + (2 * ErrorInterval);
+            if (count.Packets > probe.Rejections)
+                (probe.RejectedAt, probe.RejectsClientsUntil) = (now, now + (2 * ErrorInterval));
             probe.Rejections = count.Packets;
         }
     }
@@ -170,5 +176,8 @@ internal sealed class DatagramChecks(Func<CheckKind, ICheckKind> kinds, Action c
         public long? Rejections { get; set; }
 
         public MonotonicTime? RejectsClientsUntil { get; set; }
+
+        /// <summary>When the port has last rejected a probe or a client.</summary>
+        public MonotonicTime? RejectedAt { get; set; }
     }
 }

@@ -20,6 +20,10 @@ public static class CommandResultMessages
     public static Message CommandResultPartlyApplied(string version, IReadOnlyList<Message> rejections) =>
         Message.Of($"configuration version {version} is active, but not on all nodes: {Join("; ", rejections)}");
 
+    public static Message CommandResultNotStarted(string version, string group, Message cause) => Message.Of(
+        $"configuration version {version} is active, but {group} does not start: {cause}; correct that, or return to "
+        + $"the previous version with 'ha-agent config rollback'");
+
     /// <summary>One node cannot run a new configuration. The reason is from its report.</summary>
     public static Message CommandResultRejectedByNode(string node, string reason) =>
         Message.Of($"{node} cannot run it: {reason:text}");

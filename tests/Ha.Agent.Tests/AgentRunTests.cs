@@ -183,11 +183,9 @@ public sealed class AgentRunTests
         File.WriteAllText(file,
             """{"version":{"epoch":2,"update":0},"resources":[{"id":"broken","type":"exec:/bin/false"}]}""");
         var broken = node.Ask("config", "set", file, "--wait");
-        Assert.Equal(0, broken.Code);
-        Assert.Contains("version 3.0 is active, but some groups are not running", broken.Output,
-            StringComparison.Ordinal);
+        Assert.Equal(1, broken.Code);
         Assert.DoesNotContain("done", broken.Output, StringComparison.Ordinal);
-        Assert.Contains("warning: broken does not run as configured", broken.Error, StringComparison.Ordinal);
+        Assert.Contains("version 3.0 is active, but broken does not start", broken.Error, StringComparison.Ordinal);
         Assert.Equal(0, node.Ask("config", "rollback", "1.0", "--wait", "--force").Code);
         Assert.Equal(0, node.Ask("maintenance", "on", "--wait").Code);
         Assert.Equal(0, LonelyNode.Terminate(agent));

@@ -55,6 +55,20 @@ public sealed class CertificateCommandTests
         Assert.Equal((AcmeChallenge.Dns, "KEY=a=b"), (sent.Challenge, Assert.Single(sent.DnsCredentials)));
     }
 
+    [Theory]
+    [InlineData("www", null, false)]
+    [InlineData("www", "no such name", true)]
+    [InlineData("other", "no such name", false)]
+    public async Task OrdersOfADocument_AreAwaited_AndFailIt(string declared, string? problem, bool fails)
+    {
+        await using var agent = new ScriptedAgent(Listed(true, null), Listed(true, null), Listed(false, problem));
+
+        var failure = Record.Exception(() => new CertificateCommand(agent.Client).AwaitOrders([declared]));
+
+        Assert.Equal(fails ? typeof(CommandException) : null, failure?.GetType());
+        Assert.Equal(declared == "www" ? 3 : 1, agent.Requests.Count);
+    }
+
     [Fact]
     public async Task Import_StopsAtTheFirstBatchThatFails()
     {

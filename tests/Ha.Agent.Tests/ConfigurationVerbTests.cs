@@ -77,11 +77,9 @@ public sealed class ConfigurationVerbTests
         {
             node.Ask("config", "check", file), node.Ask("config", "set", file, "--expect", "1.0", "--wait"),
         };
-        Assert.All(responses, output =>
-        {
-            Assert.Equal(0, output.Code);
-            Assert.Contains("interface nosuch0", output.Output + output.Error, StringComparison.Ordinal);
-        });
+        Assert.Equal([0, 1], responses.Select(static output => output.Code));
+        Assert.All(responses, static output =>
+            Assert.Contains("interface nosuch0", output.Output + output.Error, StringComparison.Ordinal));
         Assert.Equal(0, LonelyNode.Terminate(agent));
     }
 

@@ -9,6 +9,8 @@ namespace Ha.Agent.LoadBalancing.Services;
 /// <summary>What a forwarded service needs of the network, which its health checks cannot show.</summary>
 internal static class ForwardingRisks
 {
+    private const int DnsPort = 53;
+
     /// <param name="before">The service before the change; null if it is new.</param>
     public static IEnumerable<string> Of(ServiceDefinition service, ServiceDefinition? before)
     {
@@ -22,6 +24,12 @@ internal static class ForwardingRisks
         {
             yield return "Forwarded clients bypass the input chain of this node's firewall. If that restricts the "
                 + "port's clients, give the service an allow list.";
+        }
+
+        if (SharesDnsLimit(service) && (before is null || !SharesDnsLimit(before)))
+        {
+            yield return "DNS servers see all clients under one address, and Pi-hole and AdGuard Home limit the "
+                + "queries of each. Turn that limit off, or preserve the clients' addresses.";
         }
 
         foreach (var vip in ServiceListener.Of(service).Select(static port => port.Address).DistinctBy(vip => vip.Host))
@@ -54,6 +62,9 @@ internal static class ForwardingRisks
         using var routes = new RouteSocket();
         return FindLink(routes, vip) is { } link && routes.FindInterface(link)?.Kind == "bridge";
     }
+
+    private static bool SharesDnsLimit(ServiceDefinition service) => service.PreserveClientAddress != true
+        && ServiceListener.Of(service).Any(static listener => listener is { UsesUdp: true, Address.Port: DnsPort });
 
     private static int? FindLink(RouteSocket routes, HostPort vip)
     {

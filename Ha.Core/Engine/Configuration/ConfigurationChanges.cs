@@ -146,6 +146,7 @@ internal sealed class ConfigurationChanges(EngineOptions options, EngineStep ste
         var earlier = conflicts.Current is null ? [] : known.SelectMany(static offer => offer.Ancestors);
         var isChange = proposed.Hash != running.Active.Hash && !commands.Watch.IsUndoing(id);
         commands.Update(id, operation => operation with { Changed = isChange });
+        if (command.EditId is null && conflicts.Current is null) commands.Watch.NoteBasis(id);
         // The edit of one service touches no existing resource, and is acknowledged before the cluster is idle.
         if (command is { Force: false, EditId: null } && conflicts.Current is null && running.Active.HasServices
             && replication.AsProposal() is { } previous) commands.Watch.Begin(id, command, previous, next.Version);

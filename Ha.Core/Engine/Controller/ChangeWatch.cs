@@ -3,11 +3,18 @@ using Ha.Core.Configuration.Reading;
 
 namespace Ha.Core.Engine.Controller;
 
-/// <summary>Finds out whether the last change of the configuration has cost a service its virtual IP.</summary>
+/// <summary>
+/// Finds out whether the last change of the configuration has cost a service its virtual IP, or has a group that
+/// does not start.
+/// </summary>
 internal sealed class ChangeWatch(RunningConfiguration running, Switchovers switchovers)
 {
     private Watched? watched;
     private (string Id, Message Cause)? undone;
+    private (string Id, ActiveConfiguration Previous)? basis;
+
+    /// <summary>Called for each change while the previous configuration is still active.</summary>
+    public void NoteBasis(string id) => basis = (id, running.Active);
 
     /// <summary>Called while the previous configuration is still active.</summary>
     public void Begin(string id, OperatorCommand command, ProposedConfiguration previous, ConfigurationVersion next)
@@ -55,7 +62,22 @@ internal sealed class ChangeWatch(RunningConfiguration running, Switchovers swit
 
     public bool IsUndoing(string id) => undone?.Id == id;
 
-    public Message? FindFailure(string id) => IsUndoing(id) ? undone?.Cause : null;
+    public Message? FindFailure(string id) => IsUndoing(id) ? undone?.Cause
+        : basis is { } change && change.Id == id ? FindUnstarted(change.Previous) : null;
+
+    // A clone must start on each of its nodes, and any other group on one.
+    private Message? FindUnstarted(ActiveConfiguration previous) => (
+        from changed in running.Active.Groups
+        where !changed.IsDisabled && Differs(previous.GroupNamed(changed.Id), changed)
+            && (changed.IsClone || !switchovers.RunsOn(changed).Any())
+        let cause = switchovers.FindCause(changed)
+        where cause is not null
+        select CommandResultMessages.CommandResultNotStarted($"{running.Active.Version}", changed.Id, cause))
+        .FirstOrDefault();
+
+    private static bool Differs(ResourceGroup? before, ResourceGroup after) => before is null or { IsDisabled: true }
+        || !before.Resources.Select(static resource => (resource.Id, resource.Digest))
+            .SequenceEqual(after.Resources.Select(static resource => (resource.Id, resource.Digest)));
 
     private Dictionary<string, ResourceGroup> StoppedAddresses() =>
         (from address in running.Active.Services.SelectMany(static service => service.Listen)

@@ -5,6 +5,7 @@ using Ha.Agent.Checks;
 using Ha.Agent.Forwarding;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Service;
 using Ha.Core.Configuration.LoadBalancer;
@@ -45,6 +46,17 @@ public sealed class ClosedPortTests : IDisposable
     }
 
     [Fact]
+    public void ClosedPort_StaysDown_WhileMostOfItsErrorsAreLost_AndReturnsAfterALongSilence()
+    {
+        host.Loses = static second => second > 40 || (second > 10 && second % 8 > 1);
+
+        var up = Run(Service(514), rejectedPerSecond: 0);
+
+        Assert.All(up[100..450], static count => Assert.Equal(0, count));
+        Assert.Equal(1, up[^1]);
+    }
+
+    [Fact]
     public void Kernel_CountsTheErrorsOfForwardedClients()
     {
         using var pair = new HostPair();
@@ -62,6 +74,17 @@ public sealed class ClosedPortTests : IDisposable
 
         Wait.Until(() => pair.One.Run(() => listing.CountersOf(ForwardRules.Table))
             [ForwardRules.CounterName(FlowCounter.Rejected, 514)].Packets == 1, "the counted error", 20);
+    }
+
+    [Fact]
+    public void NewDnsService_WarnsOfTheServersRateLimit()
+    {
+        using var node = new TestHost();
+        var dns = Service().Definition;
+        int Count(ServiceDefinition service, ServiceDefinition? before = null) =>
+            node.Run(() => ForwardingRisks.Of(service, before).Count());
+
+        Assert.Equal([1, 0, 0], [Count(dns), Count(dns, dns), Count(dns with { Listen = ["10.77.0.1:514"] })]);
     }
 
     internal static ForwardedService Service(params int[] ports) => new(
@@ -109,12 +132,16 @@ public sealed class ClosedPortTests : IDisposable
 
         public bool IsSilent { get; set; }
 
+        /// <summary>Whether other senders get the errors of a second.</summary>
+        public Func<int, bool> Loses { get; set; } = static _ => false;
+
         public CheckFinding Probe(CheckAttempt attempt)
         {
             lock (gate)
             {
                 (tokens, filledAt) = (Math.Min(6, tokens + (Now - filledAt).TotalSeconds), Now);
-                if (IsSilent || tokens < 1) return new(true, "silent");
+                if (IsSilent || tokens < 1 || Loses((int)(Now - default(MonotonicTime)).TotalSeconds))
+                    return new(true, "silent");
                 tokens--;
                 return new(false, "rejected");
             }
