@@ -49,8 +49,8 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
             KeyValuePair.Create("--token-file", "Api:TokenFile"),
         ]);
 
-    /// <summary>The arguments of <see cref="Verb.User"/>.</summary>
-    public IAccessCommand? User { get; init; }
+    /// <summary>The arguments of <see cref="Verb.Access"/>.</summary>
+    public IAccessCommand? Access { get; init; }
 
     public static CommandLine Parse(IReadOnlyList<string> args)
     {
@@ -65,8 +65,8 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
             if (value is null && Switches.ContainsKey(name) && args.ElementAtOrDefault(i + 1) is ['-', _, ..] option)
                 return Wrong($"{name} requires a value, but the option {Split(option).Name} follows it.");
             if (name == "token" && i == 0) verb = Verb.NewToken;
-            else if (name == "user" && i == 0) (verb, user) = (Verb.User, new(""));
-            else if (name == "network" && i == 0) (verb, network) = (Verb.User, new([]));
+            else if (name == "user" && i == 0) (verb, user) = (Verb.Access, new(""));
+            else if (name == "network" && i == 0) (verb, network) = (Verb.Access, new([]));
             else if (network is not null && !name.StartsWith('-')) network = new(network.Words.Add(args[i]));
             else if (user is not null && !name.StartsWith('-'))
             {
@@ -98,7 +98,7 @@ internal sealed record CommandLine(Verb Verb, ImmutableDictionary<string, string
             return Wrong("'token' requires --new.");
         var command = (IAccessCommand?)user ?? network;
         return command?.UsageError is { } error ? Wrong(error)
-            : new(verb, settings.ToImmutable(), "") { User = command };
+            : new(verb, settings.ToImmutable(), "") { Access = command };
     }
 
     private static UserRole? RoleOf(string? word) => Enum.GetValues<UserRole>().Cast<UserRole?>()
@@ -118,7 +118,7 @@ internal enum Verb
     Serve,
     NewToken,
     NewFencingToken,
-    User,
+    Access,
     Help,
     Wrong,
 }

@@ -46,7 +46,7 @@ internal static class Program
     public static WebApplication Compose(WebApplicationBuilder builder, ApiOptions options)
     {
         var parts = builder.Services;
-        NetworkAdmission.AddTo(parts); // first, so that its store is created before any database
+        NetworkAdmission.AddTo(parts);
         ApiJson.AddTo(parts);
         RequestLimits.AddTo(builder);
         TlsCertificate.AddTo(builder, options);

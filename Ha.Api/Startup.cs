@@ -27,7 +27,7 @@ internal static class Startup
             case Verb.Wrong:
                 await errors.WriteLineAsync(line.Error);
                 return WrongUsage;
-            case Verb.NewToken or Verb.NewFencingToken or Verb.User or Verb.Serve:
+            case Verb.NewToken or Verb.NewFencingToken or Verb.Access or Verb.Serve:
                 break;
         }
         var (builder, options) = Configure(line);
@@ -40,10 +40,10 @@ internal static class Startup
         try
         {
             if (line.Verb == Verb.Serve) return await ServeAsync(builder, options);
-            if (line.User is { } user)
+            if (line.Access is { } access)
             {
                 input ??= Console.IsInputRedirected ? Console.OpenStandardInput() : null;
-                return await user.RunAsync(options, input, output, errors);
+                return await access.RunAsync(options, input, output, errors);
             }
 
             var scope = line.Verb == Verb.NewToken ? TokenScope.Api : TokenScope.Fencing;

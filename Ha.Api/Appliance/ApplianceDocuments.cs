@@ -55,7 +55,8 @@ internal sealed class ApplianceDocuments(
         if (plan.Denial is { } denial) return new(Rejection: denial);
 
         // After an error, the agent still validates, so that one run lists all of them.
-        var reply = await SendAsync(new(document with { Users = null, SignIn = null, Receivers = null, Alerts = null },
+        var reply = await SendAsync(new(
+            document with { Users = null, SignIn = null, AdmittedNetworks = null, Receivers = null, Alerts = null },
             options with { DryRun = options.DryRun || plan.Review.Errors.Count > 0 }), caller);
         if (plan.Review.Errors.Count > 0) plan.Review.Errors.AddRange(reply.Rejection?.Errors ?? []);
         if ((plan.Review.Rejection ?? reply.Rejection) is { } rejection) return new(Rejection: rejection);

@@ -27,6 +27,7 @@ internal static class ApplianceEndpoints
     public static void AddTo(IServiceCollection parts) => parts
         .AddSingleton<IDeclaredSettings, DeclaredUsers>().AddSingleton<IDeclaredSettings, DeclaredProvider>()
         .AddSingleton<IDeclaredSettings, DeclaredAlertSettings>().AddSingleton<IDeclaredSettings, DeclaredReceivers>()
+        .AddSingleton<IDeclaredSettings, DeclaredNetworks>()
         .AddSingleton<ApplianceDocuments>().AddHostedService<CommandSocket>();
 
     public static void MapAppliance(this RouteGroupBuilder api)
@@ -40,14 +41,15 @@ internal static class ApplianceEndpoints
         routes.MapGet("", ExportAsync).WithName("exportAppliance").WithSummary("Export the appliance")
             .WithDescription(
                 "Returns the same document as 'ha-agent export', with *** for each secret. Without the permission " +
-                "'administer', it lacks the sections 'users' and 'signIn'.")
+                "'administer', it lacks the sections 'users', 'signIn' and 'admittedNetworks'.")
             .Produces<ApplianceDocument>();
         routes.MapPut("", ApplyAsync).WithName("applyAppliance").WithSummary("Apply an appliance document")
             .WithDescription(
                 "Validates the whole document, makes the cluster match it, and responds when that is done. Equal " +
                 "content changes nothing, and *** keeps a stored secret. Each error has its 'line'. To use " +
                 "references, send multipart/form-data: the field 'document', and for each $file or $env a field " +
-                "with that name. The sections 'users' and 'signIn' need the permission 'administer'.")
+                "with that name. The sections 'users', 'signIn' and 'admittedNetworks' need the permission " +
+                "'administer'.")
             .Accepts<ApplianceDocument>("application/json", "*/*").Produces<ApplyResult>()
             .WithMetadata(Query, new BodyLimit(ApplianceFile.MaxBytes))
             .WithProblems(ProblemType.InvalidChange, ProblemType.TooLarge, ProblemType.PreconditionFailed);

@@ -140,6 +140,7 @@ internal static class ApplianceShapes
         new("users", new ListShape(User, 0, 200), "Users with passwords"),
         new("signIn", new ObjectShape("signIn", "The sign-in settings",
             [new("singleSignOn", Provider, "Single sign-on")]), "Sign-in settings"),
+        new("admittedNetworks", Lines, "Public networks that the dashboard and the API admit"),
         new("receivers", new ListShape(Receiver, 0, 50), "Receivers of alerts"),
         new("alerts", new ObjectShape("alerts", "The alert settings",
         [

@@ -25,6 +25,8 @@ public sealed record ApplianceDocument
 
     public DeclaredSignIn? SignIn { get; init; }
 
+    public ImmutableArray<string>? AdmittedNetworks { get; init; }
+
     public ImmutableArray<WebhookSettings>? Receivers { get; init; }
 
     public DeclaredAlerts? Alerts { get; init; }

@@ -226,6 +226,9 @@ public sealed record LinkSnapshot
     /// <summary>Medium as written in ha.cf, for example <c>ucast eth0 192.168.1.203</c>.</summary>
     public required string Medium { get; init; }
 
+    /// <summary>The IP address or host name of a <c>ucast</c> medium; null for other media.</summary>
+    public string? Destination { get; init; }
+
     /// <summary>The link state, including whether the peer acknowledges this node's packets.</summary>
     public required LinkState State { get; init; }
 

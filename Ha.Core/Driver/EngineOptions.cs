@@ -22,10 +22,16 @@ public sealed record EngineOptions
     /// <summary>Media in the order of ha.cf, as text for events and snapshots. At most 64.</summary>
     public required ImmutableArray<string> Media { get; init; }
 
+    /// <summary>The <see cref="LinkSnapshot.Destination"/> of each of the <see cref="Media"/>.</summary>
+    public ImmutableArray<string?> Destinations { get; init; } = [];
+
     /// <summary>The MAC addresses by which peers recognize this node, as <c>02:00:00:00:00:01</c>.</summary>
     public ImmutableArray<string> Hardware { get; init; } = [];
 
     public required AuthenticationKeys Keys { get; init; }
+
+    /// <summary>Without it, this node encrypts only with <see cref="Keys"/>, as the previous release does.</summary>
+    public EphemeralKey? EphemeralKey { get; init; }
 
     /// <summary>The initial cluster configuration.</summary>
     public required ActiveConfiguration Configuration { get; init; }

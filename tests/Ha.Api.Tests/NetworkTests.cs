@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.WebSockets;
+using System.Text.Json;
 using Ha.Api.Access.Networks;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,12 +22,13 @@ public sealed class NetworkTests
         var peer = cluster.Nodes[1] with
         {
             DefaultRouteSources = ["2001:db8:2::2"],
-            Links = [new() { Medium = "ucast eth0 198.51.100.2", State = LinkState.Up, PacketsReceived = 1 }],
+            Links = [new() { Medium = "", Destination = "198.51.100.2", State = LinkState.Up, PacketsReceived = 1 }],
         };
         await using var api = await ApiApplication.StartAsync(
             before: api => api.Agent.Show(cluster with { Nodes = [cluster.Nodes[0], peer] }));
-        // Neither a restart nor the loss of the list is an upgrade.
-        await api.RestartProgramAsync(() => File.Delete(api.StateFile(NetworkStore.FileName)));
+        // Neither a restart nor the loss of files is an upgrade.
+        await api.RestartProgramAsync(
+            () => Array.ForEach(Directory.GetFiles(api.StateFile(""), "networks*"), File.Delete));
         await api.StateIsKnownAsync();
 
         foreach (var address in (string[])
@@ -105,13 +107,50 @@ public sealed class NetworkTests
         await s1.RestartProgramAsync();
 
         Assert.Equal((403, 403), (await StatusAsync(s1, InOffice), await StatusAsync(s2, InOffice)));
+    }
 
-        static Task<ApiApplication> StartUpgradedAsync() => ApiApplication.StartAsync(before: static api =>
-        {
-            Directory.CreateDirectory(api.StateFile(""));
-            File.Copy(Path.Combine(AppContext.BaseDirectory, "releases/d9006713/var/lib/ha-api/api/history.db"),
-                api.StateFile("history.db"));
-        });
+    [Fact]
+    public async Task UpgradedNode_ThatLosesItsList_DoesNotAdmitEveryoneAgain()
+    {
+        await using var api = await StartUpgradedAsync();
+
+        await api.RestartProgramAsync(() => File.Delete(api.StateFile(NetworkStore.FileName)));
+
+        Assert.Equal(403, await StatusAsync(api, InOffice));
+    }
+
+    [Fact]
+    public async Task NewCluster_StaysClosedWhenANodeIsUpgraded_UntilRootOpensIt()
+    {
+        await using var s1 = await ApiApplication.StartAsync(["--Api:IsNewCluster=true"]);
+        await using var s2 = await StartUpgradedAsync();
+        Connect(s1, s2, view: 2);
+
+        await Until.TrueAsync(async () => await StatusAsync(s2, InOffice) == 403, "the upgrade's grant is void");
+        Assert.Equal(403, await StatusAsync(s1, InOffice));
+        Assert.Equal((0, "0.0.0.0/0"), await RunAsync(s2, "add", "0.0.0.0/0"));
+        await s1.RestartProgramAsync();
+        Assert.Equal(200, await StatusAsync(s1, InOffice));
+    }
+
+    [Fact]
+    public async Task ApplianceDocument_AddsExportsAndPrunesNetworks()
+    {
+        await using var api = await StartNodeAsync("s1");
+        api.Agent.OnLoadBalancer = LoadBalancer.SampleLoadBalancer.RespondAsync;
+
+        Assert.Equal(422, await PutAsync($"\"{Office}\", \"10\"", ""));
+        Assert.Equal(403, await StatusAsync(api, InOffice));
+        Assert.Equal(200, await PutAsync($"\"{Office}\"", ""));
+        Assert.Equal(200, await PutAsync("", ""));
+        var export = JsonElement.Parse(await api.Client.GetStringAsync("/api/v1/appliance"));
+        Assert.Equal(Office, Assert.Single(export.GetProperty("admittedNetworks").EnumerateArray()).GetString());
+        Assert.Equal(200, await StatusAsync(api, InOffice));
+        Assert.Equal(200, await PutAsync("", "?prune=true"));
+        Assert.Equal(403, await StatusAsync(api, InOffice));
+
+        Task<int> PutAsync(string networks, string query) => api.Client.PutAsync($"/api/v1/appliance{query}",
+            new StringContent($$"""{ "admittedNetworks": [{{networks}}] }""")).StatusAsync();
     }
 
     [Theory]
@@ -126,6 +165,13 @@ public sealed class NetworkTests
     [InlineData("add office.example")]
     public void UnclearNetwork_IsAUsageError(string words) => Assert.Equal(
         Verb.Wrong, CommandLine.Parse(["network", .. words.Split(' ', StringSplitOptions.RemoveEmptyEntries)]).Verb);
+
+    private static Task<ApiApplication> StartUpgradedAsync() => ApiApplication.StartAsync(before: static api =>
+    {
+        Directory.CreateDirectory(api.StateFile(""));
+        File.Copy(Path.Combine(AppContext.BaseDirectory, "releases/d9006713/var/lib/ha-api/api/history.db"),
+            api.StateFile("history.db"));
+    });
 
     private static async Task<int> StatusAsync(ApiApplication api, string visitor)
     {

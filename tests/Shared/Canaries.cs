@@ -21,7 +21,7 @@ internal sealed class Canaries
         + "unicastPeer multicastGroup arbiter/ca arbiter/certificate arbiter/key path paths addPath checkPath "
         + "directories maintenancePage html redirectTo forwardAuth/url clientAuthorities serverAuthorities acme/email "
         + "acme/directory directoryCa dnsProvider dnsResolvers eabKeyId issuer clientId label scopes groupsClaim "
-        + "mailServer/host mailServer/from caCertificates dashboardUrl").Split(' ');
+        + "mailServer/host mailServer/from caCertificates dashboardUrl admittedNetworks").Split(' ');
 
     private static readonly string[] Fillers = ["a", "a:a", "/a", "1s", "0644", "2000-01-01T00:00:00Z"];
 

@@ -72,7 +72,8 @@ internal sealed class RestoredUsers(Staging staging, BackupLayout host)
         var merged = new JsonObject
         {
             [Records] = Copy(Items(saved, Records)
-                .Concat(Items(own, Records).Where(record => file == SignOuts || known.Contains(IdOf(record))))),
+                .Concat(Items(own, Records)
+                    .Where(record => file is SignOuts or Networks || known.Contains(IdOf(record))))),
             [Removed] = Copy(Items(saved, Removed).Concat(Items(own, Removed)).DistinctBy(static id => $"{id}")),
         };
         staging.Add(name, staging.Entries[directory] with { IsDirectory = false, Mode = Staging.OwnerOnly },

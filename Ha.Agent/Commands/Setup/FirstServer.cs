@@ -141,7 +141,9 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         {
             var names = hosts.Concat(new ServiceTopology(document).VirtualIps.Keys)
                 .Append(files.Node).Concat(cluster.Peers);
-            new DashboardFiles().Write(DashboardFiles.New(names, hosts, request.Ports), own);
+            var dashboard = new DashboardFiles();
+            dashboard.Write(DashboardFiles.New(names, hosts, request.Ports), own);
+            dashboard.MarkNewCluster();
         }
 
         return reading;

@@ -42,7 +42,6 @@ internal static class NetworkAdmission
             .OfType<string>());
 
     // A peer's dashboard connects from the address of its heartbeats, or from that of its default route.
-    private static IEnumerable<string> AddressesOf(NodeSnapshot node) => node.Links
-        .Select(static link => link.Medium.Split(' ') is ["ucast", _, var address, ..] ? address : "")
-        .Concat(node.DefaultRouteSources ?? []);
+    private static IEnumerable<string?> AddressesOf(NodeSnapshot node) =>
+        node.Links.Select(static link => link.Destination).Concat(node.DefaultRouteSources ?? []);
 }

@@ -1,7 +1,4 @@
-using System.Net;
-using System.Net.Sockets;
 using Ha.Api.Access.SignIn;
-using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Infrastructure.Storage;
@@ -13,12 +10,12 @@ namespace Ha.Api.Access.Networks;
 internal sealed record NetworkCommand(ImmutableArray<string> Words) : IAccessCommand
 {
     private const string List = "list", Add = "add", Remove = "remove";
-    private const int MaxNetworks = 100;
 
     public string? UsageError => Words switch
     {
         [List] => null,
-        [Add or Remove, _, ..] => Words.Skip(1).FirstOrDefault(static word => Canonical(word) is null) is { } wrong
+        [Add or Remove, _, ..] =>
+            Words.Skip(1).FirstOrDefault(static word => NetworkRecord.IdOf(word) is null) is { } wrong
             ? $"'{wrong}' is neither an IP address nor the start of a network, such as 203.0.113.0/24." : null,
         _ => "Use 'network list', 'network add NETWORK...' or 'network remove NETWORK...'.",
     };
@@ -41,12 +38,12 @@ internal sealed record NetworkCommand(ImmutableArray<string> Words) : IAccessCom
             var now = DateTimeOffset.UtcNow.ToMicroseconds();
             var change = new NetworkChange($"ha-api network {Words[0]}",
             [
-                .. Words.Skip(1).Select(Canonical).Distinct(StringComparer.Ordinal)
+                .. Words.Skip(1).Select(NetworkRecord.IdOf).Distinct(StringComparer.Ordinal)
                     .Select(id => Edit(networks, id!, now)),
             ]);
             networks = NetworkStore.Union(networks, new(change.Networks, []));
-            return Words[0] == Add && NetworkStore.AdmittedIn(networks).Count() > MaxNetworks
-                ? throw new InvalidDataException($"The limit is {MaxNetworks} networks. Remove some first.")
+            return Words[0] == Add && NetworkStore.AdmittedIn(networks).Count() > NetworkRecord.Limit
+                ? throw new InvalidDataException($"The limit is {NetworkRecord.Limit} networks. Remove some first.")
                 : (JsonSerializer.Serialize(change, ApiJson.Shared.NetworkChange), now);
         }
 
@@ -59,23 +56,11 @@ internal sealed record NetworkCommand(ImmutableArray<string> Words) : IAccessCom
         }
     }
 
-    // The parser also takes "10" and octal numbers, and clears host bits. Each would admit what was not written.
-    private static string? Canonical(string text)
-    {
-        var start = text.Split('/')[0];
-        if (!IPAddress.TryParse(start, out var address) || address.IsIPv4MappedToIPv6
-            || (address.AddressFamily == AddressFamily.InterNetwork ? $"{address}" != start : address.ScopeId != 0))
-            return null;
-        return IPNetwork.TryParse(start == text ? NetworkAdmission.OfHost(address) : text, out var network)
-            && network.BaseAddress.Equals(address) ? $"{network}" : null;
-    }
-
     private NetworkRecord Edit(Replica<NetworkRecord> networks, string id, long now)
     {
-        var known = networks.Records.FirstOrDefault(network => network.Id == id)?.Admission ?? PermissionRecord.Never;
-        if (Words[0] == Remove && !known.IsHeld())
-            throw new InvalidDataException($"{id} is not a named network. Run 'ha-api network list'.");
-        var stamp = ChangeStamp.After(known.Revoked.Values.Append(known.GrantedAt).Max(), now);
-        return new(id, known.Set(Words[0] == Add, $"root@{Environment.MachineName}", stamp));
+        var known = NetworkRecord.In(networks, id);
+        return Words[0] == Remove && !known.Admission.IsHeld()
+            ? throw new InvalidDataException($"{id} is not a named network. Run 'ha-api network list'.")
+            : known.Set(Words[0] == Add, $"root@{Environment.MachineName}", now);
     }
 }

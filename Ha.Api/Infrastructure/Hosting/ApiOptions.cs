@@ -13,6 +13,11 @@ internal sealed class ApiOptions
     /// <summary>A file with the token, for clusters whose nodes share one; null: generated at first start.</summary>
     public string? TokenFile { get; set; }
 
+    /// <summary>
+    /// Set on the node that has created the cluster. The upgrade of a node that joined it then admits no network.
+    /// </summary>
+    public bool IsNewCluster { get; set; }
+
     /// <summary>The maximum number of events; the oldest are deleted first.</summary>
     public int HistoryEvents { get; set; } = 1_000_000;
 

@@ -10,6 +10,9 @@ namespace Ha.Api.Infrastructure.Storage;
 internal class SqliteFile(string path, ImmutableArray<Migration> migrations, TimeProvider clock, ILogger log)
     : IDisposable
 {
+    /// <summary>Marks a database as this release's. Releases up to 0.4.0 left the id at 0.</summary>
+    public const string SetApplicationId = "PRAGMA application_id = 1";
+
     private const int BusyTimeoutSeconds = 2;
 
     private readonly Lock gate = new();
@@ -113,6 +116,7 @@ internal class SqliteFile(string path, ImmutableArray<Migration> migrations, Tim
         foreach (var name in new[] { path, path + "-wal", path + "-shm" }) OwnerOnly.Protect(name);
         using var database = Open();
         database.Execute("PRAGMA journal_mode = WAL");
+        if (isNew) database.Execute(SetApplicationId);
         Migration.Apply(database, migrations);
         prepared = FileIdentity.Of(path);
         if (!isNew) return;

@@ -61,6 +61,7 @@ public sealed record BootstrapConfiguration
         Seed = seed,
         Nodes = HaCf.Nodes,
         Media = [.. HaCf.Media.Select(m => m.ToString())],
+        Destinations = [.. HaCf.Media.Select(static medium => (medium as UnicastMedium)?.Peer)],
         Keys = Keys,
         Configuration = DocumentCompiler.Compile(Import(), HaCf.Nodes),
         Keepalive = HaCf.Keepalive,

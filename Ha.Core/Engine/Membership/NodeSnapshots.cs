@@ -86,6 +86,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
     private LinkSnapshot ReadLink(Peer peer, Link link, int medium) => new()
     {
         Medium = options.Media[medium],
+        Destination = options.Destinations.ElementAtOrDefault(medium),
         State = peer.State == NodeState.HalfConnected && link.State is LinkState.Up or LinkState.Late
             ? LinkState.OneWay : link.State,
         LastHeardAt = Wall(link.LastReceivedUnixMs),

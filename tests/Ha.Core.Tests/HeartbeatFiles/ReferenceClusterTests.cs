@@ -81,6 +81,7 @@ public class ReferenceClusterTests
 
         Assert.Equal(("s2", uuid, 7u, 99ul), (options.LocalNode, options.Uuid, options.Generation, options.Seed));
         Assert.Equal(["ucast eth0 192.168.1.202"], options.Media.ToArray());
+        Assert.Equal("192.168.1.202", Assert.Single(options.Destinations));
         Assert.Equal(["s1", "s2"], options.Nodes.ToArray());
         Assert.Equal(TimeSpan.FromSeconds(60), options.Initdead);
         var group = Assert.Single(options.Configuration.Groups);
