@@ -35,7 +35,7 @@ internal sealed class HeartbeatFeature : Feature
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
             HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory),
             CanDrain = PacketFilter.Lack is null, VerifiesMoves = true, TriesConfigurations = true,
-            Hardware = HostHardware.Read(agent.Routes),
+            Hardware = HostHardware.Read(agent.Routes), EphemeralKey = SessionKey.Create(),
         };
         names = new(settings.Media);
         var solicitor = new PeerSolicitor(settings.Media, settings.Keepalive, agent.Routes, agent.Arp)

@@ -15,6 +15,8 @@ internal static class ClusterMessageTypes
 
     public static ReadOnlySpan<byte> EncryptedReport => "ha_enc_report"u8;
 
+    public static ReadOnlySpan<byte> SessionReport => "ha_ses_report"u8;
+
     /// <summary>The delta from the previous report.</summary>
     public static ReadOnlySpan<byte> ReportChanges => "ha_changes"u8;
 
@@ -93,6 +95,12 @@ internal static class ClusterFields
     public static ReadOnlySpan<byte> PlainLength => "pl"u8;
 
     public static ReadOnlySpan<byte> Ciphertext => "ct"u8;
+
+    /// <summary>In a heartbeat: the public part of the sender's <see cref="Packets.EphemeralKey"/>.</summary>
+    public static ReadOnlySpan<byte> PublicKey => "ek"u8;
+
+    /// <summary>The key of the ciphertext, encrypted for each recipient.</summary>
+    public static ReadOnlySpan<byte> KeySlots => "ks"u8;
 
     /// <summary>JSON body.</summary>
     public static ReadOnlySpan<byte> Body => "j"u8;

@@ -6,11 +6,11 @@ namespace Ha.Core.Protocol;
 
 /// <summary>
 /// Encrypts HaAppliance messages (docs/internals/wire-format.md): <c>ha_report</c> becomes <c>ha_enc_report</c> with
-/// all its fields in one ciphertext. Heartbeat ignores these types.
+/// all its fields in one ciphertext, or <c>ha_ses_report</c> with session keys. Heartbeat ignores these types.
 /// </summary>
-internal sealed class MessageEncryption(AuthenticationKeys keys)
+internal sealed class MessageEncryption(AuthenticationKeys keys, SessionKeys? sessions = null)
 {
-    /// <summary>Bytes that the encrypted form adds at most.</summary>
+    /// <summary>Bytes that the encrypted form adds at most, without its slots.</summary>
     public const int Overhead = MessageCipher.Overhead + 48;
 
     private const int CompressionQuality = 1;
@@ -26,14 +26,20 @@ internal sealed class MessageEncryption(AuthenticationKeys keys)
 
     private static ReadOnlySpan<byte> Prefix => "ha_enc_"u8;
 
-    public static bool IsEncrypted(ReadOnlySpan<byte> type) => type.StartsWith(Prefix);
+    private static ReadOnlySpan<byte> SessionPrefix => "ha_ses_"u8;
+
+    public static bool IsEncrypted(ReadOnlySpan<byte> type) => type.StartsWith(Prefix) || HasSessionKey(type);
+
+    public static bool HasSessionKey(ReadOnlySpan<byte> type) => type.StartsWith(SessionPrefix);
 
     /// <summary>Replaces the message that is being written by its encrypted form.</summary>
     /// <param name="encoder">Holds the message, without control fields.</param>
     /// <param name="compress">Whether to compress it first; a ciphertext cannot be compressed.</param>
     /// <param name="occasion">Any bytes that differ between messages.</param>
+    /// <param name="recipients">See <see cref="SessionKeys.SlotsFor"/>; null to use the cluster key.</param>
     /// <returns>The new type.</returns>
-    public byte[] Encrypt(MessageEncoder encoder, ReadOnlySpan<byte> type, bool compress, ReadOnlySpan<byte> occasion)
+    public byte[] Encrypt(MessageEncoder encoder, ReadOnlySpan<byte> type, bool compress, ReadOnlySpan<byte> occasion,
+        ulong? recipients = null)
     {
         var plain = encoder.Written;
         var plainLength = 0;
@@ -44,24 +50,38 @@ internal sealed class MessageEncryption(AuthenticationKeys keys)
             plain = packed.AsSpan(0, length);
         }
 
-        var encrypted = ciphers[keys.Active.Id]!.Encrypt(plain, Associated(plainLength), occasion);
-        byte[] outer = [.. Prefix, .. type[ClusterMessageTypes.Prefix.Length..]];
+        var cipher = recipients is null ? ciphers[keys.Active.Id]! : sessions!.Own;
+        var encrypted = cipher.Encrypt(plain, Associated(plainLength), occasion);
+        byte[] outer = [.. recipients is null ? Prefix : SessionPrefix, .. type[ClusterMessageTypes.Prefix.Length..]];
         encoder.Begin();
         encoder.Add(FieldNames.Type, outer);
         if (plainLength > 0) encoder.AddHex(ClusterFields.PlainLength, (ulong)plainLength);
+        if (recipients is { } peers) encoder.AddBinary(ClusterFields.KeySlots, sessions!.SlotsFor(peers, encrypted));
         encoder.AddBinary(ClusterFields.Ciphertext, encrypted);
         return outer;
     }
 
-    /// <param name="message">An authentic message.</param>
+    /// <summary>The key of a message; null if this node is not among its recipients, or has restarted since.</summary>
+    /// <param name="message">An authentic, encrypted message.</param>
+    /// <param name="sender">The index of its sender.</param>
     /// <param name="signedWith">The key of its signature. During a key change that is not the active one.</param>
+    public byte[]? KeyOf(scoped in HeartbeatMessage message, int sender, AuthenticationKey signedWith)
+    {
+        if (!message.TryGet(ClusterFields.Ciphertext, out var encrypted) || encrypted.Length < MessageCipher.Overhead)
+            return null;
+        if (!HasSessionKey(message.Type)) return ciphers[signedWith.Id]?.KeyOf(encrypted);
+        return message.TryGet(ClusterFields.KeySlots, out var slots) ? sessions?.KeyOf(sender, slots, encrypted) : null;
+    }
+
+    /// <param name="key">The result of <see cref="KeyOf"/>.</param>
     /// <param name="plain">The message inside, without control fields; valid until the next call.</param>
-    public bool TryDecrypt(scoped in HeartbeatMessage message, AuthenticationKey signedWith, out HeartbeatMessage plain)
+    public bool TryDecrypt(scoped in HeartbeatMessage message, byte[]? key, out HeartbeatMessage plain)
     {
         plain = default;
         message.TryGetHex(ClusterFields.PlainLength, out var plainLength);
-        if (plainLength > MessageEncoder.MaxLength || !message.TryGet(ClusterFields.Ciphertext, out var encrypted)
-            || ciphers[signedWith.Id]?.Decrypt(encrypted, Associated((int)plainLength)) is not { } text) return false;
+        if (key is null || plainLength > MessageEncoder.MaxLength
+            || !message.TryGet(ClusterFields.Ciphertext, out var encrypted)
+            || MessageCipher.Decrypt(key, encrypted, Associated((int)plainLength)) is not { } text) return false;
         if (plainLength > 0)
         {
             var packed = text;

@@ -63,6 +63,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
             if (Environment.GetEnvironmentVariable("HA_RECORD_RELEASE") is { Length: > 0 } commit)
                 Release.InstallPackageOn(server, commit);
             else server.Install();
+            PeerMessageCapture.LogKeysOn(server);
         });
         var capture = new PeerMessageCapture(Lab);
         SetUpAsTheReadmeSays();

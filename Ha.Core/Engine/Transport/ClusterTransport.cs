@@ -22,7 +22,6 @@ internal sealed class ClusterTransport
     private readonly KeyChange keys;
     private readonly NodeLists nodeLists;
     private readonly PacketReceiver packets;
-    private readonly MessageEncryption encryption;
 
     public ClusterTransport(EngineOptions options, EngineStep step, NodeTable nodes, Workload work)
     {
@@ -40,7 +39,6 @@ internal sealed class ClusterTransport
         nodeLists = new NodeLists(step, nodes, Sender);
         var unknownSenders = new UnknownSenders(options, step, Events, Reception);
         packets = new PacketReceiver(step, nodes, Events, keys, unknownSenders, Identity, Links, Retransmission);
-        encryption = new MessageEncryption(options.Keys);
     }
 
     public MessageSender Sender { get; }
@@ -91,10 +89,13 @@ internal sealed class ClusterTransport
         if (peer.Sequence.TryTakeAck(out var acknowledged)) Retransmission.SendAck(peer, acknowledged);
         if (message.TryGet(FieldNames.Destination, out var to) && !to.SequenceEqual(nodes.LocalNameUtf8)) return false;
 
+        if (!message.Type.SequenceEqual(MessageTypes.Status))
+            return TryUnwrap(peer, ref message) && !TryHandle(peer, message);
+
         // A retransmitted heartbeat that is older than the last one proves nothing.
-        if (message.Type.SequenceEqual(MessageTypes.Status))
-            return arrival.Sequence >= peer.Sequence.LastStatusSequence;
-        return TryUnwrap(peer, ref message) && !TryHandle(peer, message);
+        if (arrival.Sequence < peer.Sequence.LastStatusSequence) return false;
+        Sender.Sessions?.Learn(peer.Index, message.TryGet(ClusterFields.PublicKey, out var key) ? key : []);
+        return true;
     }
 
     /// <summary>
@@ -156,10 +157,11 @@ internal sealed class ClusterTransport
     {
         var type = message.Type;
         // On the first piece, so that the longer deadtime is announced before the report is parsed.
-        if (type.SequenceEqual(ClusterMessageTypes.Report) || type.SequenceEqual(ClusterMessageTypes.EncryptedReport))
+        if (type.SequenceEqual(ClusterMessageTypes.Report) || type.SequenceEqual(ClusterMessageTypes.EncryptedReport)
+            || type.SequenceEqual(ClusterMessageTypes.SessionReport))
             work.Expect();
 
-        HeartbeatMessage inner;
+        HeartbeatMessage inner = default;
         if (message.TryGet(ClusterFields.PieceCount, out _))
         {
             if (!incoming.TryJoin(peer.Index, message, out inner)) return false;
@@ -169,8 +171,11 @@ internal sealed class ClusterTransport
             // A heartbeat counts only as a packet of its own, whose sequence number has been checked.
             return !type.SequenceEqual(MessageTypes.Status);
         }
-        else if (!encryption.TryDecrypt(message, keys.Decoder.Key, out inner))
+        else if (Sender.Encryption.KeyOf(message, peer.Index, keys.Decoder.Key) is var key
+            && !Sender.Encryption.TryDecrypt(message, key, out inner))
         {
+            // The sender did not know this node's public key yet.
+            if (key is null && MessageEncryption.HasSessionKey(type)) return false;
             if (Events.MayRepeat(EventKind.MalformedPacket, peer.Name, out var more))
                 Events.Warn(EventKind.MalformedPacket, peer.Name, PacketMessages.PacketUndecryptable(peer.Name, more));
             return false;

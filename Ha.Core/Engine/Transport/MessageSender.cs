@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Numerics;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -30,7 +31,6 @@ internal sealed class MessageSender
     private readonly EngineOptions options;
     private readonly EngineStep step;
     private readonly NodeTable nodes;
-    private readonly MessageEncryption encryption;
     private readonly byte[] name;
     private readonly ulong allMedia;
     private readonly (ulong Sequence, MonotonicTime At)[] statuses = new (ulong, MonotonicTime)[RememberedStatuses];
@@ -45,7 +45,9 @@ internal sealed class MessageSender
         this.options = options;
         this.step = step;
         this.nodes = nodes;
-        encryption = new MessageEncryption(options.Keys);
+        if (options.EphemeralKey is { } key && !options.Keys.Active.Secret.IsEmpty)
+            Sessions = new SessionKeys(key, nodes.Names.Length);
+        Encryption = new MessageEncryption(options.Keys, Sessions);
         name = System.Text.Encoding.UTF8.GetBytes(nodes.LocalName);
         allMedia = options.Media.Length >= 64 ? ulong.MaxValue : (1UL << options.Media.Length) - 1;
         Encoder = new MessageEncoder(options.Keys, options.Packets.InnerAuth);
@@ -59,7 +61,12 @@ internal sealed class MessageSender
 
     public ulong LastSequence { get; private set; }
 
-    public bool Encrypts => encryption.IsPossible;
+    /// <summary>Null if this node does not encrypt, or has no ephemeral key.</summary>
+    public SessionKeys? Sessions { get; }
+
+    public MessageEncryption Encryption { get; }
+
+    public bool Encrypts => Encryption.IsPossible;
 
     /// <summary>Takes the load average for the <c>ld</c> field.</summary>
     public void SetLoad(ReadOnlySpan<byte> text)
@@ -80,7 +87,13 @@ internal sealed class MessageSender
     public void Send(Peer? to = null)
     {
         var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength)) && Encrypts;
-        if (isEncrypted) Encrypt(to);
+        if (isEncrypted)
+        {
+            var recipients = SessionRecipients(to);
+            if (recipients == 0) return;
+            Encrypt(to, recipients);
+        }
+
         var own = Encoder.Written.Length;
         AddControlFields(to, LastSequence + 1);
         if (IsOwnType && Encoder.FinishedLength > path.MaxLength)
@@ -99,6 +112,8 @@ internal sealed class MessageSender
     /// <summary>Ends a status, which is a message to all whose time of sending is remembered.</summary>
     public void SendStatus()
     {
+        // In each one, so that a peer that is alive always has this node's key.
+        if (Sessions is not null) Encoder.AddBinary(ClusterFields.PublicKey, Sessions.Public);
         AddControlFields(to: null, LastSequence + 1);
         Transmit();
         statuses[LastSequence % RememberedStatuses] = (LastSequence, step.At);
@@ -128,14 +143,36 @@ internal sealed class MessageSender
 
     private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith(ClusterMessageTypes.Prefix);
 
-    private void Encrypt(Peer? to)
+    // Null if a peer needs the message, and can read it only with the cluster key.
+    private ulong? SessionRecipients(Peer? to)
+    {
+        if (Sessions is null) return null;
+        var isReport = type.AsSpan(0, typeLength).SequenceEqual(ClusterMessageTypes.Report)
+            || type.AsSpan(0, typeLength).SequenceEqual(ClusterMessageTypes.ReportChanges);
+        ulong recipients = 0;
+        foreach (var peer in nodes.Peers)
+        {
+            if ((to is not null && peer != to) || peer.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived)
+                continue;
+            var hasKey = Sessions.IsSharedWith(peer.Index);
+            // A silent peer may have restarted with another key, and must still learn which resources run here.
+            if (isReport && !(hasKey && peer.IsAlive)) return null;
+            if (hasKey) recipients |= NodeTable.Bit(peer.Index);
+            // It runs the previous release. The echo rules out a replayed heartbeat.
+            else if (peer.IsAlive && peer.Echo.Exists) return null;
+        }
+
+        return recipients;
+    }
+
+    private void Encrypt(Peer? to, ulong? recipients)
     {
         var length = Encoder.FinishedLength + MessageEncryption.Overhead + ControlFields + name.Length
-            + (to?.NameUtf8.Length ?? 0);
+            + (to?.NameUtf8.Length ?? 0) + (BitOperations.PopCount(recipients ?? 0) * SessionKeys.SlotLength);
         ReadOnlySpan<ulong> occasion =
             [(ulong)nodes.LocalIndex, options.Generation, LastSequence + 1, (ulong)step.Now.UnixMilliseconds];
-        var encryptedType = encryption.Encrypt(
-            Encoder, type.AsSpan(0, typeLength), compress: length > path.MaxLength, MemoryMarshal.AsBytes(occasion));
+        var encryptedType = Encryption.Encrypt(Encoder, type.AsSpan(0, typeLength), compress: length > path.MaxLength,
+            MemoryMarshal.AsBytes(occasion), recipients);
         encryptedType.CopyTo(type, 0);
         typeLength = encryptedType.Length;
     }

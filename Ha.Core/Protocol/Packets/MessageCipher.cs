@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace Ha.Core.Protocol.Packets;
 
 /// <summary>
-/// Encrypts and decrypts messages with AES-256-GCM under keys derived from one key of authkeys
+/// Encrypts and decrypts messages with AES-256-GCM under keys derived from one secret
 /// (docs/internals/wire-format.md).
 /// </summary>
 /// <remarks>
@@ -16,15 +16,16 @@ internal sealed class MessageCipher
     /// <summary>Bytes that encryption adds: the id and the tag.</summary>
     public const int Overhead = IdLength + TagLength;
 
+    public const int KeyLength = 32;
+
     private const int IdLength = 24;
     private const int NonceLength = 12;
     private const int TagLength = 16;
-    private const int KeyLength = 32;
 
     private readonly byte[] idKey = new byte[KeyLength];
     private readonly byte[] rootKey = new byte[KeyLength];
 
-    private MessageCipher(ReadOnlySpan<byte> secret)
+    public MessageCipher(ReadOnlySpan<byte> secret)
     {
         var salt = "ha-appliance encryption 1"u8;
         HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, idKey, salt, "message id"u8);
@@ -55,18 +56,22 @@ internal sealed class MessageCipher
         var id = digest[..IdLength];
         var result = new byte[plain.Length + Overhead];
         id.CopyTo(result);
-        using var aes = AesOf(id);
+        using var aes = new AesGcm(KeyOf(id), TagLength);
         aes.Encrypt(id[..NonceLength], plain, result.AsSpan(IdLength, plain.Length),
             result.AsSpan(IdLength + plain.Length), associated);
         return result;
     }
 
     /// <summary>Decrypts the result of <see cref="Encrypt"/>; null when it was changed or has another key.</summary>
-    public byte[]? Decrypt(ReadOnlySpan<byte> encrypted, ReadOnlySpan<byte> associated)
+    public byte[]? Decrypt(ReadOnlySpan<byte> encrypted, ReadOnlySpan<byte> associated) =>
+        encrypted.Length < Overhead ? null : Decrypt(KeyOf(encrypted), encrypted, associated);
+
+    /// <summary>Decrypts with the key of this one message.</summary>
+    public static byte[]? Decrypt(byte[] key, ReadOnlySpan<byte> encrypted, ReadOnlySpan<byte> associated)
     {
         if (encrypted.Length < Overhead) return null;
         var plain = new byte[encrypted.Length - Overhead];
-        using var aes = AesOf(encrypted[..IdLength]);
+        using var aes = new AesGcm(key, TagLength);
         try
         {
             aes.Decrypt(encrypted[..NonceLength], encrypted[IdLength..^TagLength], encrypted[^TagLength..], plain,
@@ -79,10 +84,11 @@ internal sealed class MessageCipher
         }
     }
 
-    private AesGcm AesOf(ReadOnlySpan<byte> id)
+    /// <summary>The key that belongs to the id with which a message begins.</summary>
+    public byte[] KeyOf(ReadOnlySpan<byte> encrypted)
     {
-        Span<byte> key = stackalloc byte[KeyLength];
-        HKDF.Expand(HashAlgorithmName.SHA256, rootKey, key, id);
-        return new AesGcm(key, TagLength);
+        var key = new byte[KeyLength];
+        HKDF.Expand(HashAlgorithmName.SHA256, rootKey, key, encrypted[..IdLength]);
+        return key;
     }
 }

@@ -15,6 +15,7 @@ internal sealed class Eavesdropper
 
     private readonly List<byte[]> texts = [];
     private readonly Dictionary<(string From, ulong First), SortedDictionary<ulong, byte[]>> pieces = [];
+    private MessageCipher? stolen;
 
     public Eavesdropper(ScenarioCluster cluster) => cluster.Overhears = (from, datagram) =>
     {
@@ -27,6 +28,9 @@ internal sealed class Eavesdropper
     /// <summary>The types of all messages.</summary>
     public HashSet<string> Types { get; } = [];
 
+    /// <summary>Also decrypts from now on what this cluster key can decrypt.</summary>
+    public void Steal(AuthenticationKey key) => stolen = MessageCipher.Of(key);
+
     public bool HasSeen(string canary) =>
         texts.Exists(text => text.AsSpan().IndexOf(Encoding.UTF8.GetBytes(canary)) >= 0);
 
@@ -34,7 +38,7 @@ internal sealed class Eavesdropper
     {
         Types.Add(Encoding.ASCII.GetString(message.Type));
         texts.Add(datagram);
-        foreach (var field in message) Unpack(field.Value.ToArray(), 0);
+        UnpackFields(message, 0);
         if (!message.TryGetHex("pn"u8, out var count) || !message.TryGetHex("pi"u8, out var index)
             || !message.TryGetHex("seq"u8, out var sequence) || !message.TryGet("pc"u8, out var piece)) return;
         if (!pieces.TryGetValue((from, sequence - index), out var parts)) pieces[(from, sequence - index)] = parts = [];
@@ -55,6 +59,14 @@ internal sealed class Eavesdropper
         }
 
         if (!HeartbeatMessage.TryReadFields(text, new FieldPosition[MessageDecoder.MaxFields], out var inner)) return;
-        foreach (var field in inner) Unpack(field.Value.ToArray(), depth + 1);
+        UnpackFields(inner, depth + 1);
+    }
+
+    private void UnpackFields(in HeartbeatMessage message, int depth)
+    {
+        foreach (var field in message) Unpack(field.Value.ToArray(), depth);
+        message.TryGetHex("pl"u8, out var length);
+        if (message.TryGet("ct"u8, out var encrypted)
+            && stolen?.Decrypt(encrypted, [0, 0, (byte)(length >> 8), (byte)length]) is { } plain) Unpack(plain, depth);
     }
 }

@@ -41,15 +41,20 @@ public sealed class EncryptionScenarios
         Assert.Empty(cluster["s2"].Heard);
     }
 
-    // With crc nothing is encrypted: that case shows that the eavesdropper finds each canary.
+    // The last two cases show that the eavesdropper finds each canary, in clear text and with the cluster key.
     [Theory]
-    [InlineData(AuthenticationMethod.Sha256, false)]
-    [InlineData(AuthenticationMethod.Md5, false)]
-    [InlineData(AuthenticationMethod.Crc, true)]
-    public void CanariesInEveryKindOfMessage_Arrive_AndAreNotOnTheWire(AuthenticationMethod method, bool isVisible)
+    [InlineData(AuthenticationMethod.Sha256, true, true, false)]
+    [InlineData(AuthenticationMethod.Md5, true, true, false)]
+    [InlineData(AuthenticationMethod.Sha256, false, false, false)]
+    [InlineData(AuthenticationMethod.Sha256, false, true, true)]
+    [InlineData(AuthenticationMethod.Crc, true, false, true)]
+    public void CanariesInEveryKindOfMessage_Arrive_AndAreNotOnTheWire(
+        AuthenticationMethod method, bool isUpgraded, bool isKeyStolen, bool isVisible)
     {
         var cluster = WithKey(method, method == AuthenticationMethod.Crc ? "" : Strong, "s1", "s2");
         var wire = new Eavesdropper(cluster);
+        if (isKeyStolen) wire.Steal(cluster["s1"].Keys.Active);
+        cluster["s2"].HasSessionKeys = isUpgraded;
         cluster.LosesEvery = 9;
         PlantInDocument(cluster, "canary-document");
         Start(cluster);
@@ -75,7 +80,39 @@ public sealed class EncryptionScenarios
         Assert.Contains("NS_rexmit", wire.Types);
         Assert.All(["document", "short", "pieces", "packed", "report", "event", "command"],
             kind => Assert.Equal(isVisible, wire.HasSeen($"canary-{kind}")));
-        Assert.Equal(isVisible, wire.Types.Any(IsClearText));
+        Assert.Equal(method == AuthenticationMethod.Crc, wire.Types.Any(IsClearText));
+    }
+
+    [Fact]
+    public void RollingUpgrade_TheClusterKeyRevealsOnlyWhatARunningOlderNodeMustRead()
+    {
+        var cluster = WithKey(AuthenticationMethod.Sha256, Strong, "s1", "s2", "s3");
+        var wire = new Eavesdropper(cluster);
+        wire.Steal(cluster["s1"].Keys.Active);
+        cluster["s3"].HasSessionKeys = false;
+        Start(cluster);
+
+        Send("s2", "canary-direct");
+        Send(null, "canary-mixed");
+        cluster["s3"].KillAgent();
+        cluster.Run(Long);
+        Send(null, "canary-absent");
+        cluster["s3"].HasSessionKeys = true;
+        Restart(cluster, "s3");
+        Restart(cluster, "s2");
+        Send(null, "canary-upgraded");
+
+        Assert.Equal((4, 2), (cluster["s2"].Heard.Count, cluster["s3"].Heard.Count));
+        Assert.Equal(["mixed"],
+            ((string[])["direct", "mixed", "absent", "upgraded"]).Where(kind => wire.HasSeen($"canary-{kind}")));
+        Assert.DoesNotContain(cluster.Names.SelectMany(name => cluster[name].Events),
+            static happened => happened.Kind == EventKind.MalformedPacket);
+
+        void Send(string? to, string text)
+        {
+            cluster["s1"].Relay(to, "users", text);
+            cluster.Run(Second);
+        }
     }
 
     [Theory]
@@ -136,7 +173,8 @@ public sealed class EncryptionScenarios
     }
 
     private static bool IsClearText(string type) =>
-        type.StartsWith("ha_") && !type.StartsWith("ha_enc_") && type is not ("ha_view" or "ha_viewack" or "ha_ask");
+        type.StartsWith("ha_") && !type.StartsWith("ha_enc_") && !type.StartsWith("ha_ses_")
+        && type is not ("ha_view" or "ha_viewack" or "ha_ask");
 
     private static ScenarioCluster WithKey(AuthenticationMethod method, string secret, params string[] names)
     {

@@ -199,6 +199,7 @@ internal sealed class ScenarioCluster
         Media = Media,
         VerifiesMoves = true,
         Keys = this[name].Keys,
+        EphemeralKey = this[name].HasSessionKeys ? Ha.Tests.SimulatedKey.Of($"{name} {generation}") : null,
         Configuration = this[name].History.Current is { } kept
             ? Reconfigure(DocumentCompiler.Compile(kept.Document, this[name].Lists ?? Names))
             : throw new InvalidOperationException("no document"),

@@ -31,6 +31,9 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public AuthenticationKeys Keys { get; set; } =
         new(1, [new AuthenticationKey(1, AuthenticationMethod.Sha1, "7c1e5a90b3d8f246e0a1c4b7"u8.ToArray())]);
 
+    /// <summary>False for a node that encrypts as the previous release does.</summary>
+    public bool HasSessionKeys { get; set; } = true;
+
     /// <summary>The nodes of its ha.cf; null: those of the cluster.</summary>
     public ImmutableArray<string>? Lists { get; set; }
 
@@ -311,7 +314,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     {
         var text = System.Text.Encoding.Latin1.GetString(datagram);
         var at = text.IndexOf("t=", StringComparison.Ordinal) + 2;
-        return text[at..text.IndexOfAny([',', '\n'], at)].Replace("ha_enc_", "ha_", StringComparison.Ordinal);
+        return text[at..text.IndexOfAny([',', '\n'], at)].Replace("ha_enc_", "ha_", StringComparison.Ordinal)
+            .Replace("ha_ses_", "ha_", StringComparison.Ordinal);
     }
 
     private void ScheduleWake()

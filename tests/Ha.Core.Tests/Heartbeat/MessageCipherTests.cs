@@ -65,6 +65,6 @@ public sealed class MessageCipherTests
 
         // As on a serial line.
         Assert.Equal(DecodeResult.Ok, new MessageDecoder(keys).TryDecode(encoder.FinishClassic(), out var message));
-        Assert.Equal(isAccepted, encryption.TryDecrypt(message, Key, out _));
+        Assert.Equal(isAccepted, encryption.TryDecrypt(message, encryption.KeyOf(message, 0, Key), out _));
     }
 }
