@@ -1,4 +1,5 @@
 using System.CommandLine;
+using static Ha.Agent.Commands.MaskedIdWriter;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 
@@ -9,13 +10,13 @@ internal static class ReportVerbs
     public static IEnumerable<Command> Build()
     {
         var verbose = Flag("--verbose", "Also show links, placement reasons, the guarantee and configuration warnings");
-        yield return Verb("status", "Show cluster health, nodes, resources and active problems",
+        yield return Report("status", "Show cluster health, nodes, resources and active problems",
             (paths, line) => ReportCommands.Status(paths, line.GetValue(AsJson), line.GetValue(verbose)),
             verbose, AsJson);
         yield return Incidents();
         yield return Verb("nodes", "Show the nodes and their links",
             static (paths, line) => ReportCommands.Nodes(paths, line.GetValue(AsJson)), AsJson);
-        yield return Verb("resources", "Show the resource groups",
+        yield return Report("resources", "Show the resource groups",
             static (paths, line) => ReportCommands.Resources(paths, line.GetValue(AsJson)), AsJson);
         yield return Results();
         yield return HaproxyVerbs.Build();
@@ -30,7 +31,7 @@ internal static class ReportVerbs
         var limit = Integer("--limit", "N", "Print the newest N events; folded repeats count as one", 50, min: 0);
         yield return Agents();
         var everything = Flag("--verbose", "Also show routine events, such as monitor results, and every repeat");
-        yield return Verb("events", "Show recent events, oldest first",
+        yield return Report("events", "Show recent events, oldest first",
             (paths, line) => new EventsCommand(line.GetValue(AsJson), line.GetValue(everything))
                 .Run(paths, line.GetValue(follow), line.GetValue(limit)),
             follow, limit, everything, AsJson);
@@ -41,7 +42,7 @@ internal static class ReportVerbs
         var id = Optional("ID", "Show this incident in detail. Default: list the incidents");
         var all = Flag("--all", "Also list switchovers");
         var service = Valued("--service", "NAME", "List only the incidents that concern this service");
-        return Verb("incidents", "Show open and recent incidents, with their outages and problems",
+        return Report("incidents", "Show open and recent incidents, with their outages and problems",
             (paths, line) => line.GetValue(id) is { } wanted
                 ? IncidentsCommand.Show(paths, wanted, line.GetValue(AsJson))
                 : IncidentsCommand.List(paths, line.GetValue(all), line.GetValue(service), line.GetValue(AsJson)),
@@ -51,7 +52,7 @@ internal static class ReportVerbs
     private static Command Results()
     {
         var resource = Optional("RESOURCE", "Resource ID. Default: the last result of each resource");
-        return Verb("results", "Show the results of recent resource operations on this node",
+        return Report("results", "Show the results of recent resource operations on this node",
             (paths, line) => ResultsCommand.Run(paths, line.GetValue(resource), line.GetValue(AsJson)), AsJson,
             resource);
     }

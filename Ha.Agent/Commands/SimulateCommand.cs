@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
@@ -27,6 +28,8 @@ internal sealed record SimulateOptions
     public string? State { get; init; }
 
     public string? SaveState { get; init; }
+
+    public bool WithSecrets { get; init; }
 
     public bool Json { get; init; }
 
@@ -56,10 +59,12 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         if (options.Configuration is { } name)
         {
             if (ReadFile(name, ConfigurationReader.MaxBytes) is not { } text) return ExitCode.Failed;
-            // A mask would count as a changed parameter, and so as a restart.
+            // A mask on one side only would count as a changed parameter, and so as a restart.
             text = HiddenSecrets.Restore(ConfigurationReader.ToUtf8(text), Text(situation.Configuration),
                 ImmutableArray.CreateBuilder<ProblemError>()).ToArray();
             if (!Read(name, text, facts, out configuration)) return ExitCode.Configuration;
+            if (options.State is not null && HiddenSecrets.HasMasks(Text(situation.Configuration)))
+                configuration = Compile(HiddenSecrets.Write(HiddenSecrets.HideAll(text)), facts);
         }
 
         var assumptions = new List<string>();
@@ -99,7 +104,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         }
         catch (JsonException e)
         {
-            errors.WriteLine($"ha-agent: {file} was not written by --save-state: {e.Message}");
+            errors.WriteLine($"ha-agent: {file} was not written by --save-state: line {e.LineNumber + 1} is invalid");
         }
 
         return null;
@@ -113,7 +118,13 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
     {
         try
         {
-            File.WriteAllBytes(file, JsonSerializer.SerializeToUtf8Bytes(situation, HaJson.Default.ClusterSituation));
+            using var saved = new FileStream(file, new FileStreamOptions
+            {
+                Mode = FileMode.Create, Access = FileAccess.Write,
+                UnixCreateMode = options.WithSecrets ? PrivateFile.Mode : null,
+            });
+            JsonSerializer.Serialize(saved,
+                options.WithSecrets ? situation : HiddenSecrets.HideAll(situation), HaJson.Default.ClusterSituation);
             return true;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -141,6 +152,14 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
     private bool Read(string name, byte[] text, ClusterFacts facts, out ActiveConfiguration configuration)
     {
         var reading = ConfigurationReader.Read(ConfigurationReader.ToUtf8(text), facts);
+        // The masks of a saved state are no valid values, but the planner does not read them.
+        if (reading.Active is null && options.State is not null && HiddenSecrets.MaskedPointers(text) is var masked
+            && reading.Findings.All(one => one.Severity != FindingSeverity.Error || masked.Contains(one.Pointer)))
+        {
+            configuration = Compile(text, facts);
+            return true;
+        }
+
         foreach (var finding in reading.Findings)
         {
             // The warnings of the active configuration have been reported before.
@@ -166,6 +185,9 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         words.AddRange(reported);
         return assumed;
     }
+
+    private static ActiveConfiguration Compile(byte[] text, ClusterFacts facts) =>
+        DocumentCompiler.Compile(ConfigurationText.Read(text), facts.Nodes);
 
     private static byte[] Text(JsonElement document) => System.Text.Encoding.UTF8.GetBytes(document.GetRawText());
 

@@ -36,7 +36,7 @@ internal static class SimulateVerb
     {
         Option[] assumptions =
             [FailNode, FailResource, Standby, Online, Configuration, State, SaveState, AsJson, Scores];
-        var command = Verb("simulate",
+        var command = MaskedIdWriter.Report("simulate",
             "Predict and explain the response to a failure or change; change nothing",
             static (paths, line) => line.GetValue(Cib) is { } cib
                 ? SimulateCib.Run(cib, DateTimeOffset.UtcNow, Console.Out, Console.Error)
@@ -60,6 +60,7 @@ internal static class SimulateVerb
         Configuration = line.GetValue(Configuration),
         State = line.GetValue(State),
         SaveState = line.GetValue(SaveState),
+        WithSecrets = line.GetValue(WithSecrets),
         Json = line.GetValue(AsJson),
         Scores = line.GetValue(Scores),
     };

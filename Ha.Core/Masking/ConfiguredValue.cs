@@ -8,7 +8,7 @@ namespace Ha.Core.Masking;
 /// such as the key of the witness.
 /// </summary>
 /// <param name="Node">The value in its JSON tree.</param>
-/// <param name="Container">The member that holds it: one of <see cref="Containers"/>.</param>
+/// <param name="Container">The member that holds it: one of <see cref="Containers"/>, or ? for a query.</param>
 /// <param name="Name">The name of a parameter; empty otherwise.</param>
 /// <param name="Place">Identifies it across versions: list items count by their ids.</param>
 public sealed record ConfiguredValue(JsonValue Node, string Container, string Name, string Pointer, string Place)
@@ -24,6 +24,7 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     private const string Parameters = "parameters";
     private const string Arguments = "arguments";
     private const string Command = "command";
+    private const string Query = "?";
     private const string Endpoints = "endpoints";
     private static readonly char[] Separators = [.. " \t\r\n=:@&?#,;/'\""];
 
@@ -42,6 +43,7 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
         Parameters => SafeValues.Parameter(Name, Value),
         Arguments => SafeValues.Argument(Value),
         Endpoints => SafeValues.Url(Value),
+        Query => ServiceFields.Shown(Name, Value),
         "frontendLines" or "backendLines" when HaproxyLines.IsSafe(Value) => Value,
         _ => IsBrowserPolicy ? Value : SafeValues.Mask,
     };
@@ -55,6 +57,7 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     {
         var shown = Masked;
         if (shown == Value) return [];
+        if (Container == Query) return Value.Split('?', 2)[1].Split(Separators).Where(IsUnusual);
         if (Name == Command)
         {
             // The executable is public, like the path of a check. Its arguments are mostly words, such as "nginx".
@@ -102,6 +105,8 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
         JsonNode? node, string? container, string name, string pointer, string place, List<ConfiguredValue> found)
     {
         var inService = container is not null && ServiceFields.WithSecrets.Contains(container);
+        if ((inService || container is null) && node is JsonValue url && ServiceFields.HasQuery(name, $"{url}"))
+            found.Add(new(url, Query, name, pointer, place));
         if (inService && ServiceFields.IsPublic(name)) return;
         if (node is JsonValue value && container is not null && value.GetValueKind() == JsonValueKind.String)
             found.Add(new(value, container, name, pointer, place));

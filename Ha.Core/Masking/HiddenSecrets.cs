@@ -34,6 +34,20 @@ public static class HiddenSecrets
         return tree;
     }
 
+    /// <summary>A cluster's state whose configuration has only the values that are known to be safe.</summary>
+    public static ClusterSituation HideAll(ClusterSituation situation)
+    {
+        var document = Encoding.UTF8.GetBytes(situation.Configuration.GetRawText());
+        var ids = ScriptIds.Of(JsonNode.Parse(document));
+        var tree = JsonSerializer.SerializeToNode(situation, HaJson.Default.ClusterSituation);
+        var state = WithAliases(tree!["state"], ids);
+        return situation with
+        {
+            State = state.Deserialize(HaJson.Default.ClusterState)!,
+            Configuration = JsonElement.Parse(HideAll(document).ToJsonString(Compact)),
+        };
+    }
+
     /// <summary>Services or access lists, also within another object, with only the values that are known to be safe.
     /// </summary>
     /// <param name="mask">What replaces a value, if not <c>***</c>.</param>
@@ -41,7 +55,8 @@ public static class HiddenSecrets
     {
         var tree = JsonSerializer.SerializeToNode(services, type);
         var hidden = ConfiguredValue.In(tree).FindAll(static value => value.Masked != value.Value);
-        foreach (var value in hidden) value.Set(mask?.Invoke(value.Value) ?? value.Masked);
+        foreach (var value in hidden)
+            value.Set(mask is null ? value.Masked : value.Masked[..^SafeValues.Mask.Length] + mask(value.Value));
         return hidden.Count == 0 ? services : tree.Deserialize(type)!;
     }
 
@@ -57,14 +72,15 @@ public static class HiddenSecrets
         }
         catch (JsonException)
         {
-            // The value was shortened, or describes an order: it stays up to the first free-form member.
+            // The value was shortened, or describes an order: it stays up to the first free-form member or query.
             var end = path.Count > 0 ? 0 : ConfiguredValue.Containers
-                .Select(name => json.IndexOf($"\"{name}\"", StringComparison.Ordinal)).Where(static at => at >= 0)
+                .Select(name => json.IndexOf($"\"{name}\"", StringComparison.Ordinal))
+                .Append(json.IndexOf('?', StringComparison.Ordinal)).Where(static at => at >= 0)
                 .DefaultIfEmpty(-1).Min();
             return ids.Mask(end < 0 ? json : json[..end] + SafeValues.Mask);
         }
 
-        var name = path.LastOrDefault("value");
+        var name = pointer.Split('/')[^1];
         var holder = new JsonObject { [name] = value };
         foreach (var configured in ConfiguredValue.In(path.Count > 1 ? new JsonObject { [path[0]] = holder } : holder))
             configured.Set(configured.Masked);
@@ -131,6 +147,14 @@ public static class HiddenSecrets
 
         return Encoding.UTF8.GetBytes(tree.ToJsonString(Compact));
     }
+
+    private static JsonNode? WithAliases(JsonNode? node, ScriptIds ids) => node switch
+    {
+        JsonObject members => new JsonObject(members.Select(member =>
+            KeyValuePair.Create(ids.WithAliases(member.Key), WithAliases(member.Value, ids)))),
+        JsonArray items => new JsonArray([.. items.Select(item => WithAliases(item, ids))]),
+        _ => node?.GetValueKind() == JsonValueKind.String ? ids.Mask(node.GetValue<string>()) : node?.DeepClone(),
+    };
 
     private static string Parent(string pointer) => pointer[..Math.Max(0, pointer.LastIndexOf('/'))];
 

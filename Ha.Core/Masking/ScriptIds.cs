@@ -52,7 +52,7 @@ public sealed partial class ScriptIds
         : Alias().Replace(text, alias => ids.GetValueOrDefault(alias.Value, alias.Value));
 
     // The first group of an IPv6 address is not a script.
-    [GeneratedRegex(@"^(?![0-9a-f]{1,4}::[0-9a-f:.]*(/|\z))[\w.+@-]+::.", SafeValues.Options, SafeValues.TimeoutMs)]
+    [GeneratedRegex(@"^(?![0-9a-f]{1,4}::[0-9a-f:.]*([/%,]|\z))[\w.+@-]+::.", SafeValues.Options, SafeValues.TimeoutMs)]
     private static partial Regex ScriptCall();
 
     // Scripts of Heartbeat whose arguments are addresses, devices, paths and units; mount options are not among them.

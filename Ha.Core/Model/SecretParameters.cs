@@ -14,7 +14,7 @@ public static class SecretParameters
         Markers.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Whether a value is a mask, or a URL with a masked part.</summary>
-    public static bool IsMask(string value) => value == Hidden
+    public static bool IsMask(string value) => value == Hidden || value.EndsWith($"?{Hidden}", StringComparison.Ordinal)
         || (value.Contains("://", StringComparison.Ordinal) && value.Contains($"/{Hidden}", StringComparison.Ordinal));
 
     /// <summary>Masks the values of secret parameters in a text, such as a script's output.</summary>

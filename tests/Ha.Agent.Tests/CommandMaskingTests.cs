@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.LoadBalancer;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
@@ -45,6 +46,7 @@ public sealed class CommandMaskingTests
         var site = ServiceCluster.Site("a") with
         {
             RequestHeaders = [new() { Name = "X-A", Value = "kanarOld" }], BackendLines = ["# kanarLine", "retries 7"],
+            Check = new() { Type = ServerCheckType.Http, Path = "/health?token=kanarQuery" },
         };
         cluster.Put(site);
         var request = new ServiceRequest
@@ -76,6 +78,20 @@ public sealed class CommandMaskingTests
         Assert.NotNull(cluster.TryPut(shown));
     }
 
+    [Fact]
+    public void MaskedQuery_KeepsItsValue_ButNotForAnotherPath()
+    {
+        using var cluster = new ServiceCluster();
+        ServerCheck check = new() { Type = ServerCheckType.Http, Path = "/health?token=kanar" };
+        cluster.Put(ServiceCluster.Site("a") with { Check = check });
+        var shown = ServiceMasks.Hide(cluster.Document.Services[0]);
+
+        cluster.Put(shown with { Compression = true });
+
+        Assert.Equal(("/health?***", check), (shown.Check!.Path, cluster.Document.Services[0].Check));
+        Assert.NotNull(cluster.TryPut(shown with { Check = check with { Path = "/other?***" } }));
+    }
+
     [Theory]
     [InlineData("stats auth admin hunter", "[/etc/a.cfg:3] : 'stats auth' rejects 'hunter'", "'hunter'", "'***'")]
     [InlineData("set-var(a) str(pw.4711)", "bad <str(pw.4711)> in /etc/a.cfg:3", "<str(pw.4711)>", "<***(***)>")]
@@ -104,7 +120,7 @@ public sealed class CommandMaskingTests
         File.SetUnixFileMode(talker, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         var document = $$$"""
             { "options": { "noQuorumPolicy": "ignore" },
-              "resources": [{ "id": "db", "type": "exec:{{{talker}}}", "arguments": ["kanarArgument"],
+              "resources": [{ "id": "db::kanarId", "type": "exec:{{{talker}}}", "arguments": ["kanarArgument"],
                 "parameters": { "dsn": "postgres://a:kanarDsn@db/shop" } }],
               "checks": [
                 { "id": "run", "type": "exec", "fall": 1, "parameters": { "command": "{{{talker}}} -p kanarCheck" } },
@@ -114,6 +130,7 @@ public sealed class CommandMaskingTests
         List<string> outputs = [];
         Reject(document.Replace("http://", "http://a:kanarUser@", StringComparison.Ordinal));
         Reject(document.Replace("kanarArgument", @"kanar\u0001", StringComparison.Ordinal));
+        Reject(document.Replace("\"kanarArgument\"", "nkanarSyntax", StringComparison.Ordinal));
         File.WriteAllText(file, document);
         Ask("config", "set", file, "--expect", "1.0", "--wait");
         node.WaitForLog("denied *** start");
@@ -122,18 +139,26 @@ public sealed class CommandMaskingTests
 
         File.WriteAllText(file, Ask("config", "show"));
         Ask("config", "check", file);
-        Ask("simulate", "--config", file);
+        var state = Path.Combine(node.Root, "state.json");
+        Ask("simulate", "--config", file, "--save-state", state);
+        outputs.Add(File.ReadAllText(state));
+        Assert.Contains("db::***", Ask("simulate", "--state", state, "--config", file), StringComparison.Ordinal);
+        Assert.Contains("denied ***", Ask("results", "db::kanarId"), StringComparison.Ordinal);
+        Assert.Contains("db::kanarId", node.Ask("resources", "--secrets").Output, StringComparison.Ordinal);
         outputs.Add($"{node.Ask("config", "set", file, "--wait")}");
         outputs.Add($"{node.Answer("y\n", talker, "config", "edit", "--wait")}");
         Assert.Contains("\"batchLimit\": 7", Ask("config", "show"), StringComparison.Ordinal);
         Assert.Equal(stored, Stored());
-        Reject(File.ReadAllText(file).Replace("\"db\"", "\"renamed\"", StringComparison.Ordinal));
+        Reject(File.ReadAllText(file).Replace("\"db::***\"", "\"renamed\"", StringComparison.Ordinal));
 
-        foreach (var command in (string[])["status", "events", "incidents", "config history", "config diff 1.0"])
+        foreach (var command in (string[])
+            ["status", "resources", "results", "events", "incidents", "config history", "config diff 1.0"])
             outputs.AddRange([$"{node.Ask(command.Split(' '))}", $"{node.Ask([.. command.Split(' '), "--json"])}"]);
         Assert.Equal(0, LonelyNode.Terminate(agent));
         outputs.Add(File.ReadAllText(Path.Combine(node.Root, "ha-log")));
-        outputs.AddRange(Directory.GetFiles(Path.Combine(node.StateDirectory, "journal")).Select(File.ReadAllText));
+        // The journal is state, in which an id identifies its resource.
+        outputs.AddRange(Directory.GetFiles(Path.Combine(node.StateDirectory, "journal"))
+            .Select(static path => File.ReadAllText(path).Replace("db::kanarId", "", StringComparison.Ordinal)));
         Assert.Contains("kanarDsn", stored, StringComparison.Ordinal);
         Assert.DoesNotContain(outputs.SelectMany(static output => output.Split('\n')),
             static line => line.Contains(Canaries.Marker, StringComparison.Ordinal));

@@ -18,10 +18,13 @@ internal sealed class Canaries
     private static readonly string[] Public = (
         "$schema id type name names group members resource resources with first then levels/devices haproxy set "
         + "attributes/* rule/value effect/healthy effect/unhealthy plugs/* address addresses interface source "
-        + "unicastPeer multicastGroup arbiter/ca arbiter/certificate arbiter/key path paths addPath checkPath "
-        + "directories maintenancePage html redirectTo forwardAuth/url clientAuthorities serverAuthorities acme/email "
+        + "unicastPeer multicastGroup arbiter/ca arbiter/certificate arbiter/key path paths addPath "
+        + "directories maintenancePage html clientAuthorities serverAuthorities acme/email "
         + "acme/directory directoryCa dnsProvider dnsResolvers eabKeyId issuer clientId label scopes groupsClaim "
         + "mailServer/host mailServer/from caCertificates dashboardUrl admittedNetworks").Split(' ');
+
+    // Only their queries are secret.
+    private static readonly string[] Queries = ["/check/path", "/checkPath", "/forwardAuth/url", "/redirectTo"];
 
     private static readonly string[] Fillers = ["a", "a:a", "/a", "1s", "0644", "2000-01-01T00:00:00Z"];
 
@@ -95,6 +98,12 @@ internal sealed class Canaries
     private string? Text(string pattern, string path)
     {
         var canary = $"{Marker}{random.Next(100_000_000, 1_000_000_000)}";
+        if (Queries.Any(end => path.EndsWith(end, StringComparison.Ordinal)))
+        {
+            Fields[canary] = path;
+            return $"{(path.EndsWith("path", StringComparison.OrdinalIgnoreCase) ? "" : "https://a.test")}/?a={canary}";
+        }
+
         string[] forms = [$"https://a.test/{canary}?a=b", $"{canary} a=b", $"/{canary}?a=b", $"a=@{canary}"];
         var isUrl = path.EndsWith("url", StringComparison.OrdinalIgnoreCase);
         var fitting = forms.Take(isUrl ? 1 : forms.Length).Where(Fits).ToList();

@@ -3,6 +3,7 @@ using Ha.Agent.Node.State;
 using Ha.Core.Catalog;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.Node.Logging;
 
@@ -113,7 +114,7 @@ internal sealed class HeartbeatLog : IDisposable
         {
             work.WaitOne();
             var ending = closed;
-            var lines = TakeAll();
+            var lines = TakeAll().Select(static line => line with { Text = ScriptIds.MaskUnknown(line.Text) }).ToList();
             if (lines.Count > 0)
             {
                 WriteFile(options.LogFile, lines.Where(line => line.Level != LogLevel.Debug));

@@ -173,12 +173,11 @@ internal sealed class LocalResources : IDisposable
         RunOperation operation, OperationResult result, ProgramEnd? program, OperationBegin begin)
     {
         var duration = begin.Elapsed;
-        var output = SecretParameters.Hide(result.Output, operation.Resource.Parameters);
+        var output = ProgramOutput.Mask(result.Output, operation.Resource.Parameters, operation.Resource.Arguments);
         results.Add(operation, result with { Output = output }, program, begin.At, duration);
         return new()
         {
-            Number = operation.Number, Outcome = result.Outcome, Duration = duration,
-            Output = ProgramOutput.Mask(output, operation.Resource.Parameters, operation.Resource.Arguments),
+            Number = operation.Number, Outcome = result.Outcome, Duration = duration, Output = output,
             WaitsFor = result.WaitsFor,
         };
     }

@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Masking;
 using Ha.Core.Model;
 
 namespace Ha.Agent.Resources.Agents;
@@ -24,7 +25,7 @@ internal sealed class OperationResults
         RunOperation operation, OperationResult result, ProgramEnd? program, DateTimeOffset at, TimeSpan duration)
     {
         var resource = operation.Resource;
-        var printed = program is { } end ? SecretParameters.Hide(end.Output, resource.Parameters) : "";
+        var printed = ProgramOutput.Mask(program?.Output ?? "", resource.Parameters, resource.Arguments);
         Ring(resource.Id).Add(new ResourceResult
         {
             Number = operation.Number, Operation = operation.Kind, IntervalMs = IntervalMs(operation), At = at,

@@ -91,8 +91,7 @@ internal static class MaskedFields
     private static Func<object, string, string> Rule(Type type, string field, SecretMask mask) => field switch
     {
         _ when HiddenFields.Contains((type, field)) => static (_, _) => SafeValues.Mask,
-        _ when ServiceTypes.Contains(type) =>
-            ServiceFields.IsPublic(field) ? static (_, text) => text : static (_, _) => SafeValues.Mask,
+        _ when ServiceTypes.Contains(type) => (_, text) => ServiceFields.Shown(field, text),
         _ when type == typeof(ServiceStatus) || type == typeof(ServiceTemplate) || type == typeof(AccessListStatus) =>
             static (_, text) => text,
         // Clients choose these texts, so a mask in them would confirm a guess of a secret.

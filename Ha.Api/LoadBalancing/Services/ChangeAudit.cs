@@ -38,7 +38,9 @@ internal static class ChangeAudit
         foreach (var name in after.Keys.Union(before.Keys))
         {
             var (old, @new) = (before.GetValueOrDefault(name), after.GetValueOrDefault(name));
-            if (!LongFields.Contains(name) && !ServiceFields.WithSecrets.Contains(name)) note.Compare(name, old, @new);
+            // A query can hold a token.
+            if (!LongFields.Contains(name) && !ServiceFields.WithSecrets.Contains(name)
+                && !$"{old}{@new}".Contains('?', StringComparison.Ordinal)) note.Compare(name, old, @new);
             else if (old != @new) note.Set(name, @new is null ? "removed" : AuditNote.Changed);
         }
     }

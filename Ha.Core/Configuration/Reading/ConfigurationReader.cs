@@ -125,19 +125,13 @@ public static class ConfigurationReader
         }
         catch (JsonException e)
         {
+            // The parser's message may quote the rest of the file, including secrets.
             findings.Error("",
-                $"invalid JSON at line {(e.LineNumber ?? 0) + 1}, byte {(e.BytePositionInLine ?? 0) + 1}: {Reason(e)}",
-                "fix the syntax (comments and trailing commas are not allowed)");
+                $"invalid JSON at line {(e.LineNumber ?? 0) + 1}, byte {(e.BytePositionInLine ?? 0) + 1}",
+                "check the commas, quotes and brackets up to there (comments and trailing commas are not allowed)");
             return null;
         }
 
         return checkedText.Deserialize(ConfigurationText.TypeInfo);
-    }
-
-    // The parser's message ends with the position, which the finding already states.
-    private static string Reason(JsonException e)
-    {
-        var end = e.Message.IndexOf(" LineNumber:", StringComparison.Ordinal);
-        return FileFindings.Printable((end < 0 ? e.Message : e.Message[..end]).TrimEnd('.', ' '));
     }
 }

@@ -37,9 +37,9 @@ internal static class MaskedValues
                     .Concat(ValuesOf(item.Checks, item.Hooks)))))
             .Concat(Find("/accessLists", document.AccessLists,
                 static item => (item.Id, ServiceMasks.Secrets(ServiceMasks.AsService(item)))))
-            // A service's URL with a masked part is no mask: its values are masked whole.
+            // A service's URL with a masked part is no mask, unless that part is its query.
             .Concat(Find("/services", document.Services, static item =>
-                (item.Id, ServiceMasks.Secrets(item).Where(static value => value == SecretParameters.Hidden))));
+                (item.Id, ServiceMasks.Secrets(item).Where(ServiceFields.IsMask))));
 
     private static IEnumerable<(string Owner, string Pointer)> Find<T>(
         string list, ImmutableArray<T> items, Func<T, (string Id, IEnumerable<string> Values)> read) =>

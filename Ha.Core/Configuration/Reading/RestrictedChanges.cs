@@ -62,6 +62,8 @@ public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IRe
         if (sendsPassword && CheckTarget(submitted) != CheckTarget(current))
             errors.Add(Denied("/check", "changing a check that sends a masked password"));
         confidence ??= sendsPassword ? "sends a masked password" : null;
+        confidence ??= submitted.PathRules.Select(static rule => rule.CheckPath).Append(submitted.Check?.Path)
+            .Any(static path => path is not null && ServiceFields.IsMask(path)) ? "sends a masked query" : null;
         return errors.Concat(NewServers(submitted, current, confidence)).DistinctBy(static error => error.Pointer);
     }
 

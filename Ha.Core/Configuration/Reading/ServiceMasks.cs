@@ -8,20 +8,19 @@ namespace Ha.Core.Configuration.Reading;
 public static class ServiceMasks
 {
     public static IEnumerable<string> Secrets(ServiceDefinition service) =>
-        Find(ToJson(service)).Select(static secret => secret.Node.GetValue<string>());
+        Find(ToJson(service)).Select(static secret => secret.Value);
 
     /// <summary>The service as a user without the permission <c>configure</c> sees it.</summary>
-    public static ServiceDefinition Hide(ServiceDefinition service) => Replace(service, static _ => Hidden);
+    public static ServiceDefinition Hide(ServiceDefinition service) => Replace(service, static secret => secret.Shown);
 
     /// <summary>Replaces masks by the current values. A mask without a counterpart stays, and fails validation.
     /// </summary>
     public static ServiceDefinition Restore(ServiceDefinition submitted, ServiceDefinition? current)
     {
         if (current is null) return submitted;
-        var known = Find(ToJson(current)).ToLookup(static secret => secret.Place,
-            static secret => secret.Node.GetValue<string>(), StringComparer.OrdinalIgnoreCase);
-        return Replace(submitted, secret => secret.Node.GetValue<string>() is not Hidden and var given
-            ? given : known[secret.Place].FirstOrDefault(Hidden)) with
+        var known = Find(ToJson(current)).ToLookup(static secret => secret.Place, StringComparer.OrdinalIgnoreCase);
+        return Replace(submitted, given =>
+            known[given.Place].FirstOrDefault(stored => stored.Shown == given.Value)?.Value ?? given.Value) with
         {
             FrontendLines = Restore(submitted.FrontendLines, current.FrontendLines),
             BackendLines = Restore(submitted.BackendLines, current.BackendLines),
@@ -61,17 +60,25 @@ public static class ServiceMasks
     }
 
     private static IEnumerable<Secret> Find(JsonObject service) =>
-        ServiceFields.WithSecrets.SelectMany(field => Find(service[field], field, field));
+        service.SelectMany(static field => Find(field.Value, field.Key, field.Key,
+            ServiceFields.WithSecrets.Contains(field.Key)));
 
     // An item counts by its name. In a list of another length, a position no longer identifies it.
-    private static IEnumerable<Secret> Find(JsonNode? node, string field, string place) => node switch
+    private static IEnumerable<Secret> Find(JsonNode? node, string field, string place, bool hasSecrets) => node switch
     {
-        JsonObject members => members.SelectMany(member => Find(member.Value, member.Key, $"{place}/{member.Key}")),
+        JsonObject members =>
+            members.SelectMany(member => Find(member.Value, member.Key, $"{place}/{member.Key}", hasSecrets)),
         JsonArray items => items.SelectMany((item, index) =>
-            Find(item, field, $"{place}/{NameOf(item) ?? $"{index} of {items.Count}"}")),
-        JsonValue value when !ServiceFields.IsPublic(field) => [new(value, place)],
+            Find(item, field, $"{place}/{NameOf(item) ?? $"{index} of {items.Count}"}", hasSecrets)),
+        JsonValue value when (hasSecrets && !ServiceFields.IsPublic(field))
+            || ServiceFields.HasQuery(field, $"{value}") => [new(value, field, place)],
         _ => [],
     };
 
-    private sealed record Secret(JsonValue Node, string Place);
+    private sealed record Secret(JsonValue Node, string Field, string Place)
+    {
+        public string Value { get; } = Node.GetValue<string>();
+
+        public string Shown => ServiceFields.Shown(Field, Value);
+    }
 }
