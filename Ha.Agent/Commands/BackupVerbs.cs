@@ -22,6 +22,7 @@ internal static class BackupVerbs
             if (result.Tokens is [{ Value: "" }]) result.AddError("--passphrase-file needs the name of a file.");
         });
         var force = Flag("--force", "Replace the cluster on this host; its services are stopped first");
+        var yes = Flag("--yes", "Accept that removed or replaced passwords of sites become valid again");
         var check = Flag("--check", "Only verify the archive; change nothing");
 
         yield return Verb("backup", "Write the cluster's configuration, keys, service files, certificates, users "
@@ -32,8 +33,9 @@ internal static class BackupVerbs
         var moved = Many("--new-address", "OLD=NEW", "Replace a node's address; repeatable, and alike on all hosts");
         yield return Verb("restore", "Restore this host from a backup and start it; run it on each node",
             (paths, line) => BackupCommand.Run(() => RestoreCommand.Run(paths, line.GetRequiredValue(input),
-                line.GetValue(passphraseFile), line.GetValue(force), line.GetValue(check), line.GetValue(moved)!)),
-            passphraseFile, force, check, moved, input);
+                line.GetValue(passphraseFile), line.GetValue(force), line.GetValue(check), line.GetValue(yes),
+                line.GetValue(moved)!)),
+            passphraseFile, force, yes, check, moved, input);
 
         yield return Verb("support-bundle", "Collect logs, configuration and state from all nodes, without secrets",
             (paths, line) => BackupCommand.Run(

@@ -38,14 +38,10 @@ public static class HiddenSecrets
     public static ClusterSituation HideAll(ClusterSituation situation)
     {
         var document = Encoding.UTF8.GetBytes(situation.Configuration.GetRawText());
-        var ids = ScriptIds.Of(JsonNode.Parse(document));
-        var tree = JsonSerializer.SerializeToNode(situation, HaJson.Default.ClusterSituation);
-        var state = WithAliases(tree!["state"], ids);
-        return situation with
-        {
-            State = state.Deserialize(HaJson.Default.ClusterState)!,
-            Configuration = JsonElement.Parse(HideAll(document).ToJsonString(Compact)),
-        };
+        var tree = JsonSerializer.SerializeToNode(situation, HaJson.Default.ClusterSituation)!;
+        tree["state"] = WithAliases(tree["state"], ScriptIds.Of(JsonNode.Parse(document)));
+        tree["configuration"] = HideAll(document);
+        return tree.Deserialize(HaJson.Default.ClusterSituation)!;
     }
 
     /// <summary>Services or access lists, also within another object, with only the values that are known to be safe.

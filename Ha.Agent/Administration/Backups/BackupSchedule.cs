@@ -81,7 +81,8 @@ internal sealed class BackupSchedule(
 
     private void Write(DateTimeOffset now, List<StoredArchive> stored, int retention)
     {
-        Directory.CreateDirectory(directory, PrivateFile.DirectoryMode);
+        var target = Directory.CreateDirectory(directory, PrivateFile.DirectoryMode);
+        if (target.UnixFileMode != PrivateFile.DirectoryMode) target.UnixFileMode = PrivateFile.DirectoryMode;
         // Archives from a clock that was ahead would otherwise displace all later ones.
         stored = [.. stored.OrderBy(one => one.At > now)];
         // A lower retention frees space at once. Otherwise no archive is deleted before its successor exists.

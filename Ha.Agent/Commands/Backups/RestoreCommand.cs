@@ -16,8 +16,8 @@ internal static class RestoreCommand
 {
     /// <summary>Validates the backup, then writes its files and starts the services.</summary>
     /// <param name="addresses">The changed addresses of nodes, each as <c>OLD=NEW</c>.</param>
-    public static void Run(
-        AgentPaths paths, string file, string? passphraseFile, bool force, bool checkOnly, params string[] addresses)
+    public static void Run(AgentPaths paths, string file, string? passphraseFile, bool force, bool checkOnly,
+        bool isConfirmed, params string[] addresses)
     {
         if (!force && !checkOnly && ExistingFile(paths) is { } existing)
         {
@@ -38,6 +38,7 @@ internal static class RestoreCommand
             return;
         }
 
+        if (!isConfirmed) ReturningAccess.Confirm(staging, manifest, paths);
         var node = paths.Node ?? (manifest.HostName == Manifest.ThisHostName ? manifest.Node : Manifest.ThisHostName);
         var plan = new RestorePlan(staging, manifest, IsOwn, InterfaceTo);
         plan.Readdress(ReadChanges(addresses));
@@ -75,7 +76,7 @@ internal static class RestoreCommand
 
         using var host = new HostChange();
         StopServices(host, paths);
-        var returning = ReturningAccess.Review(staging, manifest, layout);
+        Console.Out.Write(ReturningAccess.Review(staging, manifest, layout));
         host.KeepOwnFiles(paths);
         host.KeepFiles(installer.Targets.Append(previous));
         installer.Install();
@@ -84,7 +85,6 @@ internal static class RestoreCommand
         host.Commit();
         Console.Out.WriteLine($"Restored the files of {node}."
             + (Directory.Exists(previous) ? $" The files that they replaced are in {previous}." : ""));
-        Console.Out.Write(returning);
         foreach (var path in ownKeys)
             Warn($"{path} has new TLS ticket keys, which differ between nodes; share them: ha-agent files add {path}");
         if (!isStarted) throw new BackupException("the files are restored, but no agent runs; start it as shown above");

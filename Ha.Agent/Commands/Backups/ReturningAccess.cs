@@ -11,6 +11,22 @@ namespace Ha.Agent.Commands.Backups;
 /// <summary>Keeps a host's revocations in a backup that it restores, and names what else returns.</summary>
 internal static class ReturningAccess
 {
+    /// <summary>Stops a restore that would revive a password which this host knows as removed or replaced.</summary>
+    public static void Confirm(Staging staging, Manifest manifest, AgentPaths host)
+    {
+        if (Documents(staging, manifest, host) is not ({ } saved, { } own)
+            || RevivedPassword.In(saved, own) is not [_, ..] revived) return;
+        Console.Error.WriteLine(
+            $"These removed or replaced passwords become valid again: {string.Join(", ", revived)}");
+        if (!Console.IsInputRedirected)
+        {
+            Console.Error.Write("Restore the backup? [y/N] ");
+            if (Console.ReadLine()?.Trim() is ['y' or 'Y', ..]) return;
+        }
+
+        throw new BackupException("nothing was changed; pass --yes to accept these passwords", ExitCode.Refused);
+    }
+
     /// <summary>Call it before the files are installed, and while ha-api is stopped unless it is a check.</summary>
     /// <returns>The text to print.</returns>
     public static string Review(Staging staging, Manifest manifest, BackupLayout host)
@@ -18,8 +34,7 @@ internal static class ReturningAccess
         var users = new RestoredUsers(staging, host);
         foreach (var path in users.KeepRevocations())
             Console.Error.WriteLine($"ha-agent: warning: {path} is damaged, so its revocations are lost");
-        var saved = Document(staging.PathOf(BackupLayout.Config), staging.PathOf(BackupLayout.State), manifest.Node);
-        var own = Document(host.Paths.ConfigDirectory, host.Paths.StateDirectory, host.Paths.Node);
+        var (saved, own) = Documents(staging, manifest, host.Paths);
         var certificates = new StagedStore(staging).Sets().SelectMany(static set => set.Content.Files)
             .Where(static file => file.Origin == FileOrigin.Certificates && Path.GetExtension(file.Path) == ".pem");
         var savedKey = Key(staging.PathOf(BackupLayout.AuthKeys));
@@ -41,6 +56,11 @@ internal static class ReturningAccess
             + (own is null ? "" : "This host's later revocations of users and tokens stay in force. ")
             + "Unless a node that knows of it still runs, repeat each other revocation since then.\n";
     }
+
+    private static (ConfigurationDocument? Saved, ConfigurationDocument? Own) Documents(
+        Staging staging, Manifest manifest, AgentPaths host) =>
+        (Document(staging.PathOf(BackupLayout.Config), staging.PathOf(BackupLayout.State), manifest.Node),
+            Document(host.ConfigDirectory, host.StateDirectory, host.Node));
 
     private static string? Key(string path) => FileErrors.OrDefault(() => File.ReadAllText(path));
 

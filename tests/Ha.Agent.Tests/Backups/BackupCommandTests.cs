@@ -76,6 +76,20 @@ public sealed class BackupCommandTests : IDisposable
             name => Assert.Contains(name, output, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void Restore_ThatRevivesAPassword_IsRefusedBeforeAnyChange()
+    {
+        var recorded = Path.Join(AppContext.BaseDirectory, "releases/d9006713/var/backups");
+        var haCf = File.ReadAllText(Path.Join(node.ConfigDirectory, "ha.cf"));
+
+        var (code, _, error) = node.Answer("", "",
+            "restore", "--force", Assert.Single(Directory.GetFiles(recorded, "*", SearchOption.AllDirectories)));
+
+        Assert.Equal(ExitCode.Refused, code);
+        Assert.Contains("bert", error, StringComparison.Ordinal);
+        Assert.Equal(haCf, File.ReadAllText(Path.Join(node.ConfigDirectory, "ha.cf")));
+    }
+
     private static Manifest Load(string path, string? passphrase)
     {
         using (var file = File.OpenRead(path)) Assert.Equal(passphrase is not null, Encryption.IsEncrypted(file));

@@ -39,6 +39,16 @@ public sealed class BackupScheduleTests : TimeProvider, IDisposable
         Assert.Equal(4, Directory.GetFiles(folder.Path).Length);
     }
 
+    [Fact]
+    public void ExistingDirectory_BecomesPrivate()
+    {
+        File.SetUnixFileMode(folder.Path, (UnixFileMode)Convert.ToInt32("755", 8));
+
+        Pass(hours: 1);
+
+        Assert.Equal("700", Convert.ToString((int)File.GetUnixFileMode(folder.Path), 8));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
