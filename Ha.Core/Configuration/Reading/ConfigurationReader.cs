@@ -128,7 +128,8 @@ public static class ConfigurationReader
             // The parser's message may quote the rest of the file, including secrets.
             findings.Error("",
                 $"invalid JSON at line {(e.LineNumber ?? 0) + 1}, byte {(e.BytePositionInLine ?? 0) + 1}",
-                "check the commas, quotes and brackets up to there (comments and trailing commas are not allowed)");
+                "check the commas, quotes and brackets up to there (comments, trailing commas and a depth over "
+                    + $"{MaxDepth} are not allowed)");
             return null;
         }
 
