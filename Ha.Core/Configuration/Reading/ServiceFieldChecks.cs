@@ -186,7 +186,7 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             Error(at + "/servers", "a redirect has no servers", "remove them, or remove `redirectTo`");
         if (!Redirects.IsPath(target) && HttpUrl.TryParse(target) is null)
         {
-            Error(at + "/redirectTo", $"{Quote(target)} is not a URL to redirect to",
+            Error(at + "/redirectTo", $"{Quote(ServiceFields.Shown("redirectTo", target))} is not a URL to redirect to",
                 "use the form `https://example.com` or `https://example.com/path`");
         }
         else if (redirect.RedirectExact != true && target.AsSpan().ContainsAny("?#"))

@@ -248,7 +248,9 @@ internal sealed class StructureCheck(DocumentFindings findings)
 
     private JsonValue? Wrong(string pointer, JsonElement value, string expected, string advice)
     {
-        findings.Error(pointer, $"{(Hides(pointer) ? "the value" : Shown(value))} is not {expected}", advice);
+        var isHidden = Hides(pointer) || (value.ValueKind == JsonValueKind.String
+            && ServiceFields.HasQuery(pointer.Split('/')[^1], JsonTexts.Text(value) ?? ""));
+        findings.Error(pointer, $"{(isHidden ? "the value" : Shown(value))} is not {expected}", advice);
         return null;
     }
 

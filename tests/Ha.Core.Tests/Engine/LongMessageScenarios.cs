@@ -59,11 +59,11 @@ public sealed class LongMessageScenarios
         cluster.RunUntil(() => cluster["s1"].Runs("unit59"), Long);
         cluster.Run(TimeSpan.FromSeconds(1));
         // Only statuses pass.
-        cluster.Largest = 494;
+        cluster.Largest = 420;
         cluster["s1"].TakeAway(ScenarioCluster.Proxy);
         cluster.Run(TimeSpan.FromSeconds(30));
         var packets = 0;
-        cluster.Overhears = (_, datagram) => packets += datagram.Length > 494 ? 1 : 0;
+        cluster.Overhears = (_, datagram) => packets += datagram.Length > 420 ? 1 : 0;
         cluster.Run(TimeSpan.FromSeconds(10));
         Assert.InRange(packets, 0, 2000);
     }

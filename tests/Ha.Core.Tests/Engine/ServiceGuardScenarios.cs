@@ -31,7 +31,7 @@ public sealed class ServiceGuardScenarios
     public void OnlyHeartbeatsPass_KilledServiceIsStartedAgain_AndACommandEndsWithTheReason()
     {
         var cluster = Alone();
-        cluster.Largest = 494;
+        cluster.Largest = 420;
         cluster["s2"].Start();
         cluster.RunUntil(() => cluster["s1"].Snapshot.Nodes[1].State == NodeState.Joining, Long);
         cluster.Run(TimeSpan.FromSeconds(1));
@@ -60,7 +60,7 @@ public sealed class ServiceGuardScenarios
         cluster.Run(Soon);
         cluster.CutBoth("s1", "s2");
         cluster.RunUntil(() => cluster["s2"].Runs(ScenarioCluster.Proxy), Long);
-        cluster.Largest = 494;
+        cluster.Largest = 420;
         cluster.HealAll();
         cluster.Run(TimeSpan.FromSeconds(1));
 
