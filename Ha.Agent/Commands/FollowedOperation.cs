@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
 using Ha.Agent.Node.Logging;
 using Ha.Core.Contracts;
+using Ha.Core.Masking;
 
 namespace Ha.Agent.Commands;
 
@@ -102,7 +103,7 @@ internal sealed class StepPrinter(TextWriter output)
             if (step.FinishedAt is not { } end || !shown.Add((step.Title, step.StartedAt))) continue;
             var detail = step.Detail.Length > 0 ? $": {step.Detail}" : "";
             var time = ValueText.Duration(end - step.StartedAt);
-            output.WriteLine($"  {step.Title}  {ValueText.Of(step.State)} in {time}{detail}");
+            output.WriteLine(ScriptIds.MaskUnknown($"  {step.Title}  {ValueText.Of(step.State)} in {time}{detail}"));
         }
     }
 }

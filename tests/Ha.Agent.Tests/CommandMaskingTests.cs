@@ -120,7 +120,7 @@ public sealed class CommandMaskingTests
         File.SetUnixFileMode(talker, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         var document = $$$"""
             { "options": { "noQuorumPolicy": "ignore" },
-              "resources": [{ "id": "db", "type": "exec:{{{talker}}}", "arguments": ["kanarArgument"],
+              "resources": [{ "id": "db::kanarId", "type": "exec:{{{talker}}}", "arguments": ["kanarArgument"],
                 "parameters": { "dsn": "postgres://a:kanarDsn@db/shop" } }],
               "checks": [
                 { "id": "run", "type": "exec", "fall": 1, "parameters": { "command": "{{{talker}}} -p kanarCheck" } },
@@ -142,20 +142,23 @@ public sealed class CommandMaskingTests
         var state = Path.Combine(node.Root, "state.json");
         Ask("simulate", "--config", file, "--save-state", state);
         outputs.Add(File.ReadAllText(state));
-        Assert.Contains("db", Ask("simulate", "--state", state, "--config", file), StringComparison.Ordinal);
-        Assert.Contains("denied ***", Ask("results", "db"), StringComparison.Ordinal);
+        Assert.Contains("db::***", Ask("simulate", "--state", state, "--config", file), StringComparison.Ordinal);
+        Assert.Contains("denied ***", Ask("results", "db::kanarId"), StringComparison.Ordinal);
+        Assert.Contains("db::kanarId", node.Ask("resources", "--secrets").Output, StringComparison.Ordinal);
         outputs.Add($"{node.Ask("config", "set", file, "--wait")}");
         outputs.Add($"{node.Answer("y\n", talker, "config", "edit", "--wait")}");
         Assert.Contains("\"batchLimit\": 7", Ask("config", "show"), StringComparison.Ordinal);
         Assert.Equal(stored, Stored());
-        Reject(File.ReadAllText(file).Replace("\"db\"", "\"renamed\"", StringComparison.Ordinal));
+        Reject(File.ReadAllText(file).Replace("\"db::***\"", "\"renamed\"", StringComparison.Ordinal));
 
         foreach (var command in (string[])
             ["status", "resources", "results", "events", "incidents", "config history", "config diff 1.0"])
             outputs.AddRange([$"{node.Ask(command.Split(' '))}", $"{node.Ask([.. command.Split(' '), "--json"])}"]);
         Assert.Equal(0, LonelyNode.Terminate(agent));
         outputs.Add(File.ReadAllText(Path.Combine(node.Root, "ha-log")));
-        outputs.AddRange(Directory.GetFiles(Path.Combine(node.StateDirectory, "journal")).Select(File.ReadAllText));
+        // The journal is state, in which an id identifies its resource.
+        outputs.AddRange(Directory.GetFiles(Path.Combine(node.StateDirectory, "journal"))
+            .Select(static path => File.ReadAllText(path).Replace("db::kanarId", "", StringComparison.Ordinal)));
         Assert.Contains("kanarDsn", stored, StringComparison.Ordinal);
         Assert.DoesNotContain(outputs.SelectMany(static output => output.Split('\n')),
             static line => line.Contains(Canaries.Marker, StringComparison.Ordinal));
