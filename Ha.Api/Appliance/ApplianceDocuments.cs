@@ -54,19 +54,27 @@ internal sealed class ApplianceDocuments(
         var plan = Plan(document, options, caller);
         if (plan.Denial is { } denial) return new(Rejection: denial);
 
-        // After an error, the agent still validates, so that one run lists all of them.
+        var review = new RiskReview(agent.State.Snapshot?.ConfigurationVersion ?? "", [.. plan.Risks]);
+        var isUnconfirmed = !options.DryRun && !review.Permits(options.Confirmation);
+        // After an error, the agent still validates, so that one run lists all of them. The same holds for risks.
         var reply = await SendAsync(new(
             document with { Users = null, SignIn = null, AdmittedNetworks = null, Receivers = null, Alerts = null },
-            options with { DryRun = options.DryRun || plan.Review.Errors.Count > 0 }), caller);
+            options with { DryRun = options.DryRun || isUnconfirmed || plan.Review.Errors.Count > 0 }), caller);
         if (plan.Review.Errors.Count > 0) plan.Review.Errors.AddRange(reply.Rejection?.Errors ?? []);
         if ((plan.Review.Rejection ?? reply.Rejection) is { } rejection) return new(Rejection: rejection);
 
         var (applied, own) = (reply.Applied!, plan.Review.Result);
+        review = new(applied.BaseVersion ?? review.BaseVersion, [.. review.Risks, .. applied.Risks]);
+        if (isUnconfirmed) return new(Rejection: ChangeRejection.Of(review));
+
         note.Parts.AddRange(applied.Changes.Chunk(ChangesPerEntry).Select(NoteOf));
         if (!options.DryRun && own.Changed && Store(document, options, caller, note) is { } failure)
             return new(Rejection: failure);
         return new(Result: new([.. applied.Changes.Select(ApplianceMasks.Hide), .. own.Changes],
-            [.. applied.Kept, .. own.Kept], applied.Warnings));
+            [.. applied.Kept, .. own.Kept], applied.Warnings)
+        {
+            Risks = review.Risks, BaseVersion = review.BaseVersion,
+        });
     }
 
     // Plans again, because the objects may have changed during the rollout.

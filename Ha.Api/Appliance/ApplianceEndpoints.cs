@@ -21,6 +21,7 @@ internal static class ApplianceEndpoints
         new("preview", "Validate on all nodes and list the differences; change nothing.", ["true", "false"]),
         new("prune", "Delete the objects that the document's sections omit.", ["true", "false"]),
         new("force", "Proceed even if running groups would stop, or a site stops responding.", ["true", "false"]),
+        ConfirmationQuery.Confirm, ConfirmationQuery.BaseVersion,
         new(ChangeQuery.ReasonName, "The reason, stored with the new versions. At most 512 characters."),
     ]);
 
@@ -52,7 +53,8 @@ internal static class ApplianceEndpoints
                 "'administer'.")
             .Accepts<ApplianceDocument>("application/json", "*/*").Produces<ApplyResult>()
             .WithMetadata(Query, new BodyLimit(ApplianceFile.MaxBytes))
-            .WithProblems(ProblemType.InvalidChange, ProblemType.TooLarge, ProblemType.PreconditionFailed);
+            .WithProblems(ProblemType.InvalidChange, ProblemType.TooLarge, ProblemType.PreconditionFailed,
+                ProblemType.ConfirmationNeeded);
     }
 
     private static async ValueTask<object?> InTurnAsync(
@@ -82,7 +84,10 @@ internal static class ApplianceEndpoints
         if (!fields.Remove(DocumentField, out var file))
             return ProblemResult.Malformed(new ProblemError("", $"The form needs the field '{DocumentField}'."));
 
-        var options = new ApplyOptions(preview == "true", prune == "true", force == "true", reason);
+        var options = new ApplyOptions(preview == "true", prune == "true", force == "true", reason)
+        {
+            Confirmation = ConfirmationQuery.Of(context.Request),
+        };
         var answer = await documents.ApplyAsync(new(file, fields, options), context.User, AuditNote.Of(context));
         return answer.Rejection is { } rejection ? rejection.ToProblem() : TypedResults.Ok(answer.Result);
     }

@@ -27,7 +27,13 @@ internal sealed class DeclaredNetworks(NetworkStore store) : IDeclaredSettings
         var removed = known.Except(wanted).Where(id => plan.Review.Prunes($"{Name}/{id}")).ToList();
         if (known.Union(wanted).Count() - removed.Count > NetworkRecord.Limit)
             plan.Review.Errors.Add(new(At, $"The limit of {NetworkRecord.Limit} networks is exceeded."));
-        foreach (var id in wanted.Except(known)) Add(plan, id, isAdmitted: true);
+        foreach (var id in wanted.Except(known))
+        {
+            Add(plan, id, isAdmitted: true);
+            plan.Risks.Add(new(RiskKind.Addresses, $"{Name}/{id}", $"clients at {id}", "the dashboard and the API",
+                $"Clients at {id} can reach the dashboard and the API."));
+        }
+
         foreach (var id in removed) Add(plan, id, isAdmitted: false);
     }
 

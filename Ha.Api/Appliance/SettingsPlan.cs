@@ -29,6 +29,8 @@ internal sealed class SettingsPlan(ClaimsPrincipal caller, bool prunes)
     /// <summary>For each changed object, how many more administrators it had than it will have.</summary>
     public List<(string Pointer, int Count)> RemovedAdministrators { get; } = [];
 
+    public List<ChangeRisk> Risks { get; } = [];
+
     public ChangeRejection? Denial { get; private set; }
 
     /// <summary>Records the change of an object, unless its note shows no difference.</summary>

@@ -140,8 +140,9 @@ public sealed class NetworkTests
         api.Agent.OnLoadBalancer = LoadBalancer.SampleLoadBalancer.RespondAsync;
 
         Assert.Equal(422, await PutAsync($"\"{Office}\", \"10\"", ""));
+        Assert.Equal(409, await PutAsync($"\"{Office}\"", "?force=true"));
         Assert.Equal(403, await StatusAsync(api, InOffice));
-        Assert.Equal(200, await PutAsync($"\"{Office}\"", ""));
+        Assert.Equal(200, await PutAsync($"\"{Office}\"", "?confirm=true"));
         Assert.Equal(200, await PutAsync("", ""));
         var export = JsonElement.Parse(await api.Client.GetStringAsync("/api/v1/appliance"));
         Assert.Equal(Office, Assert.Single(export.GetProperty("admittedNetworks").EnumerateArray()).GetString());

@@ -143,7 +143,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         foreach (var service in services)
         {
             S1.Host.Write("/run/service.json", service!.ToJsonString());
-            Run(S1, $"ha-agent service add {service["id"]} --file /run/service.json --wait");
+            Run(S1, $"ha-agent service add {service["id"]} --file /run/service.json --yes");
         }
 
         Lab.Client.Run("curl", "-s", "http://192.168.1.100:8002/moved?page=2");

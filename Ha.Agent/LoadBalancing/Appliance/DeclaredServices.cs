@@ -114,7 +114,7 @@ internal sealed class DeclaredServices(
             if (review.Reject(at, ServicePasswords.FindErrors(service))) return service;
 
             service = ServiceMasks.Restore(ServicePasswords.Hash(service, stored), stored);
-            if (ServiceMasks.Secrets(service).Contains(SecretParameters.Hidden))
+            if (ServiceMasks.Secrets(service).Any(ServiceFields.IsMask))
                 review.Errors.Add(ApplianceReview.NothingStored(at));
             return service;
         }

@@ -21,6 +21,8 @@ internal sealed class ChangeWarnings(ServiceHost host, ServiceGenerator files)
         var warnings = review.RevocationsSince(new(old.Services))
             .Concat(changed.SelectMany(service => review.Exposures(service.Id, includesOtherHosts: true)))
             .Concat(changed.SelectMany(ServiceWarnings.OfAccess))
+            .Concat(changed.SelectMany(service => PublishedManagement.Warnings(
+                service, host.NodeAddresses().Select(static own => $"{own}").Concat(next.VirtualIps.Keys))))
             .Concat(changed.SelectMany(ReviewOf(old, next).Of))
             .Concat(changed.SelectMany(service => ServiceCheckTiming.Warnings(service, after)))
             .Concat(request.Address is { CloseOld: true, From: var closed }

@@ -48,9 +48,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         if (next.ServicesOf(resource).FirstOrDefault(other => other.Id == service.Id) is { } kept)
         {
             service = kept;
-            warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning())
-                .Concat(PublishedManagement.Warnings(
-                    service, host.NodeAddresses().Select(static own => $"{own}").Concat(next.VirtualIps.Keys)));
+            warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
             if (errors.IsEmpty && CanBeChecked(service))
             {
                 var results = ServiceBackend.Of(service).Take(MaxCheckedBackends)

@@ -231,6 +231,7 @@ public sealed partial record SimulationProfile
         Nodes = [.. Enumerable.Range(0, Nodes).Select(NodeName)],
         Media = [.. Enumerable.Range(0, Media).Select(medium => $"bcast eth{medium}")],
         Keys = Keys(otherKey),
+        EphemeralKey = Ha.Tests.SimulatedKey.Of($"{node} {seed}"),
         Configuration = kept.Active,
         History = kept.History,
         Intents = kept.Intents,
