@@ -8,6 +8,7 @@ using Ha.Agent.Linux.Netlink;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
+using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -31,9 +32,10 @@ internal sealed class AddressFeature : Feature
         announcer = new(MayClaim, agent.Arp);
         LimitArp(agent.Configuration);
         var paths = new ClientPaths(Path.Combine(agent.Paths.RuntimeDirectory, "client-paths"));
-        paths.RemoveLeftOvers(agent.Routes, [.. AddressesOf(agent.Configuration)]);
+        paths.TakeOver(agent.Routes, [.. AddressesOf(agent.Configuration)]);
         clients = new(agent.Publication, agent.Inputs.TryPost);
-        Keeper = new(announcer, agent.Settings.Media.Select(medium => medium.Interface),
+        Keeper = new(announcer,
+            agent.Settings.Media.Select(static medium => medium is SerialMedium ? "" : medium.Interface),
             new KeeperCallbacks(MayClaim, input => agent.Inputs.TryPost(input))
             {
                 Peers = new(agent.View.Cluster), Changed = clients.Changed, Paths = paths, IsServedOn = IsServedOn,
@@ -45,7 +47,7 @@ internal sealed class AddressFeature : Feature
         clients.Start(() => Keeper.Managed);
         bridge = new(agent.View, Keeper, agent.Execute, switchOffBridge);
         routing = new(agent.View, Keeper);
-        Operations = new(new VirtualIpResource(agent.Routes, announcer), Keeper)
+        Operations = new(Keeper.CreateResource(agent.Routes), Keeper)
         {
             Node = agent.Node, IsShared = bridge.Shares, HandOver = bridge.HandOver, AwaitRoute = routing.AwaitRoute,
         };
@@ -89,7 +91,8 @@ internal sealed class AddressFeature : Feature
     }
 
     public override IEnumerable<ServiceFinding> FindProblems() =>
-        bridge.Findings.Concat(routing.Findings).Concat(clients.FindProblems(agent.Node));
+        bridge.Findings.Concat(routing.Findings).Concat(clients.FindProblems(agent.Node))
+        .Concat(agent.Cluster is { } now ? HeartbeatLinks.FindProblems(agent.Settings.Media, Keeper.Host, now) : []);
 
     // Addresses that were deliberately left up outlive the agent.
     public override void Leave()

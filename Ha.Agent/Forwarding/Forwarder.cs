@@ -44,6 +44,7 @@ internal sealed class Forwarder : IDisposable
         directory = Path.Join(runtimeDirectory, "forwarding");
         thread = new("forwarding", Turn, view.Warn);
         (checks, findings) = (new(kinds.Of, thread.Wake), new(view.Node));
+        keeper.Repairs.ForwardingDamaged = thread.Wake;
     }
 
     public required HeartbeatEntries Heartbeats { get; init; }
@@ -60,6 +61,7 @@ internal sealed class Forwarder : IDisposable
     public void Start()
     {
         if (!view.Configuration().Forwarded.IsEmpty || Directory.Exists(directory)) thread.Wake();
+        else keeper.Tables.Forget(KeptTables.Forwarded);
     }
 
     public void Wake() => thread.Wake();
@@ -128,14 +130,14 @@ internal sealed class Forwarder : IDisposable
         var (services, now) = (view.Configuration().Forwarded, LoopClocks.Monotonic);
         var next = checks.Advance(services, now);
         if (services.IsEmpty && host is null && !Directory.Exists(directory)) return TimeSpan.FromHours(1);
-        host ??= new(Directory.CreateDirectory(directory).FullName, () => view.Report(EventKind.NetworkChanged,
-            EventSeverity.Info, view.Node, ForwardingMessages.ForwardingRulesRestored(view.Node)),
+        host ??= new(Directory.CreateDirectory(directory).FullName, keeper.Tables,
+            () => view.Report(EventKind.NetworkChanged, EventSeverity.Info, view.Node,
+                ForwardingMessages.ForwardingRulesRestored(view.Node)),
             () => view.Report(EventKind.ConfigurationWarning, EventSeverity.Warning, view.Node,
                 ForwardingMessages.ForwardingWithoutTimeouts(view.Node)));
         if (services.IsEmpty) return Retire(host, now);
         Forward(host, services, now);
         if (host.Rules.Error is null) Heartbeats.Advance(now);
-        thread.Descriptors = host.Rules.Descriptors;
         return MonotonicTime.Min(next, host.Census.SendResets(now), now + LoopClocks.UntilPoll(Interval)) - now;
     }
 
@@ -143,7 +145,7 @@ internal sealed class Forwarder : IDisposable
     {
         if (Directory.Exists(directory))
         {
-            (situation, Findings, thread.Descriptors) = (null, [], []);
+            (situation, Findings) = (null, []);
             changed();
             leaving.Rules.Remove();
             leaving.Census.Run([], ImmutableHashSet<UInt128>.Empty, afterChange: true, now);
@@ -173,7 +175,8 @@ internal sealed class Forwarder : IDisposable
             static (service, server) => KeyValuePair.Create(server.Id, service)).ToDictionary();
         Directory.CreateDirectory(directory);
         kernel.Choices.Save(byServer.Keys);
-        var hasChanged = kernel.Rules.Apply(selected, LinksOf(kernel.Routes, present), now);
+        var hasChanged = kernel.Rules.Apply(selected, LinksOf(kernel.Routes, present), keeper.Host.RuleChanges, now);
+        if (hasChanged) keeper.Changed();
         situation = new(addresses, new(owned, own, byServer)
         {
             IsReady = kernel.Rules.Error is null,
@@ -233,11 +236,11 @@ internal sealed class Forwarder : IDisposable
     private sealed record Situation(HashSet<UInt128> Addresses, LocalFlows Flows);
 
     /// <summary>What exists only while the cluster has a forwarded service.</summary>
-    private sealed class Host(string directory, Action restored, Action degraded) : IDisposable
+    private sealed class Host(string directory, KeptTables tables, Action restored, Action degraded) : IDisposable
     {
         public SelectionFile Choices { get; } = new(Path.Join(directory, "servers"));
 
-        public KernelRules Rules { get; } = new(new(Path.Join(directory, "settings")), restored, degraded);
+        public KernelRules Rules { get; } = new(new(Path.Join(directory, "settings")), tables, restored, degraded);
 
         public FlowCensus Census { get; } = new();
 

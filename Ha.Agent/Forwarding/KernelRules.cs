@@ -7,24 +7,22 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Forwarding;
 
-/// <summary>Keeps the nftables table and the kernel's settings as the services need them.</summary>
+/// <summary>Installs the nftables table and the kernel's settings that the services need.</summary>
+/// <param name="kept">Says when the table is damaged.</param>
 /// <param name="restored">Called after a repair.</param>
 /// <param name="degraded">Called when the rules first load only without the services' timeouts.</param>
-internal sealed class KernelRules(HostSettings settings, Action restored, Action degraded) : IDisposable
+internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action restored, Action degraded)
+    : IDisposable
 {
     private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(10), RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly RuleListing listing = new();
-    private NetfilterEvents? events;
     private NatAnchor? anchor;
     private List<SelectedServers> installed = [];
     private List<UnroutedLink> guarded = [];
-    private long revision;
+    private long inspected;
     private bool lacksTimeouts;
     private MonotonicTime retryAt;
-
-    /// <summary>Becomes readable when any program changes nftables.</summary>
-    public int[] Descriptors => events is null ? [] : [events.Descriptor];
 
     /// <summary>Why the last change has failed; null if the rules are current.</summary>
     public string? Error { get; private set; }
@@ -35,17 +33,16 @@ internal sealed class KernelRules(HostSettings settings, Action restored, Action
     public Dictionary<string, (long Packets, long Bytes)> ReadCounters() => listing.CountersOf(ForwardRules.Table);
 
     /// <param name="links">The interfaces with an IPv4 address.</param>
+    /// <param name="ruleChanges">See <see cref="HostState.RuleChanges"/>.</param>
     /// <returns>Whether the rules have changed.</returns>
-    public bool Apply(List<SelectedServers> services, IEnumerable<NetworkInterface> links, MonotonicTime now)
+    public bool Apply(
+        List<SelectedServers> services, IEnumerable<NetworkInterface> links, long ruleChanges, MonotonicTime now)
     {
-        var hasEvents = false;
-        events?.Read((_, _, _) => hasEvents = true);
         if (now < retryAt) return false;
         try
         {
-            events ??= NetfilterEvents.OfRules();
-            var hasChanged = Update(services, links, hasEvents || events.HasOverrun || Error is not null);
-            (Error, events.HasOverrun) = (null, false);
+            var hasChanged = Update(services, links, ruleChanges != inspected || Error is not null);
+            (Error, inspected) = (null, ruleChanges);
             return hasChanged;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NetlinkException)
@@ -60,13 +57,13 @@ internal sealed class KernelRules(HostSettings settings, Action restored, Action
     {
         _ = settings.Plan([], usesSix: false);
         settings.RestoreExcept([]);
+        kept.Forget(KeptTables.Forwarded);
         if (PacketFilter.Lack is null) Run(new FilterTable("inet", ForwardRules.Table).Removal);
     }
 
     public void Dispose()
     {
         anchor?.Dispose();
-        events?.Dispose();
         listing.Dispose();
     }
 
@@ -82,16 +79,18 @@ internal sealed class KernelRules(HostSettings settings, Action restored, Action
             .Select(static port => (byte)(port.Address.IsIPv6 ? Libc.InterNetwork6 : Libc.InterNetwork)).ToHashSet();
         var (wanted, unrouted) = settings.Plan(
             families.Contains(Libc.InterNetwork) ? links : [], families.Contains(Libc.InterNetwork6));
-        var isDamaged = installed.Count > 0
-            && (revision == 0 || (hasEvents && listing.RevisionOf(ForwardRules.Table) != revision));
-        var isOutdated = isDamaged || !unrouted.SequenceEqual(guarded) || services.Count != installed.Count
+        var isDue = !kept.IsInstalled(KeptTables.Forwarded);
+        var isDamaged = isDue && installed.Count > 0 && Error is null;
+        var isOutdated = isDue || !unrouted.SequenceEqual(guarded) || services.Count != installed.Count
             || !services.Zip(installed).All(static pair => pair.First.IsSameAs(pair.Second));
         settings.RestoreExcept(wanted);
         if (isOutdated)
         {
+            kept.Keep(KeptTables.Forwarded, revision: null);
             Install(services, unrouted);
             RenewAnchor(unrouted);
-            (installed, guarded, revision) = (services, unrouted, listing.RevisionOf(ForwardRules.Table));
+            (installed, guarded) = (services, unrouted);
+            kept.Keep(KeptTables.Forwarded, listing.RevisionOf(KeptTables.Forwarded));
         }
 
         if (isDamaged) restored();

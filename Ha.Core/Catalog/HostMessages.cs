@@ -24,7 +24,13 @@ public static class HostMessages
         Message.Of($"{node} has no {family} default route, unlike {other}, so it cannot reply to remote clients");
 
     public static Message HostRestoreDefaultRoute(string node) =>
-        Message.Of($"restore the default route on {node}, and until then run the services on another node");
+        Message.Of($"restore the default route on {node}");
+
+    public static TransitionCause HostRouteLostCause(string node) =>
+        new(CauseKind.ConditionMissing, node, Message.Of($"node {node} has lost its default route"));
+
+    public static TransitionCause HostNetworkChangedCause(string node) =>
+        new(CauseKind.ConditionMet, node, Message.Of($"the default routes or the MTU of node {node} have changed"));
 
     public static Message HostApiDown(string node) =>
         Message.Of($"ha-api on {node} is not running, so that node has no REST API and sends no alerts");

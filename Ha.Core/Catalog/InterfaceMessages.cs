@@ -15,7 +15,7 @@ public static class InterfaceMessages
         Message.Of($"Interface {interfaceName} has lost carrier.{impact}");
 
     public static Message InterfaceRemoved(string interfaceName, Message? impact) =>
-        Message.Of($"Interface {interfaceName} was removed.{impact}");
+        Message.Of($"Interface {interfaceName} was removed or renamed.{impact}");
 
     public static Message InterfaceImpact(int virtualIps) =>
         Message.Of($" This affects {virtualIps} virtual {(virtualIps == 1 ? "IP" : "IPs")}.");
@@ -33,6 +33,12 @@ public static class InterfaceMessages
         string? gateway, string interfaceName, bool isAdded, Message repeats) =>
         Message.Of($"The default route {(gateway is null ? "" : "via ")}{gateway}{(gateway is null ? "" : " ")}on "
             + $"{interfaceName} was {(isAdded ? "added" : "removed")}.{repeats}");
+
+    public static Message InterfaceLacksHeartbeats(string node, Message condition) =>
+        Message.Of($"{node} receives no heartbeats on an interface: it is waiting for {condition}");
+
+    public static Message InterfaceRestore(string node) =>
+        Message.Of($"restore that interface on {node}, or name the one that has replaced it in ha.cf");
 
     public static Message InterfaceTablesUnreadable(string error, Message repeats) =>
         Message.Of($"The kernel's network tables could not be read: {error:text}. The agent will retry.{repeats}");

@@ -50,11 +50,15 @@ public static class VirtualIpMessages
     public static Message VipNotRestored(string address, string error) =>
         Message.Of($"{address} could not be restored: {WithoutPeriod(error)}");
 
+    public static Message VipStrayFound(string address, string interfaceName, Message repeats) =>
+        Message.Of($"Another process has added virtual IP {address} to {interfaceName}, but the cluster does not run "
+            + $"it on this node. Remove it, because it can take clients from the owner.{repeats}");
+
     public static Message VipStrayRemoved(string address, string interfaceName, Message repeats) =>
-        Message.Of($"Virtual IP {address} was removed from {interfaceName}: another process had added it, "
-            + $"but the cluster does not run it on this node.{repeats}");
+        Message.Of($"Virtual IP {address} was removed from {interfaceName}: the cluster does not run it on this "
+            + $"node.{repeats}");
 
     public static Message VipStrayNotRemoved(string address, string interfaceName, string error, Message repeats) =>
-        Message.Of($"Virtual IP {address} was added to {interfaceName} by another process, and removing it failed: "
+        Message.Of($"Virtual IP {address} does not belong on this node, and removing it from {interfaceName} failed: "
             + $"{error:text}{PeriodAfter(error)}{repeats}");
 }

@@ -28,6 +28,21 @@ public static class WaitMessages
     public static WaitCondition WaitForCarrier(string interfaceName) =>
         new(WaitKind.Interface, interfaceName, Message.Of($"carrier on {interfaceName}"));
 
+    public static WaitCondition WaitForPortRelease(string interfaceName) =>
+        new(WaitKind.Interface, interfaceName, Message.Of($"interface {interfaceName} to leave its bridge or bond"));
+
+    public static WaitCondition WaitForMtu(string interfaceName, int mtu) =>
+        new(WaitKind.Interface, interfaceName, Message.Of($"an MTU of at least {mtu} on {interfaceName}"));
+
+    public static WaitCondition WaitForDefaultRoute(string family) =>
+        new(WaitKind.Network, family, Message.Of($"an {family} default route"));
+
+    public static WaitCondition WaitForSysctl(string name) =>
+        new(WaitKind.Network, name, Message.Of($"the sysctl {name} to be 0"));
+
+    public static WaitCondition WaitForOtherAddress(string address) =>
+        new(WaitKind.Network, address, Message.Of($"a virtual IP other than {address}, which is its own address"));
+
     public static WaitCondition WaitForHostAddress(string interfaceName) =>
         new(WaitKind.Network, interfaceName, Message.Of($"its own IP address on {interfaceName}"));
 

@@ -63,6 +63,9 @@ public sealed record NodeSituation
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool CannotGetGrant { get; init; }
 
+    /// <summary>The source addresses of its default routes; null if they are unknown.</summary>
+    public ImmutableArray<string>? DefaultRouteSources { get; init; }
+
     /// <summary>How long ago that report was made, ms.</summary>
     public long ReportAgeMs { get; init; }
 }

@@ -188,7 +188,7 @@ public enum EventKind
     /// <summary>Another host claims a virtual IP that this node holds or is about to start.</summary>
     AddressConflict = 203,
 
-    /// <summary>A virtual IP was found on a node that must not hold it, and was removed.</summary>
+    /// <summary>A virtual IP was found on a node that must not hold it.</summary>
     AddressStray = 204,
 
     /// <summary>A virtual IP disappeared although the cluster did not stop it.</summary>

@@ -11,7 +11,8 @@ namespace Ha.Core.Contracts;
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
-/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>proxiesUnnamed</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
+/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>heartbeatInterface</c>,
+/// <c>proxiesUnnamed</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
 /// Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
@@ -98,6 +99,10 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>The kernel's table of tracked connections is at its limit, or close to it.</summary>
     public const string ConntrackFull = "conntrackFull";
+
+    /// <summary>A peer is silent, and a heartbeat interface of this node is missing, down or without its address.
+    /// </summary>
+    public const string HeartbeatInterface = "heartbeatInterface";
 
     /// <summary>A node has more client connections than its peers could reset after its failure.</summary>
     public const string TooManyConnections = "tooManyConnections";

@@ -108,11 +108,20 @@ public sealed class AddressTakenOver(string resource, string peer) : ClusterInpu
     public string Peer { get; } = peer;
 }
 
-/// <summary>The host's MAC addresses or default routes have changed.</summary>
-public sealed class HostNetworkSeen(ImmutableArray<string> hardware, ImmutableArray<string>? defaultRouteSources)
-    : ClusterInput
+/// <summary>The host's MAC addresses, default routes or MTU have changed.</summary>
+public sealed class HostNetworkSeen(
+    ImmutableArray<string> hardware, ImmutableArray<string>? defaultRouteSources, int? mtu) : ClusterInput
 {
     public ImmutableArray<string> Hardware { get; } = hardware;
 
     public ImmutableArray<string>? DefaultRouteSources { get; } = defaultRouteSources;
+
+    /// <summary>The smallest one of the interfaces of its virtual IPs; null if there is none.</summary>
+    public int? Mtu { get; } = mtu;
+
+    /// <summary>The cause of the next plan; null if the change cannot affect a placement.</summary>
+    public TransitionCause? CauseSince(HostNetworkSeen before, string node) =>
+        DefaultRouteSources?.Length < before.DefaultRouteSources?.Length ? HostMessages.HostRouteLostCause(node)
+        : DefaultRouteSources?.Length > before.DefaultRouteSources?.Length || Mtu > before.Mtu || Mtu < before.Mtu
+            ? HostMessages.HostNetworkChangedCause(node) : null;
 }

@@ -47,6 +47,7 @@ internal sealed class NodeBans
         detours =
         [
             .. Detours.Find(configuration, state), .. EarlyOwners.Find(configuration, state),
+            .. NetworkBans.Find(configuration, state),
             .. turns.SelectMany(static turn => turn.Detours),
         ];
         failed = [.. failures.Select(static ban => (ban.Group, ban.Node))];

@@ -51,13 +51,15 @@ public sealed class LeaseTests(ITestOutputHelper output, SharedCluster shared)
     }
 
     [Fact]
-    public void AddressPutOnTheStandbyByHand_IsRemovedAndReported()
+    public void AddressPutOnTheStandbyByHand_IsReported_AndLeftToItsAuthor()
     {
         ShareAndServe(shared, Quick);
 
         S2.Node.Run("ip", "addr", "add", "192.168.1.100/24", "dev", "eth0");
         WaitUntil(() => S2.Saw(EventKind.AddressStray), "nothing is said");
-        WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), "it stays on s2");
+
+        S2.Node.Run("ip", "addr", "del", "192.168.1.100/24", "dev", "eth0");
+        WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S1.Node), "s1 is not the only owner");
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterScenario(
 {
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void NodeWithoutTheDefaultRouteOfItsPeer_NeedsForce_AndIsAProblemUntilItHasOne()
+    public void NodeWithoutTheDefaultRouteOfItsPeer_GetsNoAddress_AndLosesItsOwn()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
         S2.Node.Run("ip", "route", "del", "default");
@@ -19,10 +19,13 @@ public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterScenario(
 
         Assert.All(["switchover", "switchover --to s2", "standby", "takeover"],
             command => Assert.Equal(4, (command == "takeover" ? S2 : S1).Cli(command.Split(' ')).ExitCode));
-        Assert.Equal(0, S1.Cli("switchover", "--force").ExitCode);
-        WaitUntil(IsReported, "the owner is taken for healthy");
+        Assert.Equal(4, S1.Cli("switchover", "--to", "s2", "--force").ExitCode);
         TopologyNetwork.AddDefaultRoute(S2.Node);
         WaitUntil(() => !IsReported(), "the problem outlasts its cause");
+
+        S1.Node.Run("ip", "route", "del", "default");
+        WaitUntil(() => Cluster.Lab.Vip.IsOnlyOn(S2.Node), "the address stays on the node without a route");
+        Probe.WaitUntilServedBy(S2.Node, Soon);
 
         bool IsReported() =>
             S1.Cli("status").Output.Contains(HostMessages.HostRestoreDefaultRoute("s2").Text, StringComparison.Ordinal);
@@ -38,6 +41,8 @@ public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterScenario(
 
         WaitUntil(() => S2.Cli("events").Output.Contains(
             InterfaceMessages.InterfaceIsPort("eth0", null).Text, StringComparison.Ordinal), "the cause is not named");
+        WaitUntil(() => S2.Cli("status").Output.Contains(
+            $"{WaitMessages.WaitForPortRelease("eth0")}", StringComparison.Ordinal), "status lacks the cause");
     }
 
     [Fact]

@@ -22,6 +22,14 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
     private const int MaxRepairs = 5;
 
     private static readonly TimeSpan RemovalWindow = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan StrayTimeout = TimeSpan.FromMilliseconds(300);
+
+    /// <param name="isStray">Whether the address is on this node, which does not own it.</param>
+    public static void NoteStray(ManagedAddress vip, bool isStray, MonotonicTime now)
+    {
+        if (!isStray) (vip.StrayCheckAt, vip.IsStrayReported) = (MonotonicTime.Never, false);
+        else if (!vip.IsStrayReported) vip.StrayCheckAt = MonotonicTime.Min(vip.StrayCheckAt, now + StrayTimeout);
+    }
 
     public void Renew(ManagedAddress vip, MonotonicTime now)
     {
@@ -74,20 +82,24 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
     {
         vip.StrayCheckAt = MonotonicTime.Never;
         string where;
-        OperationResult result;
+        OperationResult? result;
         lock (vip.Gate)
         {
             if (vip.Phase != AddressPhase.Absent || !addresses.Guarded.Contains(vip.Resource)
                 || resource.Find(vip) is not { } found) return;
             where = resource.NameOf(found.InterfaceIndex);
-            result = resource.Remove(vip);
+            result = found.IsMarked ? resource.Remove(vip) : null;
+            vip.IsStrayReported = result is null;
         }
 
         if (!rateLimit.Allows(EventKind.AddressStray, vip.Resource, out var repeats)) return;
-        callbacks.Report(EventKind.AddressStray, EventSeverity.Error, vip.Resource,
-            result.Outcome == OperationOutcome.Succeeded
-                ? VirtualIpMessages.VipStrayRemoved(vip.AddressText, where, repeats)
-                : VirtualIpMessages.VipStrayNotRemoved(vip.AddressText, where, result.Output, repeats));
+        callbacks.Report(EventKind.AddressStray, EventSeverity.Error, vip.Resource, result switch
+        {
+            null => VirtualIpMessages.VipStrayFound(vip.AddressText, where, repeats),
+            { Outcome: OperationOutcome.Succeeded } =>
+                VirtualIpMessages.VipStrayRemoved(vip.AddressText, where, repeats),
+            { } failed => VirtualIpMessages.VipStrayNotRemoved(vip.AddressText, where, failed.Output, repeats),
+        });
     }
 
     // The kernel itself takes it away when its lease runs out; then the renewal puts it back, if this node still may.

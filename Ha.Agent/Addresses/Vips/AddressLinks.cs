@@ -8,11 +8,11 @@ using Ha.Core.Primitives;
 namespace Ha.Agent.Addresses.Vips;
 
 /// <summary>
-/// Tracks what a virtual IP lacks on this node: its interface, a carrier, its network or a BGP session. That is a
+/// Tracks what a virtual IP lacks on this node: a working interface, its network or a BGP session. That is a
 /// condition to wait for, not a failure. An owned address stays with this node, and is restored with its interface.
 /// </summary>
-internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
-    VirtualIpResource resource, EventRateLimit rateLimit)
+internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks callbacks, VirtualIpResource resource,
+    EventRateLimit rateLimit)
 {
     /// <summary>A peer that has taken over early reports it by then. An announcement would reset its clients.</summary>
     public static readonly TimeSpan EarlyReportTime = TimeSpan.FromMilliseconds(500);
@@ -26,43 +26,19 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
     /// <summary>How long an interface that works may be without an address of this host: a slow DHCP server.</summary>
     private static readonly TimeSpan NetworkTimeout = TimeSpan.FromSeconds(10);
 
-    public static void NoteLink(ManagedAddress vip, in NetworkChange change)
+    /// <summary>Has the virtual IPs checked that a change of the host may concern.</summary>
+    public void Observe(HostState before, HostState host)
     {
-        var link = change.Link!;
-        var own = link.Index == vip.PlaceIndex || link.Name == vip.Settings.Interface;
-        if (!own && vip.WaitsFor is { IsNone: true }) return;
-        vip.CheckAt = default;
-        // A carrier loss counts even if it has ended by the next check.
-        if (own && vip.LackedSince == MonotonicTime.Never
-            && (change.Kind == NetworkChangeKind.LinkGone || link is not { IsUp: true, HasCarrier: true }))
-            vip.LackedSince = LoopClocks.Monotonic;
-    }
-
-    /// <summary>
-    /// A restart of the network takes the host's own addresses first, then those that the cluster has put there.
-    /// </summary>
-    public void NoteOwnAddress(in NetworkChange change)
-    {
-        if (change.Kind is not (NetworkChangeKind.Address or NetworkChangeKind.AddressGone)) return;
-        var (address, on) = (change.Address!, change.InterfaceIndex);
-        if (address.IsIPv6LinkLocal || !addresses.IsHostAddress(address)) return;
-        var there = change.Kind == NetworkChangeKind.Address;
-        bool? wasLast = null;
-        foreach (var vip in addresses.All)
+        foreach (var link in host.LinksChangedSince(before))
+            foreach (var vip in addresses.All) NoteLink(vip, link);
+        if (before.Addresses != host.Addresses)
         {
-            if (vip.Settings.Address.AddressFamily != address.AddressFamily) continue;
-            if (vip.PlaceIndex == on)
-            {
-                if (there) (vip.NetworkAwaitedUntil, vip.OrderChecks) = (default, VirtualIpResource.OrderChecks);
-                else if (wasLast ??= !HasOwnAddress(on, address.AddressFamily))
-                    vip.NetworkAwaitedUntil = LoopClocks.Monotonic + NetworkTimeout;
-                vip.CheckAt = default;
-            }
-            else if (there && vip.WaitsFor is not { IsNone: true })
-            {
-                vip.CheckAt = default;
-            }
+            foreach (var gone in before.Addresses.Except(host.Addresses)) NoteOwnAddress(gone, host, there: false);
+            foreach (var added in host.Addresses.Except(before.Addresses)) NoteOwnAddress(added, host, there: true);
         }
+
+        if (!host.Settings.Any(setting => before.Settings.GetValueOrDefault(setting.Key) != setting.Value)) return;
+        foreach (var vip in addresses.All) vip.CheckAt = default;
     }
 
     public void CheckPlacement(ManagedAddress vip, MonotonicTime now)
@@ -122,9 +98,37 @@ internal sealed class AddressLinks(ManagedAddresses addresses, KeeperCallbacks c
     private static TimeSpan Debounce(ManagedAddress vip, NetworkInterface? link) => vip.Settings.CarrierDebounce
         ?? (link?.Kind is "bond" or "team" ? TimeSpan.FromMilliseconds(500) : TimeSpan.Zero);
 
-    private bool HasOwnAddress(int interfaceIndex, AddressFamily family) => routes.ListAddresses().Exists(own =>
-        own.InterfaceIndex == interfaceIndex && own.Address.AddressFamily == family && !own.Address.IsIPv6LinkLocal
-        && addresses.IsHostAddress(own.Address));
+    private static void NoteLink(ManagedAddress vip, NetworkInterface link)
+    {
+        var own = link.Index == vip.PlaceIndex || link.Name == vip.Settings.Interface;
+        if (!own && vip.WaitsFor is { IsNone: true }) return;
+        vip.CheckAt = default;
+        // A carrier loss counts even if it has ended by the next check.
+        if (own && vip.LackedSince == MonotonicTime.Never && link is not { IsUp: true, HasCarrier: true })
+            vip.LackedSince = LoopClocks.Monotonic;
+    }
+
+    // A restart of the network takes the host's own addresses first, then those that the cluster has put there.
+    private void NoteOwnAddress(InterfaceAddress changed, HostState host, bool there)
+    {
+        var (address, on) = (changed.Address, changed.InterfaceIndex);
+        if (address.IsIPv6LinkLocal || !addresses.IsHostAddress(address)) return;
+        var wasLast = !host.AddressesOn(on, address.AddressFamily).Any(own => addresses.IsHostAddress(own.Address));
+        foreach (var vip in addresses.All)
+        {
+            if (vip.Settings.Address.AddressFamily != address.AddressFamily) continue;
+            if (vip.PlaceIndex == on)
+            {
+                if (there) (vip.NetworkAwaitedUntil, vip.OrderChecks) = (default, VirtualIpResource.OrderChecks);
+                else if (wasLast) vip.NetworkAwaitedUntil = LoopClocks.Monotonic + NetworkTimeout;
+                vip.CheckAt = default;
+            }
+            else if (there && vip.WaitsFor is not { IsNone: true })
+            {
+                vip.CheckAt = default;
+            }
+        }
+    }
 
     /// <summary>False during the debounce time of a carrier loss.</summary>
     private static bool Lacks(ManagedAddress vip, NetworkInterface? link, MonotonicTime now)

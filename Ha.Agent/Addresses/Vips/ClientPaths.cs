@@ -11,32 +11,58 @@ namespace Ha.Agent.Addresses.Vips;
 /// </summary>
 /// <remarks>
 /// A marker file records that there may be changes, so that the next agent continues or undoes them
-/// (<see cref="RemoveLeftOvers"/>). It lists the interfaces whose <c>accept_local</c> was switched on.
+/// (<see cref="TakeOver"/>). It lists the interfaces whose <c>accept_local</c> was switched on.
 /// </remarks>
 /// <param name="nft">Runs a script and returns its error; null: <see cref="PacketFilter"/> does.</param>
 internal sealed class ClientPaths(string marker, Func<string, string?>? nft = null) : IDisposable
 {
-    // NFT_MSG_GETTABLE of the subsystem nftables, and NFTA_TABLE_NAME.
-    private const ushort GetTables = 0xA01;
-    private const ushort TableName = 1;
-
     // Short, because the same thread renews the leases.
     private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(1);
-
-    private static readonly string[] Prefixes =
-        [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix, DrainRules.ReturningPrefix];
 
     private readonly HashSet<string> acceptingLocal = new(StringComparer.Ordinal);
     private readonly HashSet<string> inherited = new(StringComparer.Ordinal);
     private NetlinkSocket? netfilter;
+    private RuleListing? listing;
+
+    public KeptTables Kept { get; } = new();
+
+    /// <summary>The sysctls that <see cref="AcceptLocal"/> has switched on.</summary>
+    public ImmutableArray<string> Borrowed => [.. acceptingLocal.Select(SettingOf)];
+
+    /// <summary>Whether a drain needs them.</summary>
+    public bool RedirectsLocalClients =>
+        Kept.All.Keys.Any(static table => table.Name.StartsWith(DrainRules.LocalPrefix, StringComparison.Ordinal));
 
     /// <summary>Replaces a table, and runs further commands in the same transaction.</summary>
     /// <returns>The error; null on success.</returns>
-    public string? Install(FilterTable table, string commands = "") => Run(table.Removal + table.Definition + commands);
+    public string? Install(FilterTable table, string commands = "") => Install([table], commands);
+
+    /// <summary>After a failure the tables count as strays: nft may have installed them before it was killed.</summary>
+    /// <returns>The error; null on success.</returns>
+    public string? Install(IReadOnlyList<FilterTable> tables, string commands = "")
+    {
+        var error = Run(string.Concat(tables.Select(static table => table.Removal + table.Definition)) + commands);
+        foreach (var table in tables)
+        {
+            if (error is null) Keep(table.Id);
+            else Kept.Forget(table.Id);
+        }
+
+        return error;
+    }
 
     /// <summary>Removes tables, whether or not they exist.</summary>
-    public void Remove(params IEnumerable<FilterTable> tables) =>
-        Run(string.Concat(tables.Select(static table => table.Removal)));
+    public void Remove(params IEnumerable<FilterTable> tables)
+    {
+        var script = new StringBuilder();
+        foreach (var table in tables)
+        {
+            Kept.Forget(table.Id);
+            script.Append(table.Removal);
+        }
+
+        if (script.Length > 0) _ = Run(script.ToString());
+    }
 
     /// <returns>The error; null on success.</returns>
     public string? Run(string script) =>
@@ -46,21 +72,6 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     public string? Add(FilterSet set, IEnumerable<ClientConnection> connections) =>
         set.Add(netfilter ??= new NetlinkSocket(NetlinkSocket.Netfilter), connections) is not Errno.None and var errno
             ? $"the kernel rejected the open connections: {Errno.Text(errno)}" : null;
-
-    /// <summary>The agent's tables that the kernel has; null if it cannot be queried. Does not run nft.</summary>
-    public List<FilterTable>? ListTables()
-    {
-        var tables = new List<FilterTable>();
-        netfilter ??= new NetlinkSocket(NetlinkSocket.Netfilter);
-        var errno = netfilter.Exchange(netfilter.Begin(GetTables, NetlinkSocket.Dump, [0, 0, 0, 0]), body =>
-        {
-            var name = Encoding.UTF8.GetString(NetlinkMessage.Find(body[4..], TableName).TrimEnd((byte)0));
-            var family = body[0] switch { 3 => "arp", 5 => "netdev", 10 => "ip6", _ => null };
-            if (family is not null && Array.Exists(Prefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal)
-                && name[prefix.Length..].All(char.IsAsciiHexDigit))) tables.Add(new FilterTable(family, name));
-        });
-        return errno == Errno.None ? tables : null;
-    }
 
     /// <summary>
     /// Lets an interface accept IPv4 packets whose source is an address of this host: the new owner's replies.
@@ -82,27 +93,28 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
         }
     }
 
-    /// <summary>Undoes every <see cref="AcceptLocal"/>.</summary>
-    public void RestoreAcceptLocal()
+    /// <summary>Undoes <see cref="AcceptLocal"/>.</summary>
+    /// <param name="settings">Some of <see cref="Borrowed"/>.</param>
+    public void Return(ImmutableArray<string> settings)
     {
-        if (acceptingLocal.Count == 0) return;
-        foreach (var link in acceptingLocal) TryWrite(AcceptLocalPath(link), "0");
-        acceptingLocal.Clear();
-        TryWrite(marker, "");
+        if (settings.IsEmpty) return;
+        foreach (var setting in settings) TryWrite($"/proc/sys/net/{setting}", "0");
+        acceptingLocal.RemoveWhere(link => settings.Contains(SettingOf(link)));
+        TryWrite(marker, string.Concat(acceptingLocal.Select(static link => link + "\n")));
     }
 
-    /// <summary>Undoes the changes of the previous agent, except for the drains that can continue.</summary>
+    /// <summary>Keeps the tables of the previous agent whose drains can continue. The others are strays.</summary>
     /// <param name="configured">The virtual IPs.</param>
-    public void RemoveLeftOvers(RouteSocket routes, HashSet<IPAddress> configured)
+    public void TakeOver(RouteSocket routes, HashSet<IPAddress> configured)
     {
         if (!File.Exists(marker)) return;
         acceptingLocal.UnionWith(File.ReadAllLines(marker).Intersect(
             routes.ListInterfaces().Select(static link => link.Name), StringComparer.Ordinal));
-        var tables = (ListTables() ?? []).ToDictionary(static table => table.Name, StringComparer.Ordinal);
+        var tables = ((listing ??= new()).ListTables() ?? []).ToHashSet();
         foreach (var found in routes.ListAddresses())
         {
             var rules = new DrainRules(found.Address);
-            var isDraining = tables.ContainsKey(rules.Silence().Name);
+            var isDraining = tables.Contains(rules.Silence().Id);
             if (!configured.Contains(found.Address) || (found.IsLeftBehind && !isDraining))
             {
                 if (isDraining) routes.RemoveAddresses([found]);
@@ -110,26 +122,46 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
             }
 
             FilterTable[] kept = isDraining ? [rules.Silence(), rules.Local, rules.Forwarding] : [rules.Forwarding];
-            inherited.UnionWith(kept.Select(static table => table.Name).Where(tables.Remove));
+            foreach (var table in kept.Where(table => tables.Contains(table.Id)))
+            {
+                inherited.Add(table.Name);
+                Keep(table.Id);
+            }
         }
 
-        if (!inherited.Any(static name => name.StartsWith(DrainRules.LocalPrefix, StringComparison.Ordinal)))
-            RestoreAcceptLocal();
-        if ((tables.Count == 0 || Run(string.Concat(tables.Values.Select(static table => table.Removal))) is null)
-            && inherited.Count == 0) File.Delete(marker);
+        if (inherited.Count == 0 && acceptingLocal.Count == 0) File.Delete(marker);
     }
 
     /// <summary>Loop: whether the previous agent has left this table for a drain. True only once.</summary>
     public bool TakeInherited(FilterTable table) => inherited.Remove(table.Name);
 
-    public void Dispose() => netfilter?.Dispose();
+    public void Dispose()
+    {
+        netfilter?.Dispose();
+        listing?.Dispose();
+    }
 
-    private static string AcceptLocalPath(string link) => $"/proc/sys/net/ipv4/conf/{link}/accept_local";
+    private static string SettingOf(string link) => $"ipv4/conf/{link}/accept_local";
+
+    private static string AcceptLocalPath(string link) => $"/proc/sys/net/{SettingOf(link)}";
 
     private static void TryWrite(string path, string text)
     {
         // The interface is gone, and its setting with it; a marker that stays is harmless.
         FileErrors.Ignore(() => File.WriteAllText(path, text));
+    }
+
+    private void Keep(TableName table)
+    {
+        try
+        {
+            Kept.Keep(table, (listing ??= new()).RevisionOf(table));
+        }
+        catch (NetlinkException)
+        {
+            // The move must go on. With this revision, the table is installed again.
+            Kept.Keep(table, revision: 0);
+        }
     }
 
     private string? Record(string line)

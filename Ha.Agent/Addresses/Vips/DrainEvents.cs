@@ -25,7 +25,7 @@ internal sealed class DrainEvents(KeeperCallbacks callbacks, EventRateLimit rate
     {
         if (rateLimit.Allows(EventKind.ClientsDrained, vip.Resource, out var repeats))
             ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainRulesRestored(vip.AddressText, repeats));
-        // Incidents record every reset. The interval of the rules' check bounds the rate.
+        // Incidents record every reset. The pause between repairs bounds the rate.
         if (wereReset) ReportDrain(vip, EventSeverity.Warning, DrainMessages.DrainInterrupted(vip.AddressText));
     }
 }

@@ -1,22 +1,13 @@
 using Ha.Agent.Linux.Netlink;
-using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
 
-/// <summary>
-/// The packet filter rules of the node that drains, and the repair of all drain rules: a firewall reload that begins
-/// with <c>flush ruleset</c> deletes them.
-/// </summary>
+/// <summary>The packet filter rules of the node that drains.</summary>
 internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
     ConnectionForwarding forwarding, DrainEvents events)
 {
-    private static readonly TimeSpan RuleCheckInterval = TimeSpan.FromMilliseconds(25);
-
-    public MonotonicTime NextCheck { get; private set; } = MonotonicTime.Never;
-
     public void Silence(ManagedAddress vip, DrainingClients left)
     {
         var linkLocal = OwnAddresses(vip).Find(static own => own.Address.IsIPv6LinkLocal);
@@ -61,37 +52,24 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks ca
         }
     }
 
-    public void RemoveRules(DrainingClients left)
-    {
-        if (left.Tables.Count > 0) callbacks.Paths.Remove(left.Tables);
-        if (left.RedirectedTo is not null
-            && !Array.Exists(addresses.All, static vip => vip.Left?.RedirectedTo is not null))
-            callbacks.Paths.RestoreAcceptLocal();
-    }
+    public void RemoveRules(DrainingClients left) => callbacks.Paths.Remove(left.Tables);
 
-    // Repairs stop at `until`, like all work with the packet filter: leases must be renewed in between.
-    public void CheckRules(MonotonicTime until)
+    /// <summary>Installs the damaged tables of either side of a drain, and takes them out of the set.</summary>
+    /// <returns>Whether it had any.</returns>
+    public bool Restore(ManagedAddress vip, HashSet<TableName> damaged)
     {
-        var now = LoopClocks.Monotonic;
-        if (NextCheck != MonotonicTime.Never && now < NextCheck) return;
-        var hasRules =
-            Array.Exists(addresses.All, static vip => vip.PassedOn is not null || vip.Left?.Tables.Count > 0);
-        NextCheck = hasRules ? now + RuleCheckInterval : MonotonicTime.Never;
-        if (!hasRules
-            || callbacks.Paths.ListTables()?.Select(static table => table.Name).ToHashSet() is not { } present)
-            return;
-        foreach (var vip in addresses.All)
+        var count = damaged.Count;
+        if (vip.PassedOn is { } passed && damaged.Remove(new DrainRules(vip.Settings.Address).Forwarding.Id))
+            forwarding.RestoreForwarding(vip, passed);
+        if (vip.Left is { EndedBecause: null } left && left.Tables.FindAll(table => damaged.Remove(table.Id)) is
+            [_, ..] lost)
         {
-            if (LoopClocks.Monotonic >= until) return;
-            if (vip.PassedOn is { } passed && !present.Contains(new DrainRules(vip.Settings.Address).Forwarding.Name))
-                forwarding.RestoreForwarding(vip, passed);
-            if (vip.Left is not { EndedBecause: null } left
-                || left.Tables.FindAll(table => !present.Contains(table.Name)) is not { Count: > 0 } lost) continue;
-            if (DrainEvents.AsCause(
-                callbacks.Paths.Run(string.Concat(lost.Select(static table => table.Definition)))) is not { } problem)
+            if (DrainEvents.AsCause(callbacks.Paths.Install(lost)) is not { } problem)
                 events.ReportRestoredRules(vip, wereReset: false);
-            else (left.EndedBecause, left.NextPoll) = (DrainMessages.DrainRulesLost(problem), now);
+            else (left.EndedBecause, left.NextPoll) = (DrainMessages.DrainRulesLost(problem), default);
         }
+
+        return damaged.Count < count;
     }
 
     private List<InterfaceAddress> OwnAddresses(ManagedAddress vip) => routes.ListAddresses().FindAll(found =>

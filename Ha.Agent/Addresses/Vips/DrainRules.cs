@@ -6,6 +6,8 @@ namespace Ha.Agent.Addresses.Vips;
 /// <summary>An nftables table of the agent.</summary>
 internal sealed record FilterTable(string Family, string Name, string Body = "")
 {
+    public TableName Id => new(Family, Name);
+
     /// <summary>Deletes the table, whether or not it exists.</summary>
     public string Removal => $"add table {Family} {Name}\ndelete table {Family} {Name}\n";
 

@@ -20,90 +20,57 @@ internal sealed class InterfaceWatch
     /// <summary>An interface is stable after this time without a change.</summary>
     public static readonly TimeSpan Calm = TimeSpan.FromSeconds(10);
 
+    /// <summary>A default route that is deleted and added again, as by a DHCP client, must move no group.</summary>
+    private static readonly TimeSpan RouteDebounce = TimeSpan.FromMilliseconds(500);
+
     private readonly ImmutableArray<string> media;
-    private readonly RouteSocket routes;
     private readonly KeeperCallbacks callbacks;
     private readonly EventRateLimit rateLimit = new();
-    private readonly Dictionary<int, Interface> known = [];
-    private readonly HashSet<(int Interface, IPAddress Address)> addresses = [];
+    private readonly Dictionary<string, Interface> known = [];
     private HostNetworkSeen? reported;
-    private bool mayHaveChanged = true;
+    private MonotonicTime reportAt;
 
-    /// <param name="media">Interfaces that heartbeats go over, one for each medium in the order of ha.cf.</param>
-    public InterfaceWatch(RouteSocket routes, IEnumerable<string> media, KeeperCallbacks callbacks)
+    /// <param name="media">The interface of each medium in the order of ha.cf; empty for a serial line.</param>
+    public InterfaceWatch(HostState host, ImmutableArray<string> media, KeeperCallbacks callbacks)
     {
-        this.media = [.. media];
-        (this.routes, this.callbacks) = (routes, callbacks);
-        foreach (var name in this.media.Distinct())
+        (this.media, this.callbacks) = (media, callbacks);
+        foreach (var name in media.Where(static name => name.Length > 0).Distinct())
         {
-            if (routes.FindInterface(name) is not { } link) continue;
-            known[link.Index] = new Interface(link);
-            if (!known[link.Index].Works) ReportCarrier(link.Name, works: false);
+            var link = host.LinkNamed(name);
+            known[name] = new Interface(name) { Last = link, Works = Receives(link) };
+            if (!Receives(link)) ReportCarrier(name, works: false);
         }
-
-        foreach (var address in routes.ListAddresses()) addresses.Add((address.InterfaceIndex, address.Address));
     }
 
     public MonotonicTime Next
     {
         get
         {
-            var next = MonotonicTime.Never;
+            var next = reportAt;
             foreach (var one in known.Values)
                 if (one.Flapping) next = MonotonicTime.Min(next, one.ChangedAt + Calm);
             return next;
         }
     }
 
-    public void Receive(in NetworkChange change, ManagedAddress[] managed)
+    public void Observe(HostState before, HostState host, ManagedAddress[] managed)
     {
-        mayHaveChanged |= change.Kind is not (NetworkChangeKind.Address or NetworkChangeKind.AddressGone);
-        switch (change.Kind)
+        ObserveLinks(host, managed);
+        if (before.Addresses != host.Addresses)
         {
-            case NetworkChangeKind.Link or NetworkChangeKind.LinkGone:
-                ReceiveLink(change.Link!, change.Kind == NetworkChangeKind.LinkGone, managed);
-                break;
-            case NetworkChangeKind.Address or NetworkChangeKind.AddressGone:
-                ReceiveAddress(change, managed);
-                break;
-            case NetworkChangeKind.DefaultRoute or NetworkChangeKind.DefaultRouteGone:
-                if (!known.TryGetValue(change.InterfaceIndex, out var on)
-                    || !rateLimit.Allows(EventKind.NetworkChanged, on.Name, out var repeats)) return;
-                callbacks.Report(EventKind.NetworkChanged, EventSeverity.Info, on.Name,
-                    InterfaceMessages.InterfaceDefaultRouteChanged(change.Address?.ToString(), on.Name,
-                        isAdded: change.Kind == NetworkChangeKind.DefaultRoute, repeats));
-                break;
-            case NetworkChangeKind.Overrun:
-                break;
+            ReportAddresses(before, host, managed, isAdded: false);
+            ReportAddresses(host, before, managed, isAdded: true);
         }
+
+        ReportRoutes(before, host, isAdded: false);
+        ReportRoutes(host, before, isAdded: true);
+        if (host.Routes.Length >= (reported?.DefaultRouteSources?.Length ?? 0)) reportAt = default;
+        else reportAt = MonotonicTime.Min(reportAt, LoopClocks.Monotonic + RouteDebounce);
     }
 
-    /// <summary>Derives the changes that were lost in an overrun of the kernel's notifications.</summary>
-    public void Compare(
-        List<NetworkInterface> links, List<InterfaceAddress> present, Action<NetworkChange> onChange)
+    public void Advance(HostState host, ManagedAddress[] managed, MonotonicTime now)
     {
-        foreach (var (index, one) in known.ToList())
-        {
-            if (!one.IsGone && links.TrueForAll(link => link.Index != index))
-                onChange(new(NetworkChangeKind.LinkGone, index, one.Last, null, 0));
-        }
-
-        foreach (var (index, address) in addresses.ToList())
-        {
-            if (!present.Exists(assigned => assigned.InterfaceIndex == index && assigned.Address.Equals(address)))
-                onChange(new(NetworkChangeKind.AddressGone, index, null, address, 0));
-        }
-
-        foreach (var one in present)
-        {
-            if (!addresses.Contains((one.InterfaceIndex, one.Address)))
-                onChange(new(NetworkChangeKind.Address, one.InterfaceIndex, null, one.Address, one.PrefixLength));
-        }
-    }
-
-    public void Advance(MonotonicTime now)
-    {
-        if (mayHaveChanged) ReportNetwork();
+        if (now >= reportAt) ReportNetwork(host, managed);
         foreach (var one in known.Values)
         {
             if (!one.Flapping || now < one.ChangedAt + Calm) continue;
@@ -114,28 +81,39 @@ internal sealed class InterfaceWatch
     }
 
     // The packets of a port arrive on its bridge or bond.
-    private static bool Receives(NetworkInterface link) => link is { IsUp: true, HasCarrier: true, IsPort: false };
+    private static bool Receives(NetworkInterface? link) => link is { IsUp: true, HasCarrier: true, IsPort: false };
 
-    private void ReceiveLink(NetworkInterface link, bool gone, ManagedAddress[] managed)
+    private void ObserveLinks(HostState host, ManagedAddress[] managed)
     {
-        if (!media.Contains(link.Name) && !Array.Exists(managed, vip => vip.Link?.Index == link.Index)) return;
-        // The agent switches the interface of a virtual MAC address itself, and receives those changes late.
-        if (Array.FindAll(managed, vip => vip.Settings.Mac?.Interface == link.Name) is [_, ..] own
-            && (!Array.Exists(own, static vip => vip.Phase == AddressPhase.Held)
-                || routes.FindInterface(link.Index)?.HasCarrier == !link.HasCarrier)) return;
-        var works = !gone && Receives(link);
-        if (!known.TryGetValue(link.Index, out var one))
+        foreach (var link in managed.Select(static vip => vip.Link).OfType<NetworkInterface>())
+            if (!known.ContainsKey(link.Name)) known[link.Name] = new(link.Name) { Last = link, Works = true };
+        foreach (var one in known.Values)
         {
-            known[link.Index] = one = new Interface(link) { Works = true };
-            // It may have been there under another number.
-            if (works) ReportCarrier(link.Name, works: true);
-        }
+            // A medium needs its name, but a virtual IP stays on a renamed interface.
+            var was = one.Last;
+            var link = one.Last = host.LinkNamed(one.Name)
+                ?? (was is null || media.Contains(one.Name) ? null : host.Links.GetValueOrDefault(was.Index));
+            // The agent switches the interface of a virtual MAC address itself.
+            if (Array.FindAll(managed, vip => vip.Settings.Mac?.Interface == one.Name) is [_, ..] own)
+            {
+                if (!Array.Exists(own, static vip => vip.Phase == AddressPhase.Held)) continue;
+            }
+            else if (was is not null && link?.HasFlappedSince(was) == true)
+            {
+                Change(one, link with { HasCarrier = false }, managed);
+            }
 
-        (one.Last, one.IsGone) = (link, gone);
-        if (one.Works == works) return;
-        one.Works = works;
-        ReportCarrier(one.Name, works);
-        one.Serves = managed.Count(vip => vip.Phase == AddressPhase.Held && vip.Link?.Index == link.Index);
+            Change(one, link, managed);
+        }
+    }
+
+    private void Change(Interface one, NetworkInterface? link, ManagedAddress[] managed)
+    {
+        one.Last = link;
+        if (one.Works == Receives(link)) return;
+        one.Works = !one.Works;
+        ReportCarrier(one.Name, one.Works);
+        one.Serves = managed.Count(vip => vip.Phase == AddressPhase.Held && vip.Link?.Name == one.Name);
         var now = LoopClocks.Monotonic;
         if (now - one.ChangedAt > Calm) one.Changes = 0;
         one.ChangedAt = now;
@@ -151,12 +129,15 @@ internal sealed class InterfaceWatch
             InterfaceMessages.InterfaceFlapping(one.Name, one.Changes, Calm));
     }
 
-    private void ReportNetwork()
+    private void ReportNetwork(HostState host, ManagedAddress[] managed)
     {
-        mayHaveChanged = false;
-        var network = new HostNetworkSeen(HostHardware.Read(routes), DefaultRoutes.ReadSources(routes));
-        if (reported is null || !reported.Hardware.SequenceEqual(network.Hardware)
-            || !(reported.DefaultRouteSources ?? [""]).SequenceEqual(network.DefaultRouteSources ?? [""]))
+        reportAt = MonotonicTime.Never;
+        var mtu = managed.Where(static vip => !vip.Settings.IsRouted)
+            .Min(vip => host.Links.GetValueOrDefault(vip.PlaceIndex)?.Mtu);
+        var network = new HostNetworkSeen(HostHardware.Of(host.Links.Values.OrderBy(static link => link.Index)),
+            [.. host.Routes.Select(static route => route.Source.ToString())], mtu);
+        if (reported is null || !reported.Hardware.SequenceEqual(network.Hardware) || reported.Mtu != mtu
+            || !(reported.DefaultRouteSources ?? []).SequenceEqual(network.DefaultRouteSources ?? []))
             callbacks.Post(reported = network);
     }
 
@@ -178,37 +159,52 @@ internal sealed class InterfaceWatch
         var impact = one.Serves > 0 ? InterfaceMessages.InterfaceImpact(one.Serves) : null;
         callbacks.Report(
             EventKind.InterfaceLost, one.Serves > 0 ? EventSeverity.Error : EventSeverity.Warning, one.Name,
-            one.IsGone ? InterfaceMessages.InterfaceRemoved(one.Name, impact)
+            one.Last is null ? InterfaceMessages.InterfaceRemoved(one.Name, impact)
             : one.Last.IsPort ? InterfaceMessages.InterfaceIsPort(one.Name, impact)
                 : one.Last.IsUp ? InterfaceMessages.InterfaceCarrierLost(one.Name, impact)
             : InterfaceMessages.InterfaceDown(one.Name, impact));
     }
 
-    private void ReceiveAddress(in NetworkChange change, ManagedAddress[] managed)
+    private void ReportAddresses(HostState with, HostState without, ManagedAddress[] managed, bool isAdded)
     {
-        var address = change.Address!;
-        var there = change.Kind == NetworkChangeKind.Address;
-        var key = (change.InterfaceIndex, address);
-        if (there ? !addresses.Add(key) : !addresses.Remove(key)) return;
-        // The kernel removes the routes of an address without a notification.
-        mayHaveChanged = true;
-        if (!known.TryGetValue(change.InterfaceIndex, out var on)
-            || Array.Exists(managed, vip => vip.Settings.Address.Equals(address))
-            || !rateLimit.Allows(EventKind.NetworkChanged, on.Name, out var repeats)) return;
-        callbacks.Report(EventKind.NetworkChanged, there ? EventSeverity.Info : EventSeverity.Warning, on.Name,
-            InterfaceMessages.InterfaceAddressChanged(
-                address.ToString(), change.PrefixLength, on.Name, isAdded: there, repeats));
+        foreach (var found in with.Addresses.ExceptBy(without.Addresses.Select(Place), Place))
+        {
+            if (Array.Exists(managed, vip => vip.Settings.Address.Equals(found.Address))
+                || !MayReport(with, found.InterfaceIndex, out var name, out var repeats)) continue;
+            callbacks.Report(EventKind.NetworkChanged, isAdded ? EventSeverity.Info : EventSeverity.Warning, name,
+                InterfaceMessages.InterfaceAddressChanged(
+                    found.Address.ToString(), found.PrefixLength, name, isAdded, repeats));
+        }
+
+        static (int, IPAddress) Place(InterfaceAddress found) => (found.InterfaceIndex, found.Address);
     }
 
-    private sealed class Interface(NetworkInterface link)
+    private void ReportRoutes(HostState with, HostState without, bool isAdded)
     {
-        public string Name { get; } = link.Name;
+        foreach (var route in with.Routes.ExceptBy(without.Routes.Select(Hop), Hop))
+        {
+            if (!MayReport(with, route.InterfaceIndex, out var name, out var repeats)) continue;
+            callbacks.Report(EventKind.NetworkChanged, EventSeverity.Info, name,
+                InterfaceMessages.InterfaceDefaultRouteChanged(route.Gateway?.ToString(), name, isAdded, repeats));
+        }
 
-        public NetworkInterface Last { get; set; } = link;
+        static (int, IPAddress?) Hop(DefaultRoute route) => (route.InterfaceIndex, route.Gateway);
+    }
 
-        public bool IsGone { get; set; }
+    private bool MayReport(HostState host, int link, out string name, out Message repeats)
+    {
+        (name, repeats) = (host.Links.GetValueOrDefault(link)?.Name ?? "", Message.None);
+        return known.ContainsKey(name) && rateLimit.Allows(EventKind.NetworkChanged, name, out repeats);
+    }
 
-        public bool Works { get; set; } = Receives(link);
+    private sealed class Interface(string name)
+    {
+        public string Name { get; } = name;
+
+        /// <summary>Null while it is missing.</summary>
+        public NetworkInterface? Last { get; set; }
+
+        public bool Works { get; set; }
 
         public int Serves { get; set; }
 

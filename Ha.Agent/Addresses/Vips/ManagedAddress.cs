@@ -129,6 +129,12 @@ internal sealed class ManagedAddress(string resource, VirtualIpSettings settings
     /// <summary>Keeper: when to check for the address on a node that does not own it.</summary>
     public MonotonicTime StrayCheckAt { get; set; } = MonotonicTime.Never;
 
+    /// <summary>Keeper: whether it was reported that another program has added the address here.</summary>
+    public bool IsStrayReported { get; set; }
+
+    /// <summary>Whether this agent has added or adopted it, which older kernels cannot record.</summary>
+    public bool IsAdded { get; set; }
+
     /// <summary>Keeper: when this node answers a foreign claim.</summary>
     public MonotonicTime DefendAt { get; set; } = MonotonicTime.Never;
 

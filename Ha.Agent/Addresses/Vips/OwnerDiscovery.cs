@@ -11,7 +11,7 @@ namespace Ha.Agent.Addresses.Vips;
 /// peers' results that its claim has reached the network.
 /// </summary>
 internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
-    FrameSocket frames, VirtualIpResource resource, ReceptionFaults reception)
+    FrameSocket frames, VirtualIpResource resource)
 {
     /// <summary>An address counts as unowned after this many unanswered requests.</summary>
     private const int MaxRequests = 3;
@@ -58,8 +58,7 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
             if (vip.Left is { IsTaken: false } left)
                 (left.IsTaken, left.NextPoll, left.NextCount) = (true, default, default);
             vip.Requests = 0;
-            FollowPeer(vip, claim.HardwareText);
-            if (vip.Foreign == claim.HardwareText) vip.ForeignSilence = 0;
+            if (vip.Foreign == claim.HardwareText) NoteForeignHolder(vip, claim.HardwareText);
             vip.NextRequestAt = LoopClocks.Monotonic + PauseOf(vip);
         }
     }
@@ -76,30 +75,20 @@ internal sealed class OwnerDiscovery(ManagedAddresses addresses, KeeperCallbacks
         link is { IsLoopback: false, ResolvesNeighbours: true, HardwareAddress.IsEmpty: false } ? link.HardwareText
             : null;
 
-    private TimeSpan PauseOf(ManagedAddress vip) =>
-        vip.Foreign is null && !reception.Any ? RequestInterval : ForeignPause;
+    private static TimeSpan PauseOf(ManagedAddress vip) => vip.Foreign is null ? RequestInterval : ForeignPause;
 
-    // Without heartbeats, only its responses show that a peer serves. A member's address is the coordinator's concern.
-    private void FollowPeer(ManagedAddress vip, string hardware)
+    // A member's address is the coordinator's concern.
+    private void NoteForeignHolder(ManagedAddress vip, string hardware)
     {
-        if (callbacks.Peers.NodeOf(hardware) is not { } peer) return;
-        if (vip.Foreign == hardware && callbacks.Peers.OwnerOf(vip.Resource) == peer)
-        {
+        vip.ForeignSilence = 0;
+        if (callbacks.Peers.NodeOf(hardware) is { } peer && callbacks.Peers.OwnerOf(vip.Resource) == peer)
             (vip.Foreign, vip.CheckAt) = (null, default);
-        }
-        else if (reception.Any && !callbacks.Peers.IsOnline(peer) && !callbacks.IsShared(vip.Resource)
-            && vip is { Phase: AddressPhase.Absent, Foreign: null, Settings.ConflictProbes: > 0 })
-        {
-            (vip.Foreign, vip.ForeignNode, vip.CheckAt) = (hardware, peer, default);
-        }
     }
 
     private void Solicit(ManagedAddress vip, MonotonicTime now)
     {
         vip.NextRequestAt = now + PauseOf(vip);
-        // A host that has lost its address has no route that leads to the link.
-        if ((resource.FindPlacement(vip).Link ?? (reception.Any ? routes.FindInterface(vip.PlaceIndex) : null))
-            is not { IsShared: true } link)
+        if (resource.FindPlacement(vip).Link is not { IsShared: true } link)
         {
             if (vip.Foreign is not null) (vip.Foreign, vip.CheckAt) = (null, default);
             vip.QueriedLink = 0;

@@ -11,7 +11,7 @@ internal sealed class PreparedForwarding(KeeperCallbacks callbacks, ConnectionFo
 {
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A failed installation is retried, and deleted rules are restored, after this time.</summary>
+    /// <summary>A failed installation is retried, and the owner's MAC address is compared, after this time.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<ManagedAddress, (PassedOn? Rules, MonotonicTime CheckAt)> prepared = [];
@@ -28,7 +28,8 @@ internal sealed class PreparedForwarding(KeeperCallbacks callbacks, ConnectionFo
         }
 
         if (!isWanted) Remove(vip);
-        else if ((!prepared.TryGetValue(vip, out var known) || now >= known.CheckAt)
+        else if ((!prepared.TryGetValue(vip, out var known) || now >= known.CheckAt
+            || (known.Rules is not null && !IsInstalled(vip)))
             && callbacks.Peers.NodeOf(vip.Reported?.Hardware ?? "") is { } owner)
         {
             if (!AreValid(vip, known.Rules, owner)) forwarding.Install(vip, owner, out known.Rules);
@@ -63,6 +64,8 @@ internal sealed class PreparedForwarding(KeeperCallbacks callbacks, ConnectionFo
 
     private bool AreValid(ManagedAddress vip, PassedOn? rules, string owner) =>
         rules?.Node == owner && rules.Hardware == forwarding.HardwareBehind(vip, owner)
-        && rules.Link.Index == vip.PlaceIndex
-        && callbacks.Paths.ListTables()?.Contains(new DrainRules(vip.Settings.Address).Forwarding) == true;
+        && rules.Link.Index == vip.PlaceIndex && IsInstalled(vip);
+
+    private bool IsInstalled(ManagedAddress vip) =>
+        callbacks.Paths.Kept.IsInstalled(new DrainRules(vip.Settings.Address).Forwarding.Id);
 }

@@ -17,6 +17,12 @@ internal sealed class ReturningAddresses(ClientPaths paths, RouteSocket routes)
     /// <summary>If heartbeats use another link, the address has moved by then, and nft has not delayed that.</summary>
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(100);
 
+    private static readonly (FilterTable Table, AddressFamily Version)[] Tables =
+    [
+        (new("arp", DrainRules.ReturningPrefix + "4"), AddressFamily.InterNetwork),
+        (new("ip6", DrainRules.ReturningPrefix + "6"), AddressFamily.InterNetworkV6),
+    ];
+
     private readonly List<ManagedAddress> hidden = [];
 
     public MonotonicTime Next { get; private set; } = MonotonicTime.Never;
@@ -45,7 +51,13 @@ internal sealed class ReturningAddresses(ClientPaths paths, RouteSocket routes)
         if (hasChanged) Install();
     }
 
-    /// <summary>Removes the rules, because no later agent would.</summary>
+    /// <summary>Installs the tables again if one is damaged, and takes them out of the set.</summary>
+    public void Restore(HashSet<TableName> damaged)
+    {
+        if (damaged.RemoveWhere(static table => Array.Exists(Tables, own => own.Table.Id == table)) > 0) Install();
+    }
+
+    /// <summary>Removes the rules when the agent stops.</summary>
     public void End()
     {
         if (hidden.Count == 0) return;
@@ -58,18 +70,14 @@ internal sealed class ReturningAddresses(ClientPaths paths, RouteSocket routes)
     {
         if (PacketFilter.Lack is not null) return;
         var own = hidden.Count == 0 ? [] : routes.ListAddresses();
-        var script = new StringBuilder();
-        foreach (var (family, name, version) in (ReadOnlySpan<(string, string, AddressFamily)>)
-            [("arp", "4", AddressFamily.InterNetwork), ("ip6", "6", AddressFamily.InterNetworkV6)])
+        foreach (var (table, version) in Tables)
         {
             var rules = string.Concat(hidden.Where(vip => vip.Settings.Address.AddressFamily == version).Select(vip =>
                 new DrainRules(vip.Settings.Address).HideSource(own.Find(found =>
                     found.InterfaceIndex == vip.PlaceIndex && found.Address.IsIPv6LinkLocal)?.Address) + ";\n"));
-            var table = new FilterTable(family, DrainRules.ReturningPrefix + name,
-                $"chain outgoing {{ type filter hook output priority 0;\n{rules}}}");
-            script.Append(table.Removal).Append(rules.Length > 0 ? table.Definition : "");
+            var body = $"chain outgoing {{ type filter hook output priority 0;\n{rules}}}";
+            if (rules.Length > 0) _ = paths.Install(table with { Body = body });
+            else if (paths.Kept.IsInstalled(table.Id)) paths.Remove(table);
         }
-
-        _ = paths.Run(script.ToString());
     }
 }

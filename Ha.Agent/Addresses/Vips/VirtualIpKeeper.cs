@@ -16,12 +16,13 @@ internal sealed class VirtualIpKeeper : IDisposable
 {
     private static readonly TimeSpan MaxMoveTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan MaxSleep = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan StrayTimeout = TimeSpan.FromMilliseconds(300);
 
     private readonly KeeperCallbacks callbacks;
     private readonly RouteSocket routes = new();
     private readonly FrameSocket frames;
-    private readonly NetworkWatch network = new();
+    private readonly ArpAnnouncer announcer;
+    private readonly ImmutableArray<string> media;
+    private readonly HostReader reader;
     private readonly NeighbourWatch neighbours = new();
     private readonly VirtualIpResource resource;
     private readonly ConflictProbes probes;
@@ -29,7 +30,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly UnresolvedNeighbours awaited;
     private readonly HealAnnouncements heals;
     private readonly ReturningAddresses returning;
-    private readonly StrayTables strays;
+    private readonly DroppedRoutes droppedRoutes;
     private readonly EventRateLimit rateLimit = new();
     private readonly ManagedAddresses addresses = new();
     private readonly AddressLeases leases;
@@ -37,53 +38,53 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly OwnerDiscovery owners;
     private readonly RouterUpdates routers;
     private readonly AddressDefence defence;
-    private readonly PeerTakeovers takeovers;
     private readonly ClientConnections connections;
     private readonly ConnectionForwarding forwarding;
     private readonly PreparedForwarding prepared;
-    private readonly DrainFilter filter;
     private readonly ConnectionDrains drains;
     private readonly RouteHandovers handovers;
     private readonly ConcurrentQueue<Action> moves = new();
-    private readonly List<NetworkChange> changes = [];
     private readonly List<NeighbourClaim> claims = [];
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly Thread thread;
+    private HostState observed;
     private LeaseExtension? extension;
     private volatile bool leaving;
-    private volatile bool guardChanged;
     private volatile bool closed;
 
     /// <summary>Starts the thread, on the calling thread's network.</summary>
+    /// <param name="mediaInterfaces">The interface of each medium in the order of ha.cf; empty for a serial line.
+    /// </param>
     /// <param name="prepareThread">Called on the thread first: its scheduling.</param>
     /// <exception cref="NetlinkException">The kernel refuses a socket.</exception>
     public VirtualIpKeeper(
         ArpAnnouncer announcer, IEnumerable<string> mediaInterfaces, KeeperCallbacks callbacks,
         Action? prepareThread = null)
     {
-        this.callbacks = callbacks;
+        (this.callbacks, this.announcer, media) = (callbacks, announcer, [.. mediaInterfaces]);
+        reader = new(routes, KeptTables.IsOwn, host => HostRepairs.SettingsOf(addresses.All, callbacks.Paths, host));
+        observed = reader.State;
         frames = new("address probes", announcer.Budget);
-        resource = new VirtualIpResource(routes, announcer);
+        resource = CreateResource(routes);
         probes = new ConflictProbes(resource, frames, callbacks.Peers.NodeOf);
         leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
-        links = new AddressLinks(addresses, callbacks, routes, resource, rateLimit);
-        Reception = new ReceptionFaults([.. mediaInterfaces], addresses, callbacks.Peers, routes);
-        owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource, Reception);
+        links = new AddressLinks(addresses, callbacks, resource, rateLimit);
+        owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
         routers = new RouterUpdates(callbacks, routes, frames);
         defence = new AddressDefence(addresses, callbacks, routes, frames, rateLimit);
-        takeovers = new PeerTakeovers(addresses, callbacks, Reception, frames);
         connections = new ClientConnections(callbacks, routes);
         var events = new DrainEvents(callbacks, rateLimit);
         forwarding = new ConnectionForwarding(callbacks, routes, resource, connections, events);
         prepared = new PreparedForwarding(callbacks, forwarding);
-        filter = new DrainFilter(addresses, callbacks, routes, forwarding, events);
+        var filter = new DrainFilter(addresses, callbacks, routes, forwarding, events);
         drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
         handovers = new RouteHandovers(callbacks, routes, resource);
         Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
-        interfaces = new InterfaceWatch(routes, mediaInterfaces, callbacks);
+        interfaces = new InterfaceWatch(observed, media, callbacks);
         heals = new HealAnnouncements(callbacks.Peers.Cluster);
         returning = new ReturningAddresses(callbacks.Paths, routes);
-        strays = new StrayTables(callbacks.Paths);
+        Repairs = new HostRepairs(addresses, callbacks.Paths, reader, leases, filter, returning);
+        droppedRoutes = new DroppedRoutes(addresses, routes);
         awaited = new UnresolvedNeighbours(routes, frames);
         thread = new Thread(() =>
         {
@@ -98,7 +99,16 @@ internal sealed class VirtualIpKeeper : IDisposable
 
     public DuplicateDetector Duplicates { get; }
 
-    public ReceptionFaults Reception { get; }
+    /// <summary>May be read on any thread.</summary>
+    public HostState Host => reader.State;
+
+    public KeptTables Tables => callbacks.Paths.Kept;
+
+    public HostRepairs Repairs { get; }
+
+    /// <param name="socket">Belongs to the thread that will run the operations.</param>
+    public VirtualIpResource CreateResource(RouteSocket socket) =>
+        new(socket, announcer) { Host = () => reader.State, Media = media };
 
     /// <summary>Loop: these are all virtual IPs from now on.</summary>
     public void Manage(ManagedAddress[] all) => addresses.All = all;
@@ -111,7 +121,6 @@ internal sealed class VirtualIpKeeper : IDisposable
     public void Guard(ImmutableArray<string> resources)
     {
         addresses.Guarded = [.. resources];
-        guardChanged = true;
         Changed();
     }
 
@@ -150,7 +159,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         connections.Dispose();
         probes.Dispose();
         neighbours.Dispose();
-        network.Dispose();
+        reader.Dispose();
         callbacks.Paths.Dispose();
         frames.Dispose();
         routes.Dispose();
@@ -245,8 +254,6 @@ internal sealed class VirtualIpKeeper : IDisposable
             var now = LoopClocks.Monotonic;
             if (now < until) drains.AdvanceClients(vip, now);
         }
-
-        filter.CheckRules(until);
     }
 
     private void ReadNeighbourClaims()
@@ -264,29 +271,27 @@ internal sealed class VirtualIpKeeper : IDisposable
         foreach (var claim in claims)
         {
             if (probes.TakeClaim(claim)) continue;
-            var isTakenOver = false;
             foreach (var vip in addresses.All)
             {
-                if (!vip.Settings.Address.Equals(claim.Address)) continue;
-                isTakenOver |= takeovers.TakeClaim(vip, claim);
-                Duplicates.Observe(vip, claim);
+                if (vip.Settings.Address.Equals(claim.Address)) Duplicates.Observe(vip, claim);
             }
 
             // A response to this node's probe misleads no client, so it needs no defence.
-            if (claim.Kind != ClaimKind.Response && !isTakenOver) defence.NoteConflict(claim);
+            if (claim.Kind != ClaimKind.Response) defence.NoteConflict(claim);
             owners.NoteHolder(claim);
         }
     }
 
     private void Run()
     {
-        Span<PollEntry> waits = stackalloc PollEntry[4];
+        Span<PollEntry> waits = stackalloc PollEntry[5];
         while (!closed)
         {
             waits[0] = new PollEntry { Descriptor = (int)wake.DangerousGetHandle(), Events = Libc.PollIn };
-            waits[1] = new PollEntry { Descriptor = network.Descriptor, Events = Libc.PollIn };
+            waits[1] = new PollEntry { Descriptor = reader.Descriptors.Network, Events = Libc.PollIn };
             waits[2] = new PollEntry { Descriptor = neighbours.Arp, Events = Libc.PollIn };
             waits[3] = new PollEntry { Descriptor = neighbours.Discovery, Events = Libc.PollIn };
+            waits[4] = new PollEntry { Descriptor = reader.Descriptors.Rules, Events = Libc.PollIn };
             var now = LoopClocks.Monotonic;
             LoopCalls.Poll(waits, MonotonicTime.Min(NextDeadline(), now + MaxSleep) - now);
             if (waits[0].Returned != 0) LoopCalls.Clear(wake);
@@ -296,9 +301,7 @@ internal sealed class VirtualIpKeeper : IDisposable
             }
             catch (NetlinkException failure)
             {
-                if (!rateLimit.Allows(EventKind.NetworkChanged, "network", out var repeats)) continue;
-                callbacks.Report(EventKind.NetworkChanged, EventSeverity.Warning, "network",
-                    InterfaceMessages.InterfaceTablesUnreadable(failure.Message, repeats));
+                ReportUnreadable(failure);
             }
         }
 
@@ -306,15 +309,17 @@ internal sealed class VirtualIpKeeper : IDisposable
         handovers.EndAll();
         drains.ForgetClients(leavesAddresses: leaving);
         returning.End();
+        callbacks.Paths.Return(callbacks.Paths.Borrowed);
         while (moves.TryDequeue(out var move)) move();
         if (leaving) leases.MakePermanent();
     }
 
     private void Turn()
     {
-        ReadKernelEvents();
+        ReadHost();
         ReadNeighbourClaims();
         MoveAddresses();
+        RepairHost();
         var now = LoopClocks.Monotonic;
         if (Volatile.Read(ref extension) is { } request)
         {
@@ -324,17 +329,14 @@ internal sealed class VirtualIpKeeper : IDisposable
 
         probes.Advance(now);
         handovers.Advance(now);
-        Reception.Advance(now);
-        takeovers.Advance(now);
         foreach (var vip in heals.TakeDue(addresses.All, now))
             vip.AnnounceAt = now + callbacks.ReturnDelay(vip.Resource);
-        var mustCheck = guardChanged;
-        guardChanged = false;
         prepared.KeepOnly(addresses.All);
         foreach (var vip in addresses.All)
         {
-            if (mustCheck && vip.StrayCheckAt == MonotonicTime.Never) vip.StrayCheckAt = now + StrayTimeout;
+            var place = vip.PlaceIndex;
             links.CheckPlacement(vip, now);
+            if (vip.PlaceIndex != place) NoteNewPlace();
             leases.Renew(vip, now);
             if (now >= vip.StrayCheckAt) leases.RemoveStray(vip);
             if (now >= vip.DefendAt) defence.Defend(vip, now);
@@ -346,9 +348,8 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         returning.Advance(addresses.All, now);
-        strays.Advance(addresses.All, now);
         owners.ReportOwners();
-        interfaces.Advance(now);
+        interfaces.Advance(observed, addresses.All, now);
         awaited.Advance(now);
         Duplicates.Advance(addresses.All, now);
     }
@@ -356,8 +357,8 @@ internal sealed class VirtualIpKeeper : IDisposable
     private MonotonicTime NextDeadline()
     {
         if (!moves.IsEmpty) return default;
-        var next = MonotonicTime.Min(probes.Next, interfaces.Next, awaited.Next, filter.NextCheck, heals.Next,
-            Duplicates.Next, returning.Next, handovers.Next, takeovers.Next);
+        var next = MonotonicTime.Min(probes.Next, interfaces.Next, awaited.Next, Repairs.Next, heals.Next,
+            Duplicates.Next, returning.Next, handovers.Next);
         foreach (var vip in addresses.All)
         {
             next = MonotonicTime.Min(
@@ -372,61 +373,48 @@ internal sealed class VirtualIpKeeper : IDisposable
         return next;
     }
 
-    private void ReadKernelEvents()
+    // Leases are renewed even if the host cannot be read.
+    private void ReadHost()
     {
-        changes.Clear();
-        network.Read(changes);
-        foreach (var change in changes)
+        try
         {
-            if (change.Kind == NetworkChangeKind.Overrun) RescanInterfaces();
-            Dispatch(change);
+            reader.Refresh(LoopClocks.Monotonic);
         }
-    }
-
-    private void RescanInterfaces()
-    {
-        var present = routes.ListInterfaces();
-        foreach (var link in present) Dispatch(new(NetworkChangeKind.Link, link.Index, link, null, 0));
-        interfaces.Compare(present, routes.ListAddresses(), Dispatch);
-    }
-
-    private void Dispatch(NetworkChange change)
-    {
-        interfaces.Receive(change, addresses.All);
-        awaited.OnLinkChanged(change, LoopClocks.Monotonic);
-        links.NoteOwnAddress(change);
-        Reception.Receive(change, LoopClocks.Monotonic);
-        foreach (var vip in addresses.All) Apply(change, vip);
-    }
-
-    private void Apply(in NetworkChange change, ManagedAddress vip)
-    {
-        switch (change.Kind)
+        catch (NetlinkException failure)
         {
-            case NetworkChangeKind.Link or NetworkChangeKind.LinkGone:
-                AddressLinks.NoteLink(vip, change);
-                break;
-            case NetworkChangeKind.Address when change.Address!.Equals(vip.Settings.Address):
-                if (vip.Phase == AddressPhase.Absent && vip.StrayCheckAt == MonotonicTime.Never)
-                    vip.StrayCheckAt = LoopClocks.Monotonic + StrayTimeout;
-                break;
-            case NetworkChangeKind.AddressGone when change.Address!.Equals(vip.Settings.Address):
-                leases.NoteLoss(vip, change.InterfaceIndex);
-                break;
-            case NetworkChangeKind.Overrun:
-                NoteOverrun(vip);
-                break;
-            default:
-                break;
+            ReportUnreadable(failure);
         }
+
+        var (before, host) = (observed, reader.State);
+        if (ReferenceEquals(before, host)) return;
+        observed = host;
+        interfaces.Observe(before, host, addresses.All);
+        links.Observe(before, host);
+        droppedRoutes.Observe(before, host);
+        foreach (var link in host.LinksChangedSince(before)) awaited.OnLinkChanged(link, LoopClocks.Monotonic);
     }
 
-    private void NoteOverrun(ManagedAddress vip)
+    // The state lacks the sysctls of that interface.
+    private void NoteNewPlace()
     {
-        var here = resource.Find(vip);
-        if (vip.Phase == AddressPhase.Absent && here is not null) vip.StrayCheckAt = LoopClocks.Monotonic;
-        vip.CheckAt = default;
-        if (here is null && vip.Link is { } link) leases.NoteLoss(vip, link.Index);
+        reader.ExpireSettings();
+        LoopCalls.Signal(wake);
+    }
+
+    private void RepairHost()
+    {
+        if (LoopClocks.Monotonic < Repairs.Next) return;
+        // The moves of this turn, or another thread, may have installed tables since the host was read.
+        var tables = Tables.All;
+        ReadHost();
+        Repairs.Run(tables, LoopClocks.Monotonic);
+    }
+
+    private void ReportUnreadable(NetlinkException failure)
+    {
+        if (!rateLimit.Allows(EventKind.NetworkChanged, "network", out var repeats)) return;
+        callbacks.Report(EventKind.NetworkChanged, EventSeverity.Warning, "network",
+            InterfaceMessages.InterfaceTablesUnreadable(failure.Message, repeats));
     }
 
     private sealed record LeaseExtension(TimeSpan Extra, MonotonicTime Until);

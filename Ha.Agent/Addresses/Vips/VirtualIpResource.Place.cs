@@ -32,7 +32,8 @@ internal sealed partial class VirtualIpResource
     public AddressPlace FindPlacement(ManagedAddress vip)
     {
         var settings = vip.Settings;
-        var address = settings.Address;
+        var (address, present) = (settings.Address, Host().Addresses);
+        if (present.Any(found => Is(vip, found) && IsHostsOwn(vip, found, present))) return OwnAddress(vip);
         var link = settings.Interface is { } name ? routes.FindInterface(name) : null;
         if (link is null && settings.Interface is { } missing) return NoInterface(settings, missing);
         // Every interface has a route to fe80::/64, so the route does not say where a link-local address belongs.
@@ -43,7 +44,7 @@ internal sealed partial class VirtualIpResource
             if (route is not { IsConnected: true })
             {
                 // Without its interface a network has no routes.
-                if (link is { IsUp: false }) return CheckLink(settings, null, link);
+                if (link is not null && CheckLink(settings, null, link) is { Problem.Length: > 0 } unfit) return unfit;
                 if (Find(vip) is not { } here) return NoNetwork(vip);
                 route = new RouteFound(here.InterfaceIndex, here.PrefixLength, IsConnected: true);
             }
@@ -112,18 +113,20 @@ internal sealed partial class VirtualIpResource
             && left.PrefixLength > 0 && (Number(left) ^ Number(right)) >> (32 - left.PrefixLength) == 0;
     }
 
-    private static AddressPlace CheckLink(VirtualIpSettings vip, VipClaim? claim, NetworkInterface link)
+    private AddressPlace CheckLink(VirtualIpSettings vip, VipClaim? claim, NetworkInterface link)
     {
-        if (!link.IsUp)
-        {
-            return new(claim, link, $"{vip.Address} cannot be used: interface {link.Name} is down. "
-                + $"Run 'ip link set {link.Name} up'.", WaitMessages.WaitForInterfaceUp(link.Name));
-        }
-
-        return link.HasCarrier || !vip.NeedsCarrier ? new(claim, link, "", WaitCondition.None)
-            : new(claim, link, $"{vip.Address} is unreachable: interface {link.Name} has no carrier. "
-                + "Check the cable and the switch.", WaitMessages.WaitForCarrier(link.Name));
+        var unmet = HostConditions.Of(vip, link, Host());
+        return new(claim, link, unmet.IsNone ? ""
+            : !link.IsUp ? $"{vip.Address} cannot be used: interface {link.Name} is down. "
+                + $"Run 'ip link set {link.Name} up'."
+            : !link.HasCarrier && vip.NeedsCarrier
+                ? $"{vip.Address} is unreachable: interface {link.Name} has no carrier. Check the cable and the switch."
+            : $"{vip.Address} cannot be used: this node is waiting for {unmet}.", unmet);
     }
+
+    private static AddressPlace OwnAddress(ManagedAddress vip) =>
+        new(null, null, $"{vip.AddressText} is this node's own address. Configure another one as the virtual IP.",
+            WaitMessages.WaitForOtherAddress(vip.AddressText));
 
     private static AddressPlace NoInterface(VirtualIpSettings vip, string name) =>
         new(null, null, $"Interface {name} for {vip.Address} does not exist on this node.",

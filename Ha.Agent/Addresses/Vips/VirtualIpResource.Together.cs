@@ -50,6 +50,12 @@ internal sealed partial class VirtualIpResource
             var vip = vips[i];
             if (present.Find(address => Is(vip, address)) is { } here)
             {
+                if (IsHostsOwn(vip, here, present))
+                {
+                    results[i] = Refused(vip, OwnAddress(vip));
+                    continue;
+                }
+
                 if (!here.IsRefused)
                 {
                     results[i] = StartPresent(vips[i], here);
@@ -156,7 +162,9 @@ internal sealed partial class VirtualIpResource
     {
         var results = new OperationResult[vips.Length];
         Array.Fill(results, OperationResult.Succeeded());
-        var found = routes.ListAddresses().FindAll(assigned => Array.Exists(vips, vip => Is(vip, assigned)));
+        var present = routes.ListAddresses();
+        var found = present.FindAll(
+            assigned => Array.Exists(vips, vip => Is(vip, assigned) && !IsHostsOwn(vip, assigned, present)));
         var errors = routes.RemoveAddresses(found);
         for (var i = 0; i < errors.Length; i++)
         {
@@ -166,6 +174,7 @@ internal sealed partial class VirtualIpResource
                 $"{address}/{found[i].PrefixLength} could not be removed from {name}: {Errno.Text(errors[i])}.");
         }
 
+        for (var i = 0; i < vips.Length; i++) vips[i].IsAdded &= results[i].Outcome != OperationOutcome.Succeeded;
         return results;
     }
 }

@@ -26,9 +26,20 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
 
     private readonly VirtualMacs macs = new(routes);
 
+    /// <summary>The latest state of the host. Only conditions rely on it; each change asks the kernel.</summary>
+    public Func<HostState> Host { private get; init; } = static () => HostState.Empty;
+
+    /// <summary>The names of the heartbeat interfaces.</summary>
+    public ImmutableArray<string> Media { private get; init; } = [];
+
     public OperationResult Run(ManagedAddress vip, OperationKind kind) => Run([vip], kind)[0];
 
-    public InterfaceAddress? Find(ManagedAddress vip) => routes.ListAddresses().Find(found => Is(vip, found));
+    /// <summary>Null also if the address is the host's own.</summary>
+    public InterfaceAddress? Find(ManagedAddress vip)
+    {
+        var present = routes.ListAddresses();
+        return present.Find(found => Is(vip, found) && !IsHostsOwn(vip, found, present));
+    }
 
     /// <summary>Restores an address, or renews its lease.</summary>
     /// <returns>0, or the error number.</returns>
@@ -76,6 +87,10 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     private bool Is(ManagedAddress vip, InterfaceAddress found) => found.Address.Equals(vip.Settings.Address)
         && (vip.Settings.Scope is not { } scope
             || routes.FindInterface(vip.Settings.Mac?.Interface ?? scope)?.Index == found.InterfaceIndex);
+
+    private bool IsHostsOwn(ManagedAddress vip, InterfaceAddress found, IEnumerable<InterfaceAddress> present) =>
+        !vip.IsAdded && !found.IsMarked && routes.FindInterface(found.InterfaceIndex) is { } link
+        && HostConditions.IsHostsOwn(vip.Settings, found, link, present, Media.Contains(link.Name));
 
     // An address that an earlier generation of the agent has left is adopted with its lease.
     private OperationResult Probe(ManagedAddress vip)
@@ -138,7 +153,7 @@ internal sealed partial class VirtualIpResource(RouteSocket routes, ArpAnnouncer
     {
         vip.Release(AddressPhase.Held);
         vip.Claim = claim;
-        vip.IsNewlyAdded = true;
+        vip.IsNewlyAdded = vip.IsAdded = true;
         vip.Link = link;
         vip.PlaceIndex = link.Index;
         vip.Renewal = claim.LeaseSeconds == 0 ? null : routes.BuildRenewal(claim);

@@ -99,18 +99,15 @@ internal sealed class VirtualIps(VirtualIpResource resource, VirtualIpKeeper kee
         var canProbe = operation.Kind == OperationKind.Start && vip.Settings.ConflictProbes > 0
             && !IsShared(vip.Resource);
 
-        // If this node's own interface explains the silence, the owner is probably still serving.
-        var isUrgent = operation.Urgent && !keeper.Reception.Any;
-
         // Peers that do not respond may have taken the address meanwhile.
         void Start(bool havePeersResponded)
         {
-            if (canProbe && !(isUrgent && havePeersResponded)) keeper.ProbeThenStart(vip, done);
+            if (canProbe && !(operation.Urgent && havePeersResponded)) keeper.ProbeThenStart(vip, done);
             else keeper.Run(vip, OperationKind.Start, done);
         }
 
         if (operation.Kind == OperationKind.Start && TryAwaitCopies(vip, Start)) return true;
-        if (canProbe && !isUrgent) keeper.ProbeThenStart(vip, done);
+        if (canProbe && !operation.Urgent) keeper.ProbeThenStart(vip, done);
         else if (vip.Settings.Mac is not null && operation.Kind is OperationKind.Start or OperationKind.Stop)
             keeper.Run(vip, operation.Kind, done);
         // The result must follow the report of an inherited drain, or the owner stops forwarding in between.

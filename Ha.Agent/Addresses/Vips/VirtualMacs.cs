@@ -18,20 +18,28 @@ internal sealed record VirtualMac(string Address, string Interface)
 /// </summary>
 internal sealed class VirtualMacs(RouteSocket routes)
 {
+    /// <summary>The sysctls that it needs, each with its least value.</summary>
+    public static (string Setting, int Least)[] SettingsOf(NetworkInterface link, NetworkInterface parent) =>
+    [
+        // By default, Linux answers and asks for any local address on any interface.
+        ($"ipv4/conf/{parent.Name}/arp_ignore", 1), ($"ipv4/conf/{parent.Name}/arp_announce", 2),
+        ($"ipv4/conf/{link.Name}/arp_ignore", 1),
+
+        // Responses leave through the parent, which has the routes.
+        ($"ipv4/conf/{link.Name}/rp_filter", 2),
+    ];
+
     /// <summary>Creates the interface if necessary, and brings it up.</summary>
     /// <exception cref="IOException">The kernel refuses it.</exception>
     public NetworkInterface Activate(VirtualMac mac, NetworkInterface parent)
     {
         if (Find(mac) is null) Errno.Check(routes.AddMacvlan(mac.Interface, parent.Index, mac.Bytes));
         var link = Find(mac) ?? throw new IOException("it has vanished");
-        // By default, Linux answers and asks for any local address on any interface.
-        Set("ipv4", parent, "arp_ignore", "1", onlyIfZero: true);
-        Set("ipv4", parent, "arp_announce", "2");
-        Set("ipv4", link, "arp_ignore", "1");
-        // Responses leave through the parent, which has the routes.
-        Set("ipv4", link, "rp_filter", "2");
-        Set("ipv6", link, "addr_gen_mode", "1");
-        Set("ipv6", link, "accept_ra", "0");
+        // A new interface inherits its sysctls, and only those of the parent are the administrator's.
+        foreach (var (setting, least) in SettingsOf(link, parent))
+            Set(setting, least, keepsLarger: setting.Contains($"/{parent.Name}/", StringComparison.Ordinal));
+        Set($"ipv6/conf/{link.Name}/addr_gen_mode", 1);
+        Set($"ipv6/conf/{link.Name}/accept_ra", 0);
         var error = routes.SetLink(link.Index, isUp: true);
         // keepalived has left one under another name, and only one with this MAC address can be up on the parent.
         if (error != Errno.None && Twins(link) is [_, ..] twins)
@@ -49,7 +57,7 @@ internal sealed class VirtualMacs(RouteSocket routes)
         if (Find(mac) is not { } link) return;
         routes.AdoptMacvlan(link.Index);
         // keepalived 2.2.7 omits this for IPv6.
-        FileErrors.Catch(() => Set("ipv4", link, "arp_ignore", "1"));
+        FileErrors.Catch(() => Set($"ipv4/conf/{link.Name}/arp_ignore", 1));
     }
 
     /// <summary>Takes the interface down after its last virtual IP. Deleting it would delay a switchover.</summary>
@@ -68,12 +76,12 @@ internal sealed class VirtualMacs(RouteSocket routes)
         foreach (var unused in Twins(link).Where(IsUnused).Append(link)) Errno.Check(routes.RemoveLink(unused.Index));
     }
 
-    private static void Set(string family, NetworkInterface link, string name, string value, bool onlyIfZero = false)
+    private static void Set(string setting, int value, bool keepsLarger = false)
     {
-        var path = $"/proc/sys/net/{family}/conf/{link.Name}/{name}";
-        if (File.Exists(path) && File.ReadAllText(path).Trim() is var current && current != value
-            && (!onlyIfZero || current == "0"))
-            File.WriteAllText(path, value);
+        var path = $"/proc/sys/net/{setting}";
+        if (File.Exists(path) && int.Parse(File.ReadAllText(path), CultureInfo.InvariantCulture) is var current
+            && (keepsLarger ? current < value : current != value))
+            File.WriteAllText(path, value.ToString(CultureInfo.InvariantCulture));
     }
 
     private bool IsUnused(NetworkInterface link) =>

@@ -12,12 +12,7 @@ internal static class HostHardware
     {
         try
         {
-            return [.. routes.ListInterfaces()
-                .Where(static link => !link.IsLoopback && !link.HardwareAddress.IsEmpty)
-                // A virtual MAC address belongs to no node.
-                .Where(static link => !link.Name.StartsWith("vmac", StringComparison.Ordinal)
-                    && !IsVirtual(link.HardwareAddress.Span))
-                .Select(static link => link.HardwareText).Distinct().Take(MaxAddresses)];
+            return Of(routes.ListInterfaces());
         }
         catch (NetlinkException)
         {
@@ -25,4 +20,13 @@ internal static class HostHardware
             return [];
         }
     }
+
+    public static ImmutableArray<string> Of(IEnumerable<NetworkInterface> links) =>
+    [
+        .. links.Where(static link => !link.IsLoopback && !link.HardwareAddress.IsEmpty)
+            // A virtual MAC address belongs to no node.
+            .Where(static link => !link.Name.StartsWith("vmac", StringComparison.Ordinal)
+                && !IsVirtual(link.HardwareAddress.Span))
+            .Select(static link => link.HardwareText).Distinct().Take(MaxAddresses),
+    ];
 }

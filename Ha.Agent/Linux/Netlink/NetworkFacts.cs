@@ -17,8 +17,20 @@ internal sealed record NetworkInterface(
     /// <summary>The index of the interface below a macvlan or VLAN; 0 if there is none.</summary>
     public int Parent { get; init; }
 
+    /// <summary>The index of its bridge or bond; 0 if there is none.</summary>
+    public int Master { get; init; }
+
+    public int Mtu { get; init; }
+
+    /// <summary>The kernel's count of lost and regained carriers.</summary>
+    public int CarrierChanges { get; init; }
+
     /// <summary>Hardware address as <c>02:00:00:00:00:01</c>.</summary>
     public string HardwareText => NeighbourFrames.Text(HardwareAddress.Span);
+
+    /// <summary>Whether the carrier was lost between two readings that both have it.</summary>
+    public bool HasFlappedSince(NetworkInterface before) =>
+        before.Index == Index && before.HasCarrier && HasCarrier && before.CarrierChanges != CarrierChanges;
 }
 
 /// <param name="Label">IPv4 label such as <c>eth0:0</c>; empty when there is none.</param>
@@ -30,6 +42,9 @@ internal sealed record InterfaceAddress(
 {
     /// <summary>IPv4: the address has moved, and remains only for established connections.</summary>
     public bool IsLeftBehind { get; init; }
+
+    /// <summary>Whether an agent has added it. Linux keeps this mark since version 5.18.</summary>
+    public bool IsMarked { get; init; }
 }
 
 /// <summary>The route that the kernel would take to an address.</summary>

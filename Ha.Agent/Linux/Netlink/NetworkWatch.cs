@@ -2,35 +2,23 @@ using Ha.Agent.Linux.Interop;
 
 namespace Ha.Agent.Linux.Netlink;
 
-internal enum NetworkChangeKind
+/// <summary>The parts of a <see cref="HostState"/>. Each includes those that can change with it unannounced.</summary>
+[Flags]
+internal enum HostParts
 {
-    /// <summary>An interface was added or changed.</summary>
-    Link = 0,
-
-    LinkGone = 1,
-
-    /// <summary>An address was added or changed.</summary>
-    Address = 2,
-
-    AddressGone = 3,
-
-    DefaultRoute = 4,
-
-    DefaultRouteGone = 5,
-
-    /// <summary>The kernel dropped notifications, so all state must be read again.</summary>
-    Overrun = 6,
+    None = 0,
+    Settings = 1,
+    Routes = 2 | Settings,
+    Addresses = 4 | Routes,
+    Links = 8 | Addresses,
+    Tables = 16,
 }
 
-/// <param name="InterfaceIndex">0 for an overrun.</param>
-/// <param name="Address">The address, or the gateway of a route; null when there is none.</param>
-internal readonly record struct NetworkChange(
-    NetworkChangeKind Kind, int InterfaceIndex, NetworkInterface? Link, IPAddress? Address, int PrefixLength);
-
-/// <summary>Receives rtnetlink notifications about interfaces, addresses and default routes.</summary>
+/// <summary>Learns from rtnetlink's notifications which parts of the host may have changed.</summary>
 internal sealed unsafe class NetworkWatch : IDisposable
 {
-    private const uint Groups = 0x1 | 0x10 | 0x40 | 0x100 | 0x400;
+    // Links and next hops; and for both families addresses, routes, routing rules and sysctls such as rp_filter.
+    private const uint Groups = 0x1 | 0x8000_0000 | 0x10 | 0x100 | 0x40 | 0x400 | 0x80 | 0x4_0000 | 0x180_0000;
     private const int BufferBytes = 64 * 1024;
     private const int ReceiveBuffer = 1024 * 1024;
 
@@ -40,8 +28,12 @@ internal sealed unsafe class NetworkWatch : IDisposable
     private const ushort DeleteAddress = 21;
     private const ushort NewRoute = 24;
     private const ushort DeleteRoute = 25;
-    private const byte MainTable = 254;
-    private const byte BridgeFamily = 7;
+
+    /// <summary>A route with a longer prefix is no default route. 2000::/3 covers all global IPv6 addresses.</summary>
+    private const int MaxDefaultPrefix = 3;
+
+    /// <summary>A router's full table must not delay the thread that renews the leases.</summary>
+    private const int MaxAtOnce = 4096;
 
     private readonly byte[] buffer = new byte[BufferBytes];
 
@@ -69,10 +61,12 @@ internal sealed unsafe class NetworkWatch : IDisposable
     /// <summary>For poll(2).</summary>
     public int Descriptor { get; }
 
-    /// <summary>Reads all pending changes without blocking.</summary>
-    public void Read(List<NetworkChange> changes)
+    /// <summary>Does not block.</summary>
+    /// <param name="known">Each renewal of a lease repeats one of these addresses, and changes nothing.</param>
+    public HostParts Read(HashSet<InterfaceAddress> known)
     {
-        while (true)
+        var changed = HostParts.None;
+        for (var count = 0; count < MaxAtOnce; count++)
         {
             nint length;
             int errno;
@@ -83,44 +77,27 @@ internal sealed unsafe class NetworkWatch : IDisposable
             }
 
             if (errno == Errno.Interrupted) continue;
-            if (errno == Errno.NoBufferSpace) changes.Add(new(NetworkChangeKind.Overrun, 0, null, null, 0));
-            else if (errno != Errno.None) return;
-            else Read(buffer.AsSpan(0, (int)length), changes);
+            if (errno == Errno.NoBufferSpace) changed |= HostParts.Links;
+            else if (errno != Errno.None) break;
+            ReadOnlySpan<byte> datagram = buffer.AsSpan(0, Math.Max(0, (int)length));
+            while (NetlinkMessage.TryTake(ref datagram, out var message)) changed |= PartOf(message, known);
         }
+
+        return changed;
     }
 
     public void Dispose() => _ = Libc.Close(Descriptor);
 
-    private static void Read(ReadOnlySpan<byte> datagram, List<NetworkChange> changes)
+    private static HostParts PartOf(ReadOnlySpan<byte> message, HashSet<InterfaceAddress> known)
     {
-        while (NetlinkMessage.TryTake(ref datagram, out var message))
+        var body = message[NetlinkMessage.HeaderLength..];
+        return MemoryMarshal.Read<ushort>(message[4..]) switch
         {
-            var type = MemoryMarshal.Read<ushort>(message[4..]);
-            if (Parse(type, message[NetlinkMessage.HeaderLength..]) is { } change) changes.Add(change);
-        }
-    }
-
-    private static NetworkChange? Parse(ushort type, ReadOnlySpan<byte> body)
-    {
-        switch (type)
-        {
-            // The bridge family reports a port that joins or leaves a bridge; the interface still exists.
-            case NewLink or DeleteLink when body.Length >= 16 && body[0] != BridgeFamily:
-                var link = RouteSocket.ReadLink(body);
-                var kind = type == NewLink ? NetworkChangeKind.Link : NetworkChangeKind.LinkGone;
-                return new(kind, link.Index, link, null, 0);
-            case NewAddress or DeleteAddress when body.Length >= 8:
-                return RouteSocket.ReadAddress(body) is { } found
-                    ? new(type == NewAddress ? NetworkChangeKind.Address : NetworkChangeKind.AddressGone,
-                        found.InterfaceIndex, null, found.Address, found.PrefixLength)
-                    : null;
-            case NewRoute or DeleteRoute when body.Length >= 12 && body[1] == 0 && body[4] == MainTable:
-                return RouteSocket.ReadRoute(body) is { } route
-                    ? new(type == NewRoute ? NetworkChangeKind.DefaultRoute : NetworkChangeKind.DefaultRouteGone,
-                        route.InterfaceIndex, null, route.Gateway, 0)
-                    : null;
-            default:
-                return null;
-        }
+            NewLink or DeleteLink => HostParts.Links,
+            NewAddress when RouteSocket.ReadAddress(body) is { } found && known.Contains(found) => HostParts.None,
+            NewAddress or DeleteAddress => HostParts.Addresses,
+            NewRoute or DeleteRoute when body[1] > MaxDefaultPrefix => HostParts.None,
+            _ => HostParts.Routes,
+        };
     }
 }

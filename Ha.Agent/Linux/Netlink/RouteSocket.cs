@@ -32,13 +32,18 @@ internal sealed partial class RouteSocket : IDisposable
     private const ushort AttributeBroadcast = 4;
     private const ushort AttributeLifetimes = 6;
     private const ushort AttributeFlags = 8;
+    private const ushort AttributeProtocol = 11;
     private const uint NoRouteOfItsOwn = 0x200;
     private const byte NoDuplicateDetection = 0x02;
     private const byte DuplicateFound = 0x08;
     private const byte Deprecated = 0x20;
     private const byte Secondary = 0x01;
 
+    /// <summary>Marks the agent's addresses and default routes. iproute2 assigns this number to no program.</summary>
+    private const byte AgentProtocol = 104;
+
     private const ushort LinkHardwareAddress = 1;
+    private const ushort LinkMtu = 4, LinkCarrierChanges = 35;
     public const ushort LinkName = 3;
     private const ushort LinkMaster = 10;
     private const ushort LinkInformation = 18;
@@ -62,6 +67,9 @@ internal sealed partial class RouteSocket : IDisposable
         if (socket.OpenError != Errno.None)
             throw new NetlinkException($"cannot open an rtnetlink socket: {Errno.Text(socket.OpenError)}");
     }
+
+    /// <summary>Whether the last list kept changing while it was read, and may lack entries.</summary>
+    public bool WasDumpInterrupted => socket.WasDumpInterrupted;
 
     /// <summary>Prebuilds the request for <see cref="Renew"/>.</summary>
     public byte[] BuildRenewal(VipClaim claim)
@@ -166,6 +174,7 @@ internal sealed partial class RouteSocket : IDisposable
         request.Add(AttributeAddress, address);
         if (claim.Label is { } label && !six) request.Add(AttributeLabel, Encoding.UTF8.GetBytes(label + '\0'));
         if (claim.Broadcast is { } broadcast && !six) request.Add(AttributeBroadcast, broadcast.GetAddressBytes());
+        if (type == NewAddress) request.Add(AttributeProtocol, [AgentProtocol]);
         if (type == NewAddress && (claim.LeaseSeconds > 0 || claim.IsLeftBehind || six))
         {
             // struct ifa_cacheinfo: preferred and valid seconds, two timestamps. IPv6 picks the newest of equal
@@ -208,11 +217,12 @@ internal sealed partial class RouteSocket : IDisposable
                 address.Length == 4 && (body[2] & Secondary) != 0)
             {
                 IsLeftBehind = address.Length == 4 && (body[2] & Deprecated) != 0,
+                IsMarked = NetlinkMessage.Find(attributes, AttributeProtocol) is [AgentProtocol],
             }
             : null;
     }
 
-    internal static (int InterfaceIndex, IPAddress? Gateway)? ReadRoute(ReadOnlySpan<byte> body)
+    private static (int InterfaceIndex, IPAddress? Gateway)? ReadRoute(ReadOnlySpan<byte> body)
     {
         var attributes = body[12..];
         var outgoing = NetlinkMessage.Find(attributes, RouteInterface);
@@ -234,10 +244,13 @@ internal sealed partial class RouteSocket : IDisposable
             (flags & LinkNoArp) == 0, !NetlinkMessage.Find(attributes, LinkMaster).IsEmpty
                 && Text(NetlinkMessage.Find(NetlinkMessage.Find(attributes, LinkInformation), LinkPortKind)) != "vrf")
         {
-            Parent = NetlinkMessage.Find(attributes, LinkParent) is { Length: 4 } parent
-                ? MemoryMarshal.Read<int>(parent) : 0,
+            Parent = Number(attributes, LinkParent), Master = Number(attributes, LinkMaster),
+            Mtu = Number(attributes, LinkMtu), CarrierChanges = Number(attributes, LinkCarrierChanges),
         };
     }
+
+    private static int Number(ReadOnlySpan<byte> attributes, ushort wanted) =>
+        NetlinkMessage.Find(attributes, wanted) is { Length: 4 } value ? MemoryMarshal.Read<int>(value) : 0;
 
     private List<byte[]> List(ushort type, int fixedBytes, string purpose) =>
         Query(type, Request | Acknowledge | Dump, new byte[fixedBytes], 0, default, purpose);

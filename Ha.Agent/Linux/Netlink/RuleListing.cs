@@ -11,15 +11,34 @@ internal sealed class RuleListing : IDisposable
     private const ushort GetTables = 0xA01, GetChains = 0xA04, GetRules = 0xA07, GetObjects = 0xA13;
     private const int Counter = 1, InputHook = 1, ForwardHook = 2, StatusKey = 2;
 
+    private const byte Netdev = 5;
+
+    /// <summary>The families in which the agent has tables.</summary>
+    private static readonly (byte Number, string Name)[] Families =
+        [(Inet, "inet"), (3, "arp"), (Netdev, "netdev"), (10, "ip6")];
+
     private readonly NetlinkSocket socket = new(NetlinkSocket.Netfilter);
 
-    /// <summary>A value that changes when a table or any of its rules is replaced; 0 if it has no rule.</summary>
-    public long RevisionOf(string table)
+    /// <summary>Null if the kernel has no nftables.</summary>
+    public List<TableName>? ListTables()
     {
-        var (rules, handle) = (0L, 0L);
-        List(GetRules, Inet, table, rule => rules += FindBigEndian(rule, 3));
-        List(GetTables, Inet, table, found => handle = FindBigEndian(found, 4));
-        return rules == 0 ? 0 : rules + (handle << 40);
+        List<TableName> tables = [];
+        var errno = socket.Exchange(socket.Begin(GetTables, NetlinkSocket.Dump, [0, 0, 0, 0]), body =>
+        {
+            foreach (var (number, family) in Families)
+                if (number == body[0]) tables.Add(new(family, FindText(body[4..], 1)));
+        });
+        return errno == Errno.None ? tables : null;
+    }
+
+    /// <summary>A value that changes when a table or any of its rules is replaced; 0 if it has no rule.</summary>
+    public long RevisionOf(TableName table)
+    {
+        var (rules, handle, family) = (0L, 0L, Array.Find(Families, known => known.Name == table.Family).Number);
+        List(GetRules, family, table.Name, rule => rules += FindBigEndian(rule, 3));
+        List(GetTables, family, table.Name, found => handle = FindBigEndian(found, 4));
+        // The kernel itself deletes the netdev chain of an interface that is removed, such as a container's.
+        return rules == 0 ? 0 : (family == Netdev ? 1 : rules) + (handle << 40);
     }
 
     /// <summary>The chains, counters and timeouts of a table, as nft names them.</summary>

@@ -31,11 +31,9 @@ internal sealed class UnresolvedNeighbours(RouteSocket routes, FrameSocket frame
         }
     }
 
-    public void OnLinkChanged(in NetworkChange change, MonotonicTime now)
+    public void OnLinkChanged(NetworkInterface link, MonotonicTime now)
     {
-        if (change.Link is not { IsLoopback: false } link) return;
-        var works = change.Kind == NetworkChangeKind.Link && link is { IsUp: true, HasCarrier: true };
-        if (!works) links.Remove(link.Index);
+        if (link is not { IsUp: true, HasCarrier: true, IsLoopback: false }) links.Remove(link.Index);
         else if (!links.ContainsKey(link.Index)) links[link.Index] = new Link { NextRequestAt = now };
     }
 

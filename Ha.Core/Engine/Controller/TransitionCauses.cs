@@ -24,9 +24,14 @@ internal sealed class TransitionCauses(EngineStep step, NodeTable nodes, Running
             }
         }
 
-        if (IsAsOrdered(peer.Report, report)) step.Proceed();
+        var network = peer.Report is null ? null : NetworkOf(report).CauseSince(NetworkOf(peer.Report), peer.Name);
+        if (network is { } cause) step.NoteCause(cause);
+        if (network is null && IsAsOrdered(peer.Report, report)) step.Proceed();
         else step.RequestPlan();
     }
+
+    private static HostNetworkSeen NetworkOf(NodeReport report) =>
+        new(report.Hardware, report.DefaultRouteSources, mtu: null);
 
     // The failure or departure of a single node has already set the cause.
     private TransitionCause CauseOf(MembershipView? before, MembershipView agreed)

@@ -30,7 +30,7 @@ internal sealed class ResourceExecutor
         this.step = step;
         this.events = events;
         this.running = running;
-        Network = new(options.Hardware, defaultRouteSources: null);
+        Network = new(options.Hardware, defaultRouteSources: null, mtu: null);
         Resources = new LocalResourceSet(running.Active.Groups);
         Files = new ServiceFiles(step, nodes, events, running, Resources);
         applied = new AppliedIntents(options, step, running, Resources);
@@ -102,6 +102,12 @@ internal sealed class ResourceExecutor
                 claims.Note(mapped);
                 break;
             case HostNetworkSeen network:
+                if (network.CauseSince(Network, options.LocalNode) is { } cause)
+                {
+                    step.NoteCause(cause);
+                    step.RequestPlan();
+                }
+
                 Network = network;
                 step.RequestReport();
                 step.RequestSnapshot();

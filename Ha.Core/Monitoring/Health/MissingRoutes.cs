@@ -1,6 +1,8 @@
+using Ha.Core.Scheduling;
+
 namespace Ha.Core.Monitoring.Health;
 
-/// <summary>Finds a node that lacks the default route of its peers. Their probes come from its own network.</summary>
+/// <summary>Names the nodes of <see cref="NetworkBans"/>. Their peers' probes come from the same network.</summary>
 internal static class MissingRoutes
 {
     internal static IEnumerable<VerdictProblem> OfOwners(ClusterSnapshot cluster) => (
@@ -13,26 +15,19 @@ internal static class MissingRoutes
 
     internal static FailoverCandidate? OfStandby(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         Find(cluster, group, node, other => group.ActiveOn.Contains(other.Name)) is not { } fault ? null
-        : new(node, fault)
-        {
-            Remedy = HostMessages.HostRestoreDefaultRoute(node), NeedsRepair = true, CanBeForced = true,
-        };
+        : new(node, fault) { Remedy = HostMessages.HostRestoreDefaultRoute(node), NeedsRepair = true };
 
     private static Message? Find(
         ClusterSnapshot cluster, GroupSnapshot group, string node, Func<NodeSnapshot, bool> isReference)
     {
-        // Any other resource may add the route where the group runs.
-        if (cluster.Nodes.FirstOrDefault(known => known.Name == node)?.DefaultRouteSources is not { } own
-            || group.Resources.Any(static resource => resource.Vip is null)) return null;
+        if (group.Resources.Any(static resource => NetworkBans.MayAddRoutes(resource.Type, resource.Vip is not null)))
+            return null;
+        var own = cluster.Nodes.FirstOrDefault(known => known.Name == node)?.DefaultRouteSources;
         return (
             from other in cluster.Nodes.Where(isReference)
-            from source in other.DefaultRouteSources ?? []
-            let family = FamilyOf(source)
-            where !own.Select(FamilyOf).Contains(family)
-                && ServiceName.AddressesOf(@group).Select(FamilyOf).Contains(family)
-                && !cluster.Groups.SelectMany(ServiceName.AddressesOf).Contains(source)
+            let family = NetworkBans.MissingFamily(own, other.DefaultRouteSources, ServiceName.AddressesOf(@group),
+                cluster.Groups.SelectMany(ServiceName.AddressesOf))
+            where family is not null
             select HostMessages.HostLacksDefaultRoute(node, family, other.Name)).FirstOrDefault();
     }
-
-    private static string FamilyOf(string address) => address.Contains(':', StringComparison.Ordinal) ? "IPv6" : "IPv4";
 }

@@ -3,10 +3,17 @@ namespace Ha.Core.Monitoring.Health;
 /// <summary>The faults of a standby that the test after a planned move would not find.</summary>
 public static class UnfitTargets
 {
-    /// <summary>Rejects an unforced command that can move a group only to such nodes.</summary>
+    /// <summary>Rejects a command that can move a group only to such nodes, unless it is forced and can succeed.
+    /// </summary>
     public static CommandRejection? Refuse(OperatorCommand? command, ClusterSnapshot? cluster)
     {
-        if (command is not { Force: false } || cluster is null) return null;
+        if (command is null || cluster is null) return null;
+        // The group would return at once, unless its owner is in standby.
+        if (command.Kind != CommandKind.Standby && cluster.Groups.SelectMany(group =>
+                TargetsOf(command, cluster, group).Select(to => MissingRoutes.OfStandby(cluster, group, to)))
+            .FirstOrDefault(static found => found is not null) is { } unrouted)
+            return new(RejectionCode.ServiceWouldStop, $"{unrouted.Against}; {unrouted.Remedy}");
+        if (command.Force) return null;
         return cluster.Groups
             .Select(group => TargetsOf(command, cluster, group).Select(to => FaultOf(cluster, group, to)).ToList())
             .FirstOrDefault(static faults => faults.Count > 0 && !faults.Contains(null)) is [{ } first, ..]
@@ -14,7 +21,7 @@ public static class UnfitTargets
     }
 
     private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
-        MissingRoutes.OfStandby(cluster, group, node) is { } unrouted ? $"{unrouted.Against}; {unrouted.Remedy}"
+        MissingRoutes.OfStandby(cluster, group, node) is { } unfit ? $"{unfit.Against}; {unfit.Remedy}"
         : cluster.ServiceFindings.FirstOrDefault(found => found.Kind == ServiceFinding.ForwardingAtRisk
             && (found.Node, found.Resource) == (node, node) && !group.ActiveOn.Contains(node)
             && cluster.Services.Any(service => ServiceName.Carries(group, service))) is { } blocked

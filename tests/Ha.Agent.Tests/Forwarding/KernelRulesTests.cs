@@ -23,12 +23,13 @@ public sealed class KernelRulesTests
         host.Execute("mount", "--bind", folder.File("refusing"), "/usr/sbin/nft");
         var warnings = 0;
         using var rules = host.Run(() =>
-            new KernelRules(new(folder.File("settings")), static () => { }, () => warnings++));
+            new KernelRules(new(folder.File("settings")), new(), static () => { }, () => warnings++));
 
         foreach (var port in (int[])[514, 515])
         {
             var service = ClosedPortTests.Service(port);
-            Assert.True(host.Run(() => rules.Apply([new(service, service.Servers, [])], [], default)), rules.Error);
+            Assert.True(host.Run(() => rules.Apply([new(service, service.Servers, [])], [], 0, default)),
+                rules.Error);
             Assert.Contains(ForwardRules.CounterName(FlowCounter.Chosen, (uint)port), host.Run(rules.ReadCounters));
         }
 

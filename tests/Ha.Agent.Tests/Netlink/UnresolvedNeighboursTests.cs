@@ -64,6 +64,6 @@ public sealed class UnresolvedNeighboursTests : IDisposable
     private void Receive(bool carrier)
     {
         var link = routes.FindInterface("eth0")! with { HasCarrier = carrier };
-        awaited.OnLinkChanged(new NetworkChange(NetworkChangeKind.Link, link.Index, link, null, 0), now);
+        awaited.OnLinkChanged(link, now);
     }
 }

@@ -46,8 +46,10 @@ public abstract class KeeperOnAHost : IDisposable
             // As in the agent: a busy machine must not keep it from renewing a lease of a second.
             prepareThread: static () => RealTime.ScheduleCallingThread(1)));
         keeper.Guard([Address, "fd77::100"]);
-        addresses = KeeperParts.Addresses(new VirtualIpResource(routes, announcer), keeper);
+        addresses = KeeperParts.Addresses(keeper.CreateResource(routes), keeper);
     }
+
+    private protected HostNetworkSeen? Network { get; private set; }
 
     public void Dispose()
     {
@@ -96,8 +98,8 @@ public abstract class KeeperOnAHost : IDisposable
     private void Post(ClusterInput input)
     {
         // It describes the host, and is no report about an address.
-        if (input is HostNetworkSeen) return;
-        if (input is not AddressesMapped mapped) posted.Enqueue(input);
+        if (input is HostNetworkSeen seen) Network = seen;
+        else if (input is not AddressesMapped mapped) posted.Enqueue(input);
         else foreach (var mapping in mapped.Mappings) mappings.Enqueue(mapping);
     }
 

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.RegularExpressions;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Tests.Hosts;
@@ -205,22 +206,27 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
     [Theory]
     [InlineData(Address)]
     [InlineData("fd77::100")]
-    public void PutWhereItMustNotBe_IsRemoved_AndReported(string address)
+    public void AddedByAnotherProgram_IsReportedOnce_AndStays(string address)
     {
         Do(Vip(address), OperationKind.Probe);
 
         hosts.One.Execute("ip", "addr", "add", address == Address ? $"{address}/24" : $"{address}/64", "dev", "eth0");
 
         Wait.Until(() => Reports(EventKind.AddressStray).Any(), "reported");
-        Assert.False(Has(address));
+        Assert.True(Has(address));
+        Assert.True(Assert.Single(Reports(EventKind.AddressStray)).Message.Is(nameof(VirtualIpMessages.VipStrayFound)));
     }
 
     [Fact]
-    public void PutWhereTheClusterDoesNotManageIt_IsLeftThere_UntilItDoes()
+    public void AgentsAddressThatTheClusterDoesNotManage_IsLeftThere_UntilItDoes()
     {
         keeper.Guard([]);
         Do(Vip(Address), OperationKind.Probe);
-        hosts.One.Execute("ip", "addr", "add", $"{Address}/24", "dev", "eth0");
+        hosts.One.Run(static () =>
+        {
+            using var routes = new RouteSocket();
+            routes.AddAddresses([new(routes.FindInterface("eth0")!.Index, IPAddress.Parse(Address), 24, null, null)]);
+        });
 
         AssertStays(() => Has(Address), TimeSpan.FromSeconds(1), "left alone");
         Assert.Empty(Reports(EventKind.AddressStray));
@@ -253,7 +259,7 @@ public sealed class VirtualIpKeeperTests : KeeperOnAHost
         Wait.Until(() => mappings.Contains(new AddressMapping(Address, "", false)), "nobody answers");
 
         using var other = hosts.Two.Run(() => new ArpAnnouncer());
-        other.AnnounceNow(LinkOf(hosts.Two), System.Net.IPAddress.Parse(Address),
+        other.AnnounceNow(LinkOf(hosts.Two), IPAddress.Parse(Address),
             new AnnouncementSchedule(1, TimeSpan.FromMilliseconds(20), TimeSpan.Zero));
         Wait.Until(() => mappings.Contains(new AddressMapping(Address, HardwareOf(hosts.Two), false)), "heard");
     }

@@ -194,17 +194,19 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     }
 
     [Fact]
-    public void InterfaceThatJoinsAndLeavesABridge_IsNotGone()
+    public void InterfaceThatJoinsABridge_IsWaitedForUntilItLeaves()
     {
         Do(Vip(Address), OperationKind.Start);
         hosts.One.Execute("ip", "link", "add", "br0", "type", "bridge");
         hosts.One.Execute("ip", "link", "set", "eth0", "master", "br0");
+        Wait.Until(() => WaitsFor() == WaitMessages.WaitForPortRelease("eth0"), "the condition");
         hosts.One.Execute("ip", "link", "set", "eth0", "nomaster");
 
-        Wait.Until(() => Reports(EventKind.InterfaceRecovered).Any(), "the recovery");
+        Wait.Until(() => Reports(EventKind.InterfaceRecovered).Any() && WaitsFor()!.IsNone, "the recovery");
         Assert.Equal(Message.CodeOf(nameof(InterfaceMessages.InterfaceIsPort)),
             Assert.Single(Reports(EventKind.InterfaceLost)).Message.Code);
-        Assert.DoesNotContain(posted, static input => input is ConditionSeen or ResourceDisturbed);
+        Assert.DoesNotContain(posted, static input => input is ResourceDisturbed);
+        Assert.True(Has(Address));
     }
 
     [Fact]
@@ -273,10 +275,9 @@ public sealed class VirtualIpLinksTests : KeeperOnAHost
     }
 
     [Fact]
-    public void OwnAddressOfTheHostGone_IsReported()
+    public void NewAddressOfTheHost_IsReported()
     {
         hosts.One.Execute("ip", "addr", "add", "10.88.0.1/24", "dev", "eth0");
-        hosts.One.Execute("ip", "addr", "del", "10.77.0.1/24", "dev", "eth0");
 
         Wait.Until(() => Reports(EventKind.NetworkChanged).Any(), "told");
         Assert.Equal(InterfaceMessages.InterfaceAddressChanged("10.88.0.1", 24, "eth0", isAdded: true, Message.None),

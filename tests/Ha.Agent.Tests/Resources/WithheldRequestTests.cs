@@ -56,8 +56,7 @@ public sealed class WithheldRequestTests : IDisposable
     public void OtherHolder_IsForgotten_OnlyAfterRequestsThatWereSent()
     {
         using var announcer = hosts.One.Run(static () => new ArpAnnouncer());
-        var owners = new OwnerDiscovery(addresses, callbacks, routes, frames, new(routes, announcer),
-            new([], addresses, callbacks.Peers, routes));
+        var owners = new OwnerDiscovery(addresses, callbacks, routes, frames, new(routes, announcer));
         (vip.Phase, vip.Foreign) = (AddressPhase.Absent, "02:00:00:00:00:03");
 
         Repeat(8, limit: 0, () => owners.FindHolder(vip, now));
