@@ -133,13 +133,14 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             }
 
             if (check.Hash == state.Current.LoadedHash) definitions ??= ServerStates.ReadDefinitions(now.Generated);
-            if (definitions is { Count: > 0 } && ServerStates.CanBeLoadedBy(now.Config)
-                && control.Query("show servers state") is { Problem: null } states)
-                FileErrors.Ignore(() => ServerStates.Save(now.Generated, definitions, states.Text));
+            var awaitsChecks = definitions is not null && now.HasServices && ServerStates.CanBeLoadedBy(now.Config)
+                && FileErrors.OrDefault(() =>
+                    ServerStates.Save(now.Generated, definitions, control.Query("show servers state").Text));
             var probe = control.Reload(host.OwnCall(MaxReload), check);
             if (!probe.IsHealthy) return probe;
             state.Enter(now, probe, check);
             overrides.Apply(now, isNew: true);
+            if (awaitsChecks) AwaitFirstChecks(control, now, MaxFirstChecks);
             return probe;
         }
         finally
@@ -235,18 +236,28 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         state.Enter(requested, probe, known);
         // Before the first client comes with the address: a server in maintenance must not see it.
         overrides.Apply(requested, isNew: true);
-        if (ServerStates.HoldsAny(requested.Generated)) AwaitFirstChecks(control, Min(MaxFirstChecks, call.Left / 2));
+        if (ServerStates.HoldsAny(requested.Generated))
+            AwaitFirstChecks(control, requested, Min(MaxFirstChecks, call.Left / 2));
         return probe.Result;
     }
 
-    // A virtual IP that arrived now would find no server of a database.
-    private static void AwaitFirstChecks(HaproxyControl control, TimeSpan limit)
+    // A client that arrived now would find no server of a database.
+    private static void AwaitFirstChecks(HaproxyControl control, HaproxySettings of, TimeSpan limit)
     {
-        var until = LoopClocks.Monotonic + limit;
-        while (LoopClocks.Monotonic < until && StatusText.Backends(control.Query("show stat -1 6 -1").Text).Any(
-            static backend => !backend.IsUp && backend.Servers.Any(static server =>
-                server is { State: HaproxyServerState.Down, Check.Result: "INI" or "L7OK" })))
-            Thread.Sleep(CheckPollInterval);
+        var (until, held) = (LoopClocks.Monotonic + limit, ServerStates.ReadRoleServers(of.Generated));
+        for (; LoopClocks.Monotonic < until; Thread.Sleep(CheckPollInterval))
+        {
+            var waiting = (from backend in StatusText.Backends(control.Query("show stat -1 6 -1").Text)
+                where !backend.IsUp
+                from server in backend.Servers
+                where server is { State: HaproxyServerState.Down, Check.Result: "INI" or "L7OK" }
+                select (Backend: backend.Name, Server: server)).ToList();
+            if (waiting.Count == 0) return;
+            // HAProxy would wait for further checks, as after a failure.
+            foreach (var (backend, server) in waiting.Where(one =>
+                one.Server.Check!.Result == "L7OK" && held.ContainsKey((one.Backend, one.Server.Name))))
+                control.Query($"set server {backend}/{server.Name} health up");
+        }
     }
 
     /// <summary>The settings for an operation. Monitors and stops keep the command line of what runs.</summary>

@@ -16,6 +16,11 @@ internal static class ServerStates
     private const int Backend = 1, Server = 3, Operational = 5, Administrative = 6, Weight = 7, Health = 12;
     private const int DnsName = 17;
 
+    /// <summary>A word in the definition of a server that may be a replica.</summary>
+    private const string Role = "#role";
+
+    private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(1);
+
     /// <summary>HAProxy warns of each state that it loads, so with <c>zero-warning</c> it would not start.</summary>
     public static bool CanBeLoadedBy(string config) => !HaproxyFiles.Lines(HaproxyFiles.Parsed(config))
         .Any(static line => line.AsSpan().TrimStart().StartsWith("zero-warning", StringComparison.Ordinal));
@@ -29,6 +34,7 @@ internal static class ServerStates
         {
             var words = line.Split(' ', 3, StringSplitOptions.RemoveEmptyEntries);
             if (words is ["backend", var name, ..]) (backend, defaults) = (name, "");
+            else if (line.AsSpan().Trim() is ServiceRenderer.RoleMark) defaults += $"{Role} ";
             else if (words is ["default-server", ..]) defaults += line;
             else if (words is ["server", var server, ..]) definitions[(backend, server)] = defaults + line;
         }
@@ -44,9 +50,11 @@ internal static class ServerStates
     /// <remarks>
     /// A saved state overrides the configured port, so changed servers are omitted. So are those that are simply up,
     /// because HAProxy reads the file once for each backend. A new server gets no client before a passed check, unless
-    /// no other serves. So does a changed or new server whose address has failed.
+    /// no other serves. So does a changed or new server whose address has failed. One that may be a replica waits even
+    /// then.
     /// </remarks>
-    public static void Save(GeneratedLayout layout, Dictionary<(string, string), string> before, string states)
+    /// <returns>Whether a database has no server until its first checks.</returns>
+    public static bool Save(GeneratedLayout layout, Dictionary<(string, string), string> before, string states)
     {
         var after = ReadDefinitions(layout);
         var known = states.Split('\n').Select(static line => line.Split(' '))
@@ -61,15 +69,23 @@ internal static class ServerStates
         var served = kept.Where(columns => IsUp(columns) && columns[Weight] != "0"
                 && !after[KeyOf(columns)].Split(' ').Contains("backup"))
             .Select(static columns => columns[Backend]).ToHashSet();
-        var carried = from columns in kept
-            where IsUndecided(columns) ? served.Contains(columns[Backend]) : !IsUp(columns) || columns[DnsName] != "-"
-            select string.Join(' ', columns) + "\n";
+        var carried = kept.FindAll(columns =>
+            IsUndecided(columns) ? served.Contains(columns[Backend]) : !IsUp(columns) || columns[DnsName] != "-");
+        var passed = (from columns in known
+            let words = before[KeyOf(columns)].Split(' ')
+            where IsUp(columns) && IsChecked(words)
+            select (Backend: columns[Backend], AddressIn(words))).ToHashSet();
+        var unproved = after.Where(entry => HasRole(entry.Value)
+                && !passed.Contains((entry.Key.Item1, AddressIn(entry.Value.Split(' ')))))
+            .ExceptBy(carried.Select(KeyOf), static entry => entry.Key).ToDictionary();
         var added = from one in fresh
-            where IsChecked(one.Words) && (failed.Contains(AddressIn(one.Words))
+            where !unproved.ContainsKey(one.Key) && IsChecked(one.Words) && (failed.Contains(AddressIn(one.Words))
                 ? served.Contains(one.Key.Item1) || hopeful.Contains(one.Key.Item1)
                 : served.Contains(one.Key.Item1) && !before.ContainsKey(one.Key))
             select Line(one.Key, one.Words, Stopping);
-        File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(carried.Concat(added)));
+        File.WriteAllText(layout.ServerStateFile, Empty + string.Concat(carried
+            .Select(static columns => string.Join(' ', columns) + "\n").Concat(added).Concat(AwaitCheck(unproved))));
+        return unproved.Keys.Select(static key => key.Item1).Except(passed.Select(static one => one.Backend)).Any();
 
         static (string, string) KeyOf(string[] columns) => (columns[Backend], columns[Server]);
 
@@ -96,18 +112,23 @@ internal static class ServerStates
     }
 
     /// <summary>
-    /// For a start: a server whose role only a cluster manager knows is down until its first check has passed.
-    /// HAProxy would send the first clients to a replica.
+    /// For a start: a server of a database is down until its first check has passed. HAProxy would send the first
+    /// clients to a replica.
     /// </summary>
     public static void SaveUnchecked(GeneratedLayout layout, IEnumerable<(string, string)> disabled)
     {
-        var definitions = ReadDefinitions(layout);
-        var lines = string.Concat(Hold(definitions, disabled)) + string.Concat(
-            from entry in definitions
-            where definitions.ContainsKey((entry.Key.Item1 + ProxyNames.PortCheckSuffix, entry.Key.Item2))
-            select Line(entry.Key, entry.Value.Split(' '), Stopped));
+        var lines = string.Concat(Hold(ReadDefinitions(layout), disabled).Concat(AwaitCheck(ReadRoleServers(layout))));
         if (lines.Length > 0) File.WriteAllText(layout.ServerStateFile, Empty + lines);
         else Clear(layout);
+    }
+
+    /// <summary>The definitions of the servers that may be replicas.</summary>
+    public static Dictionary<(string, string), string> ReadRoleServers(GeneratedLayout layout)
+    {
+        var definitions = ReadDefinitions(layout);
+        return definitions.Where(entry => HasRole(entry.Value)
+            // The files of 0.4.0 have no mark.
+            || definitions.ContainsKey((entry.Key.Item1 + ProxyNames.PortCheckSuffix, entry.Key.Item2))).ToDictionary();
     }
 
     public static bool HoldsAny(GeneratedLayout layout) => FileStatus.Of(layout.ServerStateFile)?.Length > Empty.Length;
@@ -124,6 +145,32 @@ internal static class ServerStates
     private static bool IsChecked(string[] definition) =>
         definition.Contains("check") && !definition.Contains("no-check");
 
+    private static bool HasRole(string definition) =>
+        definition.StartsWith(Role, StringComparison.Ordinal) && IsChecked(definition.Split(' '));
+
+    // HAProxy takes a server for healthy when its name is first resolved, so it starts with an address.
+    private static List<string> AwaitCheck(IEnumerable<KeyValuePair<(string, string), string>> servers)
+    {
+        using var timeout = new CancellationTokenSource(LookupTimeout);
+        return [.. from server in servers
+            let words = server.Value.Split(' ')
+            let address = words.Contains("resolvers") ? Resolve(AddressIn(words).Split(':')[0], timeout.Token) : null
+            select Line(server.Key, words, Stopped, address: address)];
+    }
+
+    private static IPAddress? Resolve(string name, CancellationToken limit)
+    {
+        try
+        {
+            return Dns.GetHostAddressesAsync(name, limit).WaitAsync(limit).GetAwaiter().GetResult()
+                .MinBy(static address => address.AddressFamily != AddressFamily.InterNetwork);
+        }
+        catch (Exception unknown) when (unknown is SocketException or OperationCanceledException or ArgumentException)
+        {
+            return null;
+        }
+    }
+
     // A disabled server starts as failed until the agent disables it again. Checks end that if the override is gone.
     private static IEnumerable<string> Hold(
         Dictionary<(string, string), string> definitions, IEnumerable<(string, string)> disabled) =>
@@ -133,12 +180,13 @@ internal static class ServerStates
         select Line(key, words, Stopped, health: 0);
 
     // By default, the first check decides the server's state.
-    private static string Line(
-        (string Backend, string Server) key, string[] definition, string state, int? health = null)
+    private static string Line((string Backend, string Server) key, string[] definition, string state,
+        int? health = null, IPAddress? address = null)
     {
         var rise = Unsigned.Parse<int>(definition[Array.LastIndexOf(definition, "rise") + 1]) ?? 1;
         var port = AddressIn(definition).Split(':')[^1].TrimStart('+');
         health ??= state == Stopped ? rise - 1 : rise;
-        return $"0 {key.Backend} 0 {key.Server} - {state} 0 1 1 0 1 0 {health} 6 0 0 0 - {port} -\n";
+        return $"0 {key.Backend} 0 {key.Server} {address?.ToString() ?? "-"} "
+            + $"{state} 0 1 1 0 1 0 {health} 6 0 0 0 - {port} -\n";
     }
 }

@@ -53,6 +53,9 @@ internal sealed class StaleConnections(HaproxyHost host)
     private static bool HasFailed(HaproxyServer server) =>
         server.State is HaproxyServerState.Down or HaproxyServerState.Maintenance;
 
+    private static bool AwaitsCheck(HaproxyServer server) =>
+        server is { State: HaproxyServerState.Down, Check.Result: "INI" };
+
     // HAProxy 2.6 loses its tables in a reload that closely follows a start. A server's id is its position.
     private static void RestoreChoice(
         HaproxyControl control, string name, ImmutableArray<HaproxyServer> servers, IEnumerable<SessionCount> old)
@@ -110,7 +113,7 @@ internal sealed class StaleConnections(HaproxyHost host)
         {
             var same = servers.Where(server => server.Address == row.Address).ToList();
             var isStale = inUse is not null ? !same.Contains(inUse)
-                : same.Count > 0 ? same.TrueForAll(HasFailed)
+                : same.Count > 0 ? same.TrueForAll(static server => HasFailed(server) && !AwaitsCheck(server))
                 : usesOneServer && servers.All(static server => server.Address.Length > 0);
             if (isStale) host.OldSessions.Close(of, row);
         }

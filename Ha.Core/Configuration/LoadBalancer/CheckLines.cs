@@ -22,6 +22,12 @@ internal sealed class CheckLines(ServiceDefinition service)
     private bool AsksManager =>
         check is { Type: ServerCheckType.Http, Port: not null } && ServiceRenderer.UsesOneServer(service);
 
+    private bool FindsPrimary => AsksManager || (check.Type != ServerCheckType.None && PrimaryCheck.TellsRoles(service)
+        && service is
+        {
+            Mode: not (null or ServiceMode.Http), Balance: BalanceMethod.First, Writes: null or WritableServers.Primary,
+        });
+
     /// <summary>
     /// A backend without clients that checks the servers' own ports; null if none is needed. A cluster manager responds
     /// alike for a replica and a stopped database. As a first step of the same check, the database would accept the
@@ -52,6 +58,7 @@ internal sealed class CheckLines(ServiceDefinition service)
 
     public void Write(HaproxyWriter output)
     {
+        if (FindsPrimary) output.Line(ServiceRenderer.RoleMark);
         if (PrimaryCheck.Asks(service.Writes, check)) new PrimaryCheck(check, service.CheckPassword, output).Write();
         // Without a user, mysql-check abandons the handshake, for which the database eventually blocks the node.
         else if (check is { Type: ServerCheckType.Mysql or ServerCheckType.Postgresql, User: { } user })

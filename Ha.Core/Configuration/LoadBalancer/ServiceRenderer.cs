@@ -11,6 +11,9 @@ public static class ServiceRenderer
     /// <summary>Ends a line of each generated file. The services of a file without it need a migration.</summary>
     public const string FormatMark = "# only HaAppliance sets it";
 
+    /// <summary>A line of each backend whose servers may get a client only after they have passed a check.</summary>
+    public const string RoleMark = "# the check finds the primary";
+
     /// <summary>Below the number of old workers at which the master of HAProxy 2.6 loses the current one.</summary>
     private const int MaxReloads = 150;
 
