@@ -43,6 +43,7 @@ internal static class ApplianceCommand
         {
             Console.Out.WriteLine(asJson ? JsonSerializer.Serialize(result, HaJson.Default.ApplyResult)
                 : Describe(result, options.DryRun));
+            if (!options.DryRun) AwaitOrders(paths, file, values, asJson);
             return result.Changed ? ExitCode.Changed : ExitCode.Done;
         }
 
@@ -57,6 +58,19 @@ internal static class ApplianceCommand
         throw new CommandException(rejection.Detail,
             rejection.Kind is ChangeRejectionKind.Invalid or ChangeRejectionKind.TooLarge
                 or ChangeRejectionKind.Unconfirmed ? ExitCode.Refused : ExitCode.Failed);
+    }
+
+    // An ACME order follows the rollout of its placeholder.
+    private static void AwaitOrders(
+        AgentPaths paths, ApplianceFile file, Dictionary<string, byte[]> values, bool asJson)
+    {
+        file.Resolve(values);
+        List<string> names = [.. from certificate in file.Tree["certificates"]?.AsArray() ?? []
+            where certificate?["acme"] is not null
+            select (string)certificate["name"]!];
+        if (names.Count == 0) return;
+        var client = new RolloutClient(paths.RuntimeDirectory, Console.Out, Console.Error);
+        new CertificateCommand(client with { Timeout = ApplyOptions.TimeLimit, Json = asJson }).AwaitOrders(names);
     }
 
     private static Dictionary<string, byte[]> ReadValues(

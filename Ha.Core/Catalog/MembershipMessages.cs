@@ -28,10 +28,6 @@ public static class MembershipMessages
     public static Message MembershipOneWayTakeover(string node, string peer) =>
         Message.Of($"{peer} receives no heartbeats from {node} and is running the same resources");
 
-    public static Message MembershipInterfaceChanged(string peer, string resource) =>
-        Message.Of($"{peer} has taken over {resource}, and its heartbeats do not arrive because a local interface has "
-            + $"lost an address or joined a bridge; undo that change, or update ha.cf on all nodes");
-
     public static Message MembershipHeartbeatConflict(string peer, string resource) =>
         Message.Of($"Heartbeat node {peer} is online, and another host is also using {resource}");
 }

@@ -100,14 +100,6 @@ public sealed class AddressesMapped(ImmutableArray<AddressMapping> mappings) : C
     public ImmutableArray<AddressMapping> Mappings { get; } = mappings;
 }
 
-/// <summary>A peer claims a virtual IP on the link, after a change of this host that can stop heartbeats.</summary>
-public sealed class AddressTakenOver(string resource, string peer) : ClusterInput
-{
-    public string Resource { get; } = resource;
-
-    public string Peer { get; } = peer;
-}
-
 /// <summary>The host's MAC addresses, default routes or MTU have changed.</summary>
 public sealed class HostNetworkSeen(
     ImmutableArray<string> hardware, ImmutableArray<string>? defaultRouteSources, int? mtu) : ClusterInput

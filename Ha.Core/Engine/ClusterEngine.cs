@@ -246,9 +246,6 @@ public sealed class ClusterEngine
                 stepDown.NoteConflict(report);
                 transport.Events.Emit(report.Kind, report.Severity, report.Subject, report.Message, data: report.Data);
                 break;
-            case AddressTakenOver taken:
-                stepDown.YieldTo(taken);
-                break;
             case ConditionSeen condition:
                 if (executor.NoteCondition(condition)) controller.NoteLink(isBack: condition.WaitsFor.IsNone);
                 break;

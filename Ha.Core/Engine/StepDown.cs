@@ -35,14 +35,6 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         }
     }
 
-    /// <summary>While the peer's heartbeats arrive, they decide instead, and a move drains its connections.</summary>
-    public void YieldTo(AddressTakenOver taken)
-    {
-        if (nodes.Find(nodes.IndexOf(taken.Peer)) is { State: NodeState.Dead } && !local.Releasing
-            && local.Find(taken.Resource) is { State: ResourceState.Started, IsUnmanaged: false })
-            controller.Release(MembershipMessages.MembershipInterfaceChanged(taken.Peer, taken.Resource));
-    }
-
     /// <summary>A peer that was in our view is in a newer one that we never agreed to: it went on without us.</summary>
     public void LeaveViewWhenEvicted()
     {

@@ -132,7 +132,7 @@ public sealed class CommandMaskingTests
         Reject(document.Replace("kanarArgument", @"kanar\u0001", StringComparison.Ordinal));
         Reject(document.Replace("\"kanarArgument\"", "nkanarSyntax", StringComparison.Ordinal));
         File.WriteAllText(file, document);
-        Ask("config", "set", file, "--expect", "1.0", "--wait");
+        outputs.Add($"{node.Ask("config", "set", file, "--expect", "1.0", "--wait")}");
         node.WaitForLog("denied *** start");
         node.WaitForLog("denied -p ***");
         var stored = Stored();

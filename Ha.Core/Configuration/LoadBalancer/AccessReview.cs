@@ -6,8 +6,8 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
 {
     private const int MaxWarnings = 5;
 
-    private const string LateRevocation = "A client that loses access keeps its TCP and WebSocket connections, and can "
-        + "send one more request on each idle HTTP connection, unless a list blocks its own address from all paths.";
+    private const string ClosedConnections =
+        "Open WebSocket and TCP connections of the clients that may lose access are closed.";
 
     private readonly List<Entrance> entrances =
     [
@@ -43,7 +43,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     /// <summary>The warning for a change that takes access away; empty for any other.</summary>
     public IEnumerable<string> RevocationsSince(AccessReview before) => ChangedSince(before)
         .SelectMany(id => ByService[id])
-        .Any(next => before.Counterpart(next) is { } old && Revokes(old.Zone, next.Zone)) ? [LateRevocation] : [];
+        .Any(next => before.Counterpart(next) is { } old && Revokes(old.Zone, next.Zone)) ? [ClosedConnections] : [];
 
     /// <summary>The ids of the services that are added, changed or removed.</summary>
     public IEnumerable<string> ChangedSince(AccessReview before) => ByService.Concat(before.ByService)

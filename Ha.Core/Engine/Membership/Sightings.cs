@@ -16,7 +16,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     private readonly HashSet<string> everServed = new(StringComparer.Ordinal);
     private ImmutableArray<NodeSighting> settled = [];
 
-    /// <summary>The prober's latest results, however short they have lasted.</summary>
+    /// <summary>The prober's latest results for all groups, however short they have lasted.</summary>
     public ImmutableArray<NodeSighting> Latest { get; private set; } = [];
 
     /// <summary>The results for the report. Null while no node sees a failure, because nothing depends on them.
@@ -29,8 +29,9 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
 
     public void Note(SightingsChanged changed)
     {
-        Latest = changed.Sightings.RemoveAll(seen => !running.Active.ObservedAddresses.Contains(seen.Resource));
-        var latest = Latest.DistinctBy(static seen => (seen.Resource, seen.Node))
+        Latest = changed.Sightings;
+        var latest = Latest.Where(seen => running.Active.ObservedAddresses.Contains(seen.Resource))
+            .DistinctBy(static seen => (seen.Resource, seen.Node))
             .ToDictionary(static seen => (seen.Resource, seen.Node));
         var served = Latest.Where(static seen => seen.Address == Sight.Served).Select(static seen => seen.Resource)
             .ToHashSet(StringComparer.Ordinal);
@@ -67,7 +68,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     /// <param name="mustServe">Whether the peer must have the address already.</param>
     public bool FavoursPeer(Peer peer, bool mustServe)
     {
-        foreach (var there in settled)
+        foreach (var there in Latest)
         {
             if (there.Node == peer.Name && (mustServe ? there.Address : there.Host) == Sight.Served
                 && local.Find(there.Resource) is { State: ResourceState.Started, IsUnmanaged: false } here

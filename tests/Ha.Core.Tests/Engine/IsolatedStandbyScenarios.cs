@@ -90,16 +90,16 @@ public sealed class IsolatedStandbyScenarios
     [Theory]
     [InlineData("s1", "s2")]
     [InlineData("s2", "s1")]
-    public void TakeoverThatTheOwnerSeesOnTheLink_StopsItsAddress_OnlyWithoutHeartbeats(string owner, string standby)
+    public void TakeoverThatTheOwnerSeesOnTheLink_StopsItsAddress_OnlyIfItIsNotReady(string owner, string standby)
     {
         var cluster = Serving(owner);
         cluster[owner].Carried.Clear();
-        cluster[owner].SeesTakeover(Group, standby);
         cluster.CutBoth(owner, standby);
+        cluster[owner].Observes(new NodeSighting(Group, standby, Sight.Served, Sight.Served));
         cluster.Run(2 * Deadtime);
         Assert.DoesNotContain($"Stop {Group}", cluster[owner].Carried);
 
-        cluster[owner].SeesTakeover(Group, standby);
+        cluster[owner].Misses(Group, WaitMessages.WaitForHostAddress("eth0"));
         cluster.Run(Delay);
 
         Assert.Contains($"Stop {Group}", cluster[owner].Carried);
@@ -117,7 +117,7 @@ public sealed class IsolatedStandbyScenarios
         cluster.Run(2 * Deadtime);
 
         cluster[owner].Misses(Group, WaitMessages.WaitForHostAddress("eth0"));
-        if (isPartitioned) cluster[owner].SeesTakeover(Group, standby);
+        if (isPartitioned) cluster[owner].Observes(new NodeSighting(Group, standby, Sight.Served, Sight.Served));
         else cluster[owner].Ask(ConfiguredCluster.Ask(CommandKind.Standby) with { Node = owner, Force = true });
         cluster.Run(Deadtime);
 

@@ -221,8 +221,6 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>Whether the ARP rate limit drops the probes of the peer.</summary>
     public bool WithholdsProbes { get; set; }
 
-    public void SeesTakeover(string resource, string peer) => Step(new AddressTakenOver(resource, peer));
-
     /// <summary>The agent sees which precondition a start would lack.</summary>
     public void Misses(string resource, WaitCondition condition) => Step(new ConditionSeen(resource, condition));
 
