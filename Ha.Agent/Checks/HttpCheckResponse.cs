@@ -32,6 +32,11 @@ internal sealed class HttpCheckResponse
     /// <summary>The first part of the body, without its transfer coding; empty when it was not wanted.</summary>
     public byte[] Body { get; private init; } = [];
 
+    private List<string> Head { get; init; } = [];
+
+    /// <summary>The first value of a header field; null if there is none.</summary>
+    public string? Header(string name) => Field(Head, name);
+
     /// <param name="receive">Receives some bytes; 0 at the end.</param>
     public static HttpCheckResponse Read(HttpPipe.Receiver receive, bool wantsBody)
     {
@@ -44,7 +49,7 @@ internal sealed class HttpCheckResponse
             if (status is >= 100 and < 200) continue;
             var body = wantsBody ? ReadBody(source, head) : [];
             return body is null ? new HttpCheckResponse(CheckResultMessages.HttpCheckBodyMalformed())
-                : new HttpCheckResponse(Message.None) { Status = status, Reason = reason, Body = body };
+                : new HttpCheckResponse(Message.None) { Status = status, Reason = reason, Body = body, Head = head };
         }
 
         return new HttpCheckResponse(CheckResultMessages.HttpCheckTooManyInterim());

@@ -94,7 +94,7 @@ internal sealed class TlsProbe(CheckAttempt attempt, DateTimeOffset now)
     }
 
     /// <summary>Adapts the socket for <c>SslStream</c>.</summary>
-    private sealed class SocketStream(ProbeSocket socket) : Stream
+    internal sealed class SocketStream(ProbeSocket socket) : Stream
     {
         public override bool CanRead => true;
 

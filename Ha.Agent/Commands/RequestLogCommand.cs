@@ -56,6 +56,7 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
         $"{request.At.ToLocalTime():yyyy-MM-dd HH:mm:ss.fff}", request.Node, request.Client, request.Method,
         request.Host + request.Path, request.Status?.ToString(), request.Server ?? "-", $"{request.TotalMs} ms",
         $"{request.Bytes} B", request.Outcome is { } outcome ? $"({outcome})" : null,
+        request.IsTest == true ? "[test]" : null,
     ]).Where(static part => !string.IsNullOrEmpty(part)));
 
     private static bool Exists(ControlClient agent, ServiceDefinition? service, string server) => service is not null

@@ -132,9 +132,16 @@ internal static class ServiceVerbs
     {
         var url = Required("URL", "An http, https or tcp URL");
         var client = Valued("--client", "IP", "Address of the client. Default: one that no list names");
-        return ServiceVerb("test", "Show the service, certificate, rule and servers that a URL gets; sends no request",
-            (services, line) => services.Test(new(line.GetRequiredValue(url), line.GetValue(client))),
-            client, AsJson, url);
+        var send = Flag("--send",
+            "Really request the URL through the virtual IP and each node; with --node NAME, only through that node");
+        return Verb("test", "Predict the service, certificate, rule and servers that a URL gets, or request it",
+            (paths, line) =>
+            {
+                var test = new UrlTest(line.GetRequiredValue(url), line.GetValue(client));
+                return line.GetValue(send)
+                    ? SentUrlTestCommand.Run(Client(paths, line), test with { Node = paths.Node })
+                    : new ServiceCommand(Client(paths, line), dryRun: false).Test(test);
+            }, client, send, AsJson, url);
     }
 
     private static Command Log()

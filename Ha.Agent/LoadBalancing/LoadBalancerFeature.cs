@@ -5,6 +5,7 @@ using Ha.Agent.Linux.Sockets;
 using Ha.Agent.LoadBalancing.Appliance;
 using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.LoadBalancing.LocalInstall;
+using Ha.Agent.LoadBalancing.Requests;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
@@ -38,6 +39,8 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly ServicePlanner planner;
     private readonly GeneratedFiles generated;
     private readonly OnDemandThread merges;
+    private readonly NodeRequests testRequests;
+    private readonly SentUrlTests sentTests;
 
     public LoadBalancerFeature(AgentContext agent, LocalServices local)
     {
@@ -88,6 +91,9 @@ internal sealed class LoadBalancerFeature : Feature
         migration = new(host, Generator, editor, facts, agent.Reports.Warn);
         Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files);
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
+        var sender = new RequestProcess(local.Programs, Environment.ProcessPath!, local.Environment);
+        testRequests = new(agent.Node, local.Cluster, sender.Send, agent.Inputs.SendToPeers, TimeProvider.System);
+        sentTests = new(testRequests, [.. agent.Settings.Nodes]);
         Files.Changed += Certificates.Wake;
     }
 
@@ -111,6 +117,9 @@ internal sealed class LoadBalancerFeature : Feature
         routes.OnRequestAsync(ControlMethod.Files, call => RunAsync(files.Respond, call));
         routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(Requests.RespondAsync, call).Unwrap());
         routes.OnRequestAsync(ControlMethod.Certificates, call => RunAsync(Certificates.Respond, call));
+        routes.OnRequestAsync(ControlMethod.SendUrlTest, call => RunAsync(
+            (request, _) => sentTests.RespondAsync(request, Migrated(editor.InUse), call.Cancellation), call).Unwrap());
+        routes.OnMessage(PeerTopics.UrlRequests, testRequests.Receive);
         routes.OnMessage(PeerTopics.Files, Files.Receive);
         routes.OnMessage(PeerTopics.TablePeers, Peers.Receive);
         routes.OnEffect<TryConfiguration>(Files.Try);

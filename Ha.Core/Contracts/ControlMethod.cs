@@ -133,4 +133,7 @@ public enum ControlMethod
 
     /// <summary><see cref="ControlRequest.Settings"/> → the settings, a change, its preview, or a rejection.</summary>
     Settings = 31,
+
+    /// <summary>Sends <see cref="ControlRequest.UrlTest"/> → <see cref="ControlReply.SentUrlTest"/>.</summary>
+    SendUrlTest = 32,
 }

@@ -81,6 +81,9 @@ public sealed record ControlRequest()
     /// <summary>For services.</summary>
     public ServiceRequest? Services { get; init; }
 
+    /// <summary>For sendUrlTest.</summary>
+    public UrlTest? UrlTest { get; init; }
+
     /// <summary>For certificates.</summary>
     public CertificateRequestMessage? Certificates { get; init; }
 
@@ -187,6 +190,9 @@ public sealed record ControlReply
 
     /// <summary>The routes of a tested URL.</summary>
     public ImmutableArray<UrlRoute>? Routes { get; init; }
+
+    /// <summary>The response to sendUrlTest.</summary>
+    public SentUrlTest? SentUrlTest { get; init; }
 
     /// <summary>The preview of a change of a service.</summary>
     public ServicePreview? Preview { get; init; }

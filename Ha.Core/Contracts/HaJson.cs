@@ -113,6 +113,7 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(ApplianceCall))]
 [JsonSerializable(typeof(ApplianceAnswer))]
 [JsonSerializable(typeof(Page<UrlRoute>))]
+[JsonSerializable(typeof(SentUrlTest))]
 [JsonSerializable(typeof(Page<ServiceTrend>))]
 [JsonSerializable(typeof(Page<Silence>))]
 [JsonSerializable(typeof(SilenceRequest))]

@@ -1,6 +1,7 @@
 namespace Ha.Core.Contracts;
 
 /// <summary>What a client would get, as a node has measured it.</summary>
+[JsonConverter(typeof(CamelCaseEnumConverter<Sight>))]
 public enum Sight
 {
     /// <summary>The observer has no result, or no evidence that its own network works.</summary>

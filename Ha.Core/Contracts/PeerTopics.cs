@@ -106,6 +106,10 @@ public static class PeerTopics
         "list-pages", Agent, "ListPage", State,
         "A part of a list of empty backends or failed servers that is too long for its own topic"));
 
+    public static PeerTopic UrlRequests { get; } = Declare(new(
+        "url-requests", Agent, "UrlRequestMessage", Secret,
+        "Test requests for the receiver to send, or their results"));
+
     public static PeerTopic Settings { get; } = Declare(new(
         "settings", Agent, "SettingsMessage", AgentsOnly,
         "A request for a node's settings or for a step of their change, or the response"));

@@ -64,6 +64,9 @@ public sealed record LoggedRequest
 
     /// <summary>The rule that kept it from the servers.</summary>
     public RequestRule? Rule { get; init; }
+
+    /// <summary>True if it was marked as a test, as those of <c>ha-agent service test --send</c> are.</summary>
+    public bool? IsTest { get; init; }
 }
 
 /// <summary>A search in the request log. All conditions must hold.</summary>

@@ -1,9 +1,13 @@
 namespace Ha.Core.Contracts;
 
-/// <summary>A request whose route is predicted, without sending it.</summary>
+/// <summary>A request whose route is predicted, or that is sent.</summary>
 /// <param name="Url">An <c>http</c>, <c>https</c> or <c>tcp</c> URL. Default scheme: <c>https</c>.</param>
 /// <param name="Client">The client's IP address; null for one that no list names.</param>
-public sealed record UrlTest(string Url, string? Client);
+public sealed record UrlTest(string Url, string? Client = null)
+{
+    /// <summary>The only node whose HAProxy gets a sent request; null for the virtual IP and every node.</summary>
+    public string? Node { get; init; }
+}
 
 /// <summary>What a GET request gets on one virtual IP, if its client has valid credentials.</summary>
 public sealed record UrlRoute

@@ -30,7 +30,7 @@ public static partial class HaproxyLines
         + "server-fin httplog tcplog httpchk dontlognull forwardfor redispatch http-server-close tcp-check send expect "
         + "auth enable if unless set-header add-header del-header deny allow redirect consistent map-based never safe "
         + "aggressive always conn-failure empty-response response-timeout all-retryable-errors abortonclose "
-        + "allbackups log-health-checks prefer-last-server http-buffer-request httpclose tcpka");
+        + "allbackups log-health-checks prefer-last-server http-buffer-request httpclose tcpka mode");
 
     public static bool IsSafe(string line) => SafeLength(line) == line.Length;
 
@@ -69,7 +69,7 @@ public static partial class HaproxyLines
     [GeneratedRegex(@"^[a-z0-9_.:-]+\z", SafeValues.Options, SafeValues.TimeoutMs)]
     private static partial Regex Name();
 
-    [GeneratedRegex(@"^(\d+(us|ms|s|m|h|d)?|\d+(\.\d+){3}|(\*|[\d.]*|\[?[0-9a-f]*:[0-9a-f:]+\]?):\d+(-\d+)?)\z",
-        SafeValues.Options, SafeValues.TimeoutMs)]
+    [GeneratedRegex(@"^(\d+(us|ms|s|m|h|d)?|\d+(\.\d+){3}|(\*|[\d.]*|\[?[0-9a-f]*:[0-9a-f:]+\]?):\d+(-\d+)?"
+        + @"(,unix@/run/haproxy-test\.[0-9a-f._]+\.sock)?)\z", SafeValues.Options, SafeValues.TimeoutMs)]
     private static partial Regex NumberOrAddress();
 }

@@ -13,7 +13,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
         "Checks",
         "ManagedFiles.Files", "ManagedFiles.Rollouts",
         "LoadBalancing.Haproxy", "LoadBalancing.Certificates", "LoadBalancing.Services", "LoadBalancing.LocalInstall",
-        "LoadBalancing.Ipvs", "LoadBalancing.Appliance", "LoadBalancing",
+        "LoadBalancing.Ipvs", "LoadBalancing.Requests", "LoadBalancing.Appliance", "LoadBalancing",
         "Addresses.Vips", "Addresses.Clients", "Addresses.Vrrp", "Addresses.Routing", "Addresses.Providers",
         "Addresses.Cloud", "Addresses",
         "Safety.Witness", "Safety.Arbiter", "Safety.Fencing", "Safety",

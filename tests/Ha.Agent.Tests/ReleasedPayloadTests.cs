@@ -4,6 +4,7 @@ using Ha.Agent.Addresses.Clients;
 using Ha.Agent.Administration.Backups;
 using Ha.Agent.Administration.Settings;
 using Ha.Agent.Administration.Validation;
+using Ha.Agent.LoadBalancing.Requests;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Monitoring.Incidents;
@@ -43,6 +44,7 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.Mirrors] = ServiceJson.Default.ImmutableArrayMirrorStatus,
             [PeerTopics.MoveProbes] = MoveJson.Default.MoveProbe,
             [PeerTopics.ListPages] = ServiceJson.Default.ListPage,
+            [PeerTopics.UrlRequests] = UrlRequestJson.Default.UrlRequestMessage,
             [PeerTopics.Settings] = SettingsJson.Default.SettingsMessage,
         };
 

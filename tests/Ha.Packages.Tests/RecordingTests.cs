@@ -117,6 +117,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
             api GET cluster-settings
             ha-agent service drain shop 192.168.1.2:80 --force --wait
             ha-agent service enable shop 192.168.1.2:80 --wait
+            ha-agent service test https://shop.example.test/ --send
             """);
         Lab.Client.Run("curl", "-sk", "--resolve", "shop.example.test:443:192.168.1.100", "https://shop.example.test/");
         Run(S1, "ha-agent service log shop");

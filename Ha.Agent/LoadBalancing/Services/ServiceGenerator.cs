@@ -139,6 +139,7 @@ internal sealed class ServiceGenerator(
             LimitsOldWorkers = user.LimitsOldWorkers,
             LimitsCheckSpread = user.LimitsCheckSpread,
             ConfiguresLua = user.ConfiguresLua,
+            HasTestSockets = haproxy.CanCreateTestSockets && !user.ConfiguresSockets,
             BufferSize = user.BufferSize,
             Peers = topology.ServicesOf(content.Name).Any(ServiceRenderer.HasTable)
                 ? collectPeers(content.Name, PeerFiles.Read(content, layout, host.Blobs)) : [],

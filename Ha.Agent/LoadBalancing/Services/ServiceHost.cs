@@ -1,3 +1,4 @@
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
@@ -10,7 +11,12 @@ namespace Ha.Agent.LoadBalancing.Services;
 
 /// <summary>An HAProxy as it is installed on this node.</summary>
 internal sealed record LocalHaproxy(
-    HaproxySettings Settings, GeneratedLayout Layout, IReadOnlyList<string> Environment);
+    HaproxySettings Settings, GeneratedLayout Layout, IReadOnlyList<string> Environment)
+{
+    /// <summary>Whether it may write to /run. One that runs as another user has its master socket elsewhere.</summary>
+    public bool CanCreateTestSockets => Path.GetDirectoryName(Settings.Socket)
+        is TestRequestLines.SocketDirectory or "/var/run" or $"{AgentPaths.DefaultRuntimeDirectory}/haproxy";
+}
 
 /// <summary>The boundary between the services and the rest of this node. All members are thread-safe.</summary>
 internal sealed record ServiceHost

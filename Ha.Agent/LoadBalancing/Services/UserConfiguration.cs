@@ -33,6 +33,9 @@ internal sealed class UserConfiguration
     /// <summary>Whether it loads Lua, or sets how that gets boolean samples.</summary>
     public bool ConfiguresLua { get; private set; }
 
+    /// <summary>Whether it sets <c>unix-bind</c>, which moves unix sockets or gives them to another user.</summary>
+    public bool ConfiguresSockets { get; private set; }
+
     /// <summary>The value of <c>maxconn</c>.</summary>
     public int? MaxConnections { get; private set; }
 
@@ -97,6 +100,7 @@ internal sealed class UserConfiguration
             HasLog |= words[0] == "log";
             FiltersDebug |= words[0] == "log" && words.Contains("info");
             ForbidsTickets |= words[0] == "ssl-default-bind-options" && words.Contains("no-tls-tickets");
+            ConfiguresSockets |= words[0] == "unix-bind";
             LimitsOldWorkers |= words[0] == "mworker-max-reloads";
             LimitsCheckSpread |= words[0] == "max-spread-checks";
             ConfiguresLua |= words[0] is "lua-load" or "lua-load-per-thread" or "tune.lua.bool-sample-conversion";

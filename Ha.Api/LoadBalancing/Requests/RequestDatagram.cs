@@ -71,6 +71,7 @@ internal sealed class RequestDatagram(Func<string, RequestLogMode> modeOf, Respo
         if (mode == RequestLogMode.Off) return;
 
         if (method == NoRequest) (method, path) = ("-", "-");
+        if (host is [_, TestRequestLines.LogMark]) method += RequestLine.TestSuffix;
         if (mode != RequestLogMode.Full && path.Split('?', 2) is [var plain, _]) path = $"{plain}?***";
         if (server == "<NOSRV>") server = rule is null ? "-" : $"{RequestLine.RuleSign}{rule}";
         Encoding.ASCII.GetBytes(

@@ -17,6 +17,9 @@ internal readonly ref struct RequestLine
     /// <summary>Precedes a rule in the place of the server. A failed handshake has its error as the path.</summary>
     public const char RuleSign = '!';
 
+    /// <summary>Follows the method of a test request.</summary>
+    public const string TestSuffix = ":test";
+
     private const int StatusDigits = 3, CodeLetters = 2, NumberFields = 4, Fields = 13;
 
     // What follows the service.
@@ -69,6 +72,8 @@ internal readonly ref struct RequestLine
     {
         var fields = Encoding.ASCII.GetString(text).Split(' ');
         if (fields.Length != Fields || text.ContainsAnyExceptInRange((byte)' ', (byte)'~')) return null;
+        var isTest = fields[10].EndsWith(TestSuffix, StringComparison.Ordinal);
+        if (isTest) fields[10] = fields[10][..^TestSuffix.Length];
         string? Text(int index) => fields[index] == "-" ? null : fields[index];
         long? Amount(int index) => long.TryParse(fields[index], out var number) && number >= 0 ? number : null;
         var code = fields[3] == "--" ? null : fields[3];
@@ -87,7 +92,7 @@ internal readonly ref struct RequestLine
             Outcome = outcome?.Text, Rule = rule, Service = fields[1] == RequestLogQuery.NoService ? null : fields[1],
             Bytes = Amount(4) ?? 0, ConnectMs = Amount(5), ResponseMs = Amount(6), TotalMs = Amount(7) ?? 0,
             Server = rule is null ? Text(8) : null,
-            Client = fields[9], Method = Text(10), Host = Text(11),
+            Client = fields[9], Method = Text(10), Host = Text(11), IsTest = isTest ? true : null,
             Path = rule == RequestRule.Handshake ? null
                 : masksQuery && Text(12)?.Split('?', 2) is [var path, _] ? $"{path}?***" : Text(12),
         };

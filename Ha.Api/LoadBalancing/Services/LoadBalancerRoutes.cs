@@ -22,6 +22,7 @@ internal static class LoadBalancerRoutes
         routes.MapFiles();
         routes.MapServices();
         routes.MapUrlTest();
+        routes.MapSentUrlTest();
         routes.MapAccessLists();
         routes.MapCertificates();
         routes.MapGet("/rollouts/{id}", GetRolloutAsync).WithName("getRollout").WithTags("Files")

@@ -61,6 +61,11 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
     /// <summary>Whether the cluster's probes send requests. On other ports they only connect.</summary>
     private bool IsProbed => IsHttp && !isTls && !AcceptsProxy;
 
+    private int Ports => listeners is [{ IsRange: true } range] ? range.Ports : 1;
+
+    /// <summary>The condition for a connection to the socket for tests; null if the frontend has none.</summary>
+    private string? IsOnSocket => context.HasTestSockets && !IsInner ? TestRequestLines.IsOnSocket(Ports) : null;
+
     private string ProbeBackend => name + ProxyNames.ProbeSuffix;
 
     /// <summary>The frontends of one port.</summary>
@@ -116,18 +121,23 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         var services = listeners.Select(static listener => listener.Service).ToImmutableArray();
         var tls = !isTls ? "" : $" {new BindCertificates(name, services, context, output).Write(address.Host)}"
             + (IsHttp ? " alpn h2,http/1.1" : "");
-        var last = listeners is [{ IsRange: true } range] ? $"-{address.Port + range.Ports - 1}" : "";
+        var last = Ports > 1 ? $"-{address.Port + Ports - 1}" : "";
         var bound = context.TranslatedAddresses.Contains(address.Host) ? address with { Host = "0.0.0.0" } : address;
+        // A second bind line would load every certificate again.
+        var (socket, access) =
+            IsOnSocket is null ? ("", "") : ($",unix@{TestRequestLines.SocketOf(address)}", " mode 600");
         // With transparent, a standby can bind the virtual IP that it does not have.
         output.Line(IsInner ? $"bind {RelaySocket} accept-proxy{tls}"
-            : $"bind {bound}{last} transparent{(AcceptsProxy ? " accept-proxy" : "")}{tls}");
+            : $"bind {bound}{last}{socket} transparent{(AcceptsProxy ? " accept-proxy" : "")}{tls}{access}");
+        if (IsOnSocket is not null && !AcceptsProxy)
+            output.Line($"tcp-request connection expect-proxy layer4 if {IsOnSocket}");
     }
 
     private void WriteSender()
     {
         if (IsOuter) ProxySenders.WriteOuter(output);
-        ProxySenders.WriteFrontend(
-            [.. listeners.Concat(neighbours).Select(static listener => listener.Service)], IsInner, output);
+        ProxySenders.WriteFrontend([.. listeners.Concat(neighbours).Select(static listener => listener.Service)],
+            IsInner, IsOnSocket, output);
     }
 
     private void WriteLogging()
@@ -182,6 +192,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
 
         if (LogsRequests)
             output.Line($"http-request set-var({RequestLogFormat.HostVariable}) req.hdr(host),bytes(0,255)");
+        TestRequestLines.WriteHttp(LogsRequests, output);
         ClientHeaders.WriteFrontend(listeners, output);
         output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}");
         // Browsers send the dashboard's cookies to every port of its address, all in one header.
@@ -216,6 +227,8 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
                 + $"{HostSample(HostMatch.Exact)},bytes(0,255)");
         }
 
+        if (LogsRequests && !IsHttp && IsOnSocket is not null)
+            TestRequestLines.WriteLogMark("tcp-request content", IsOnSocket, output);
         if (selective.Count > MaxInline) WriteMaps(selective);
         if (IsProbed) output.Line($"use_backend {ProbeBackend} if {{ req.hdr({ProxyNames.ProbeHeader}) -m found }}");
         if (selective.Count > MaxInline) output.Line("use_backend %[var(txn.ha_backend)]");

@@ -26,12 +26,15 @@ internal static class ProxySenders
     public static void WriteCondition(string acl, ImmutableArray<string> networks, HaproxyWriter output) =>
         output.Networks(acl, networks, $"var({Variable}) -m ip");
 
-    public static void WriteOuter(HaproxyWriter output) => output.Line("unique-id-format %[fc_src]");
+    public static void WriteOuter(HaproxyWriter output) => output.Line($"unique-id-format %[var({Variable})]");
 
-    public static void WriteFrontend(List<ServiceDefinition> services, bool isInner, HaproxyWriter output)
+    /// <param name="isTest">The condition for the socket of tests, which name their proxy as a relay does.</param>
+    public static void WriteFrontend(
+        List<ServiceDefinition> services, bool isInner, string? isTest, HaproxyWriter output)
     {
         output.Line(isInner ? $"tcp-request session set-var({Variable}) fc_pp_unique_id"
             : $"tcp-request connection set-var({Variable}) fc_src");
+        if (isTest is not null) output.Line($"tcp-request session set-var({Variable}) fc_pp_unique_id if {isTest}");
         // Raw lines can act on the stated address before any backend has judged its sender.
         if (services.TrueForAll(static service => service.FrontendLines.IsEmpty) || services.Exists(AreUnnamed)) return;
         var networks = services.SelectMany(static service => service.TrustedProxies!.Networks);

@@ -30,6 +30,9 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
     /// <summary>The <c>tune.bufsize</c> of the user's <c>global</c> section; null if it has none.</summary>
     public int? BufferSize { get; init; }
 
+    /// <summary>Whether HAProxy can create the sockets of <see cref="TestRequestLines"/>.</summary>
+    public bool HasTestSockets { get; init; }
+
     /// <summary>The HAProxies that share their stick tables.</summary>
     public ImmutableArray<TablePeer> Peers { get; init; } = [];
 

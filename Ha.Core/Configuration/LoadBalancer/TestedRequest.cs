@@ -9,7 +9,8 @@ public sealed record TestedRequest(bool? UsesTls, HostPort Address, string Path,
 {
     private const int MaxLength = 2000;
 
-    private IPAddress? Client { get; init; }
+    /// <summary>Null for a client that no list names.</summary>
+    public IPAddress? Client { get; private init; }
 
     /// <summary>The SNI name, which is empty for an IP address.</summary>
     internal string ServerName => Address.IsName ? Address.Host : "";

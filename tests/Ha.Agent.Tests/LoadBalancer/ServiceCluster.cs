@@ -47,7 +47,7 @@ internal sealed class ServiceCluster : IDisposable
         Host = new()
         {
             Node = "s1", Blobs = new(Folder.File("blobs")), Committed = _ => Content, Listeners = () => Listeners,
-            Haproxy = _ => new(new() { Config = MainFile, Binary = "haproxy", Socket = "" }, Layout, []),
+            Haproxy = _ => new(new() { Config = MainFile, Binary = "haproxy", Socket = MasterSocket }, Layout, []),
             Validate = _ => [.. ValidationErrors], Unavailable = static () => null,
             RolloutOf = static (set, version) => new() { Id = $"{version}", Set = set, State = RolloutState.Running },
             FindRollout = static _ => null, Check = static (_, _) => [], Submit = Commit,
@@ -77,6 +77,8 @@ internal sealed class ServiceCluster : IDisposable
     public TemporaryFolder Folder { get; } = new();
 
     public string MainFile => Folder.File("haproxy.cfg");
+
+    public string MasterSocket { get; set; } = "";
 
     public string StateDirectory => Folder.File("state");
 

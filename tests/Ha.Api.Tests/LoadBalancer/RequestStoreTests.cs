@@ -163,6 +163,18 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
     }
 
     [Theory]
+    [InlineData("GET / h test", "GET", "h", true)]
+    [InlineData("- - - test", null, null, true)]
+    [InlineData("GET / test", "GET", "test", null)]
+    public void TestRequest_IsMarked(string end, string? method, string? host, bool? isTest)
+    {
+        Record($"ha.shop a 10.0.0.1 200 1 0 0 0 -- {end}");
+
+        var request = Assert.Single(Search(All).Items);
+        Assert.Equal((method, host, isTest), (request.Method, request.Host, request.IsTest));
+    }
+
+    [Theory]
     [InlineData("ha.shop <NOSRV> ::1 403 9 -1 -1 0 PR GET /a h\" mark=\"DenyList", "shop", RequestRule.DenyList)]
     [InlineData("ha.not.found <NOSRV> ::1 404 9 -1 -1 0 LR GET /c?kanar h\" mark=\"NoService",
         null, RequestRule.NoService)]
