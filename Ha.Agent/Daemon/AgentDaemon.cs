@@ -47,8 +47,9 @@ internal sealed class AgentDaemon : IDisposable
             .Concat(start.Findings.Except(warnings.Findings)).Select(static finding => $"{finding}");
 
         var journal = features.Add(new JournalFeature(agent));
+        var own = features.Add(new OwnAddressFeature(agent));
         heartbeat = features.Add(
-            new HeartbeatFeature(agent, features, [.. lasting, .. watchdog.Warnings], start.Intents));
+            new HeartbeatFeature(agent, features, [.. lasting, .. watchdog.Warnings], start.Intents, own.Missing));
         var haproxy = features.Add(new HaproxyFeature(agent, heartbeat.Jitter));
         var balancer = features.Add(new LoadBalancerFeature(agent, haproxy.Host));
         var cloud = CloudFeature.Of(agent);

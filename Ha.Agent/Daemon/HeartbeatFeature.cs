@@ -23,8 +23,8 @@ internal sealed class HeartbeatFeature : Feature
     private LoadSampler? load;
 
     /// <param name="warnings">The warnings that last as long as this agent.</param>
-    public HeartbeatFeature(
-        AgentContext agent, IEffectSink effects, ImmutableArray<string> warnings, ClusterIntents intents)
+    public HeartbeatFeature(AgentContext agent, IEffectSink effects, ImmutableArray<string> warnings,
+        ClusterIntents intents, ImmutableArray<string> missingAddresses)
     {
         this.agent = agent;
         var (settings, identity) = (agent.Settings, agent.Identity);
@@ -33,7 +33,7 @@ internal sealed class HeartbeatFeature : Feature
         {
             Configuration = agent.Configuration, History = agent.Store.Current, Intents = intents, Warnings = warnings,
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
-            HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory),
+            HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory), MissingAddresses = missingAddresses,
             CanDrain = PacketFilter.Lack is null, VerifiesMoves = true, TriesConfigurations = true,
             Hardware = HostHardware.Read(agent.Routes), EphemeralKey = SessionKey.Create(),
         };

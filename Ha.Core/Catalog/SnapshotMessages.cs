@@ -8,6 +8,10 @@ public static class SnapshotMessages
     public static Message SnapshotNodeRejected() =>
         Message.Of($"is rejected: another host with the same node name is already a member");
 
+    /// <summary>Follows the local node's name: this machine may be a copy.</summary>
+    public static Message SnapshotNodeLacksAddress(IReadOnlyList<string> addresses) => Message.Of(
+        $"stays passive on this machine, which lacks the address at which its peers expect it ({addresses:or})");
+
     /// <summary>Follows the local node's name: its first probes have not finished.</summary>
     public static Message SnapshotNodeProbing() => Message.Of($"is probing its resources");
 
@@ -20,9 +24,6 @@ public static class SnapshotMessages
     /// <summary>Follows the local node's name: it does not act without these peers.</summary>
     public static Message SnapshotNodeWaiting(IReadOnlyList<string> peers) =>
         Message.Of($"is waiting for {peers:and}");
-
-    public static Message SnapshotDuplicateName(string node, string host) =>
-        Message.Of($"a second host uses the node name {node} and is rejected: {host:text}");
 
     /// <summary>An unreachable peer is neither fenced nor confirmed off.</summary>
     public static Message SnapshotPeerUnconfirmed(string node, string evidence) =>

@@ -74,6 +74,9 @@ public sealed record ClusterSnapshot
     /// <summary>The arbiter's status; null if no arbiter is in use.</summary>
     public ArbiterSnapshot? Arbiter { get; init; }
 
+    /// <summary>The host and port of a witness that is configured, but unused without exactly two nodes.</summary>
+    public string? UnusedWitness { get; init; }
+
     /// <summary>The ping nodes of ha.cf; empty when there are none.</summary>
     public ImmutableArray<PingNodeSnapshot> PingNodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
@@ -203,6 +206,14 @@ public sealed record NodeSnapshot
 
     /// <summary>True if the node is reachable, but its release is too old to be a member.</summary>
     public bool NeedsUpgrade { get; init; }
+
+    /// <summary>
+    /// True for the local node if this machine stays passive: it lacks the node's address, or another one is the node.
+    /// </summary>
+    public bool IsRejected { get; init; }
+
+    /// <summary>The address of another machine that uses this node's name; null if there is none.</summary>
+    public string? CopyAddress { get; init; }
 
     /// <summary>The node's last reported MAC addresses, for example <c>02:00:00:00:00:01</c>.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];

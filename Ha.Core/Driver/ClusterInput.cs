@@ -33,6 +33,15 @@ public sealed class PacketReceived : ClusterInput
 
     /// <summary>The medium is a unicast line that names another address than <see cref="Source"/>.</summary>
     public bool IsMediumGuessed { get; set; }
+
+    /// <summary>The medium is a unicast line that names <see cref="Source"/>.</summary>
+    public bool IsFromConfiguredAddress { get; set; }
+
+    /// <summary>Whether it was sent to this host alone, by unicast or over a serial line.</summary>
+    public bool IsDirect { get; set; }
+
+    /// <summary>The local address that received it, in the form of <see cref="Source"/>; 0 if unknown.</summary>
+    public UInt128 Destination { get; set; }
 }
 
 /// <summary>

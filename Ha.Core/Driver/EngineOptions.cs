@@ -48,6 +48,9 @@ public sealed record EngineOptions
     /// <summary>Whether an earlier run of the agent has seen all nodes since boot.</summary>
     public bool SeenFullView { get; init; }
 
+    /// <summary>The addresses of <see cref="RememberOwnAddress"/>, if this host has none of them.</summary>
+    public ImmutableArray<string> MissingAddresses { get; init; } = [];
+
     /// <summary>The last value of <see cref="StoreCession"/>, also of an earlier boot.</summary>
     public bool HasCededGrant { get; init; }
 

@@ -113,6 +113,7 @@ public sealed class ClusterEngine
     private void Settle()
     {
         // 1. Which nodes are members, and which of them clients reach.
+        stepDown.YieldToDuplicate();
         AgreeOnView();
         membership.ObserveClients();
         controller.ShareWithHeartbeat();
@@ -154,6 +155,7 @@ public sealed class ClusterEngine
     {
         if (membership.AdvanceTime() is { } silent) controller.TakeOverEarly(silent);
         transport.AdvanceTime();
+        transport.Identity.Copies.ForgetSilent();
         executor.AdvanceTime();
         membership.RepeatMessages();
         controller.AdvanceTime();
@@ -177,7 +179,10 @@ public sealed class ClusterEngine
         {
             case PacketReceived packet:
                 Receive(packet);
-                stepDown.YieldToDuplicate();
+                if (transport.Identity.Address.IsReached) membership.NoteOwnAddress();
+                break;
+            case OwnAddressFound:
+                membership.NoteOwnAddress();
                 break;
             case TimeAdvanced:
                 if (!step.IsStalled) AdvanceTime();

@@ -101,6 +101,7 @@ internal sealed class ReportExchange(EngineStep step, NodeTable nodes, ClusterTr
             View = nodes.ViewId.ToString(),
             Leaving = nodes.IsLeaving,
             KeepsResources = nodes.KeepsResources,
+            Copies = transport.Identity.Copies.Own,
             Resources = [.. local.All.Select(resource => resource.Report(step.At))],
             Intents = executor.Intents,
             Sightings = membership.Sightings.Shared,

@@ -43,10 +43,10 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         LoseView(peer);
     }
 
-    /// <summary>Releases the resources if another machine with this node's name is the member.</summary>
+    /// <summary>Releases the resources if this machine is not the node whose name it has.</summary>
     public void YieldToDuplicate()
     {
-        if (transport.Identity.TakeRejection() is { } why && local.AnyToRelease && !local.Releasing)
+        if (local.AllProbed && transport.Identity.TakeRejection() is { } why && local.AnyToRelease && !local.Releasing)
             controller.Release(why, everything: true);
     }
 

@@ -51,6 +51,9 @@ internal sealed record NodeReport
     /// <summary>The nodes of its ha.cf, in that order; none from an older node.</summary>
     public ImmutableArray<string> Nodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The machines that send to it under a node's name, and are not that node; null if none.</summary>
+    public ImmutableArray<NodeCopy>? Copies { get; init; }
+
     /// <summary>Other ha.cf directives that should match on all nodes.</summary>
     public ImmutableArray<string> Directives { get; init => field = value.IsDefault ? [] : value; } = [];
 
@@ -156,6 +159,8 @@ internal sealed record NodeReport
 
 /// <summary>The configuration that is active during a conflict, and the node that has it.</summary>
 internal sealed record HeldContent(string Node, ConfigurationOffer Offer);
+
+internal sealed record NodeCopy(string Node, string Address);
 
 internal sealed record ConfigurationOrigin(string Actor, DateTimeOffset At, string Reason);
 

@@ -10,7 +10,8 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
 
     [Theory]
     [InlineData("Transport", "ClusterTransport",
-        "Arrival EventLog LinkMonitor MessageSender NodeIdentity ReceptionMonitor Retransmission")]
+        "Arrival EventLog KnownCopies LinkMonitor MessageSender NodeIdentity OwnAddress ReceptionMonitor "
+        + "Retransmission")]
     [InlineData("Executor", "ResourceExecutor",
         "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
     [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork ServedAddresses Sightings SilentOwner ViewChange")]

@@ -1,5 +1,5 @@
 using Ha.Lab;
-using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Xunit.Abstractions;
 

@@ -3,6 +3,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Monitoring.Incidents;
+using Ha.Agent.Node.State;
 
 namespace Ha.Agent.Administration.Backups;
 
@@ -19,6 +20,8 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
         "/" + SetupFileCopies.DirectoryName, "/" + AgentPaths.PendingSetupFile, "/" + AgentPaths.SettingsDirectory,
         // Its observations would be outdated at a restore. ha-api's archive has the incidents.
         "/" + IncidentFile.Name,
+        // A node may be restored at another address.
+        "/" + OwnAddressFile.Name,
         // Hundreds of megabytes, and no part of the configuration.
         "/api/statistics.db", "/api/requests",
     ];

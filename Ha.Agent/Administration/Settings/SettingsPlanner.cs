@@ -62,7 +62,15 @@ internal sealed class SettingsPlanner(
         {
             yield return "With three nodes, the services run only while two are online, so no failover is possible "
                 + "until the new host has joined. Early takeover and the stall tolerance apply only to a pair.";
+            if (cluster.Arbiter is { } arbiter)
+            {
+                yield return $"The {(arbiter.Witness is null ? "arbiter" : "witness")} becomes unused, because the "
+                    + "majority decides. It stays configured, and is used again if the cluster returns to two nodes.";
+            }
         }
+
+        if (request.Kind == SettingsChangeKind.RemoveNode && staying.Count == 2 && cluster.UnusedWitness is { } witness)
+            yield return $"The pair depends on the witness {witness} again. Check that it runs, or remove it first.";
 
         if (request.Kind is not (SettingsChangeKind.RemoveNode or SettingsChangeKind.ReplaceNode)) yield break;
         yield return isRunning ? $"The dashboard and the API of {request.Node} stop too. Use those of another node."

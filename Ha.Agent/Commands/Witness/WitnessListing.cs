@@ -8,9 +8,10 @@ namespace Ha.Agent.Commands.Witness;
 internal sealed record WitnessedCluster(string Id, string Name, string State, DateTimeOffset? AddedAt);
 
 /// <summary>The output of <c>witness list</c>. A node of one cluster can be the witness of others.</summary>
-/// <param name="Witness">The witness of this node's cluster; null if there is none.</param>
+/// <param name="Witness">The witness of this node's cluster; null if none is in use.</param>
 /// <param name="Clusters">The clusters that this machine serves.</param>
-internal sealed record WitnessListing(ArbiterSnapshot? Witness, List<WitnessedCluster> Clusters)
+/// <param name="UnusedWitness">As <see cref="ClusterSnapshot.UnusedWitness"/>.</param>
+internal sealed record WitnessListing(ArbiterSnapshot? Witness, List<WitnessedCluster> Clusters, string? UnusedWitness)
 {
     public static int Print(AgentPaths paths, WitnessHost host, bool json)
     {
@@ -19,7 +20,8 @@ internal sealed record WitnessListing(ArbiterSnapshot? Witness, List<WitnessedCl
         var isNode = File.Exists(Path.Join(paths.ConfigDirectory, "ha.cf"));
         var own = isNode && clusters.Count == 0 ? ControlClient.ReadSnapshot(paths)
             : ControlClient.TryReadSnapshot(paths);
-        var listing = new WitnessListing(own?.Arbiter is { Witness: not null } witness ? witness : null, clusters);
+        var listing = new WitnessListing(
+            own?.Arbiter is { Witness: not null } witness ? witness : null, clusters, own?.UnusedWitness);
         if (json) Console.Out.WriteLine(JsonSerializer.Serialize(listing, WitnessListingJson.Default.WitnessListing));
         else Console.Out.Write(listing.Text(own is not null));
         return ExitCode.Done;
@@ -36,6 +38,8 @@ internal sealed record WitnessListing(ArbiterSnapshot? Witness, List<WitnessedCl
     {
         var text = new StringBuilder();
         if (Witness is not null) text.AppendLine(Describe(Witness));
+        else if (UnusedWitness is not null)
+            text.AppendLine($"Witness {UnusedWitness}: unused until the cluster has exactly two nodes");
         else if (isNode) text.AppendLine("This cluster has no witness. To add one: ha-agent witness add HOST");
         else if (Clusters.Count == 0) text.AppendLine("This machine is not the witness of any cluster.");
         if (Clusters.Count == 0) return text.ToString();

@@ -15,7 +15,6 @@ namespace Ha.Agent.Node.Features;
 /// </summary>
 internal sealed class AgentContext : IDisposable
 {
-    private readonly BackgroundFileWriter files;
     private volatile ActiveConfiguration configuration;
 
     /// <summary>Begins a new generation of the agent.</summary>
@@ -29,8 +28,8 @@ internal sealed class AgentContext : IDisposable
         foreach (var warning in Identity.Warnings) Reports.Warn(warning);
         foreach (var passing in bootstrap.Findings.Where(static finding => finding.IsPassing))
             Reports.Warn(passing.ToString());
-        files = new(paths.StateDirectory, Reports.OfStorage, createStateDirectory);
-        Identity.Persist(files);
+        Files = new(paths.StateDirectory, Reports.OfStorage, createStateDirectory);
+        Identity.Persist(Files);
         Thread.Sleep(Identity.Pause);
         Store = new(paths.StateDirectory, start.History, Reports.OfStorage)
         {
@@ -75,6 +74,9 @@ internal sealed class AgentContext : IDisposable
 
     public ConfigurationStore Store { get; }
 
+    /// <summary>Writes small files into the state directory.</summary>
+    public BackgroundFileWriter Files { get; }
+
     public InputQueue Inputs { get; } = new();
 
     public PendingCommands Commands { get; }
@@ -113,7 +115,7 @@ internal sealed class AgentContext : IDisposable
         Scripts.Dispose();
         Routes.Dispose();
         Store.Dispose();
-        files.Dispose();
+        Files.Dispose();
         Reports.Dispose();
         Publication.Dispose();
         Inputs.Dispose();

@@ -104,6 +104,8 @@ internal sealed class LoopMedia : IDisposable
                 packet.Datagram = buffer.AsMemory(0, reception.Length);
                 packet.Source = reception.Source;
                 packet.IsMediumGuessed = map.NamesAnother(medium, reception.Source);
+                packet.IsFromConfiguredAddress = media[medium].Definition is UnicastMedium && !packet.IsMediumGuessed;
+                (packet.IsDirect, packet.Destination) = (!reception.ToAll, reception.Local);
                 received = packet;
                 return true;
         }

@@ -4,8 +4,9 @@ namespace Ha.Agent.Node.Media;
 /// cref="ReceiveStatus.Datagram"/>.</param>
 /// <param name="Source">The sender's address, IPv4 mapped into IPv6.</param>
 /// <param name="ToAll">True when it was sent to a broadcast or multicast address.</param>
+/// <param name="Local">The local address that received it; 0 if that is unknown.</param>
 internal readonly record struct Reception(
-    ReceiveStatus Status, int Length = 0, UInt128 Source = default, bool ToAll = false);
+    ReceiveStatus Status, int Length = 0, UInt128 Source = default, bool ToAll = false, UInt128 Local = default);
 
 internal enum ReceiveStatus
 {

@@ -92,10 +92,10 @@ internal sealed unsafe class UdpMedium : IMedium
             }
 
             var from = RawSocketAddress.AddressOf(source[..(int)Math.Min(header.NameLength, (uint)source.Length)]);
-            var toAll = WasSentToAll(control[..(int)header.ControlLength]);
+            var (toAll, local) = ReadDestination(control[..(int)header.ControlLength]);
             return (header.Flags & Libc.MessageTruncated) != 0
                 ? new(ReceiveStatus.Oversized, buffer.Length, from, toAll)
-                : new(ReceiveStatus.Datagram, (int)length, from, toAll);
+                : new(ReceiveStatus.Datagram, (int)length, from, toAll, local);
         }
     }
 
@@ -138,14 +138,20 @@ internal sealed unsafe class UdpMedium : IMedium
         BroadcastAddress.Read(open.Sender, interfaceName, open.Destination.AsSpan(4));
 
     /// <summary>Compares the destination in the packet information with the local address that received it.</summary>
-    private static bool WasSentToAll(ReadOnlySpan<byte> control)
+    private static (bool ToAll, UInt128 Local) ReadDestination(ReadOnlySpan<byte> control)
     {
-        if (control.Length < ControlHeader) return false;
+        if (control.Length < ControlHeader) return default;
         var level = MemoryMarshal.Read<int>(control[8..]);
         var type = MemoryMarshal.Read<int>(control[12..]);
         var info = control[ControlHeader..];
         if (level == Libc.Ip && type == Libc.IpPacketInfo && info.Length >= 12)
-            return BinaryPrimitives.ReadUInt32BigEndian(info[4..]) != BinaryPrimitives.ReadUInt32BigEndian(info[8..]);
-        return level == Libc.Ip6 && type == Libc.Ip6PacketInfo && info.Length >= 16 && info[0] == 0xFF;
+        {
+            var local = BinaryPrimitives.ReadUInt32BigEndian(info[4..]);
+            return (local != BinaryPrimitives.ReadUInt32BigEndian(info[8..]),
+                local == 0 ? 0 : RawSocketAddress.Mapped(local));
+        }
+
+        if (level != Libc.Ip6 || type != Libc.Ip6PacketInfo || info.Length < 16) return default;
+        return info[0] == 0xFF ? (true, 0) : (false, BinaryPrimitives.ReadUInt128BigEndian(info));
     }
 }

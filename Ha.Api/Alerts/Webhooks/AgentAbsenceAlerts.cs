@@ -25,9 +25,9 @@ internal sealed class AgentAbsenceAlerts(AgentClient agent, IncidentSender incid
         while (true)
         {
             await Task.Delay(limit / PollsPerLimit, clock, stoppingToken);
-            // An agent that an operator stops has reported that itself.
+            // An agent that an operator stops has reported that itself. A copy of a node has nothing to report.
             if (agent.State.Connected || agent.State.Snapshot?.Nodes.Any(static node =>
-                node is { IsLocal: true, State: NodeState.Leaving or NodeState.Left }) == true)
+                node is { IsLocal: true, State: NodeState.Leaving or NodeState.Left } or { IsRejected: true }) == true)
                 (absence, seenAt) = (null, clock.GetTimestamp());
             else if (clock.GetElapsedTime(seenAt) is var absent && absent >= limit) absence ??= Describe(absent);
             foreach (var receiver in incidents.Receivers ?? [])

@@ -1,3 +1,4 @@
+using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
@@ -10,7 +11,7 @@ namespace Ha.Api.Alerts.Webhooks;
 /// </summary>
 internal sealed class WebhookSender(
     SqliteFile<WebhooksContext> file, DeliveryAttempts attempts, DeliveryLog deliveries, DuplicateFilter duplicates,
-    OutboxSignal signal, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
+    OutboxSignal signal, AgentClient agent, TimeProvider clock, ILogger<WebhookSender> log) : BackgroundService
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AfterStorageFault = TimeSpan.FromSeconds(1);
@@ -109,6 +110,9 @@ internal sealed class WebhookSender(
         var counts = FailureCounts.None;
         return attempts.RetryAsync(async attempt =>
         {
+            // A copy of a node has the node's queue. A machine that turns out to be the node sends it later.
+            while (agent.State.Snapshot?.Nodes.Any(static node => node.IsRejected) == true)
+                await Task.Delay(PollInterval, clock, attempt);
             var isDelivered = await duplicates.IsDeliveredAsync(webhook, delivery, attempt);
             if (WasChanged(webhook)) Restart(webhook.Id); // cancels this attempt
             if (isDelivered)

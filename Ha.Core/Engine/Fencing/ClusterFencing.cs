@@ -218,7 +218,8 @@ internal sealed class ClusterFencing
     public Message? EvaluateStall(TimeSpan length) => authority.FindLossInStall(length);
 
     public void PollArbiter() => arbiter.QueryWhenDue(
-        authority.WantsGrant, nodes.View is null && authority.Holdings.IsServing, Connectivity.Uplink);
+        authority.WantsGrant, nodes is { View: null, LacksAddress: false } && authority.Holdings.IsServing,
+        Connectivity.Uplink);
 
     public void RenewAuthority() => authority.RenewWhileAllowed();
 
@@ -287,6 +288,7 @@ internal sealed class ClusterFencing
         Warnings = [.. snapshot.Warnings, .. Warnings(), .. arbiter.Warnings()],
         Fencing = Read(),
         Arbiter = arbiter.Read(),
+        UnusedWitness = running.Safety.HasArbiter ? null : running.Safety.Witness,
         PingNodes = Connectivity.ReadPingNodes(now.Monotonic),
     };
 

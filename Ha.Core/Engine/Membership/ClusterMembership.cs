@@ -128,6 +128,15 @@ internal sealed class ClusterMembership
         Served.Advance();
     }
 
+    /// <summary>This machine is the node. No peer was reachable before, so initdead starts again.</summary>
+    public void NoteOwnAddress()
+    {
+        if (!Nodes.LacksAddress) return;
+        (Nodes.LacksAddress, Nodes.WaitingSince) = (false, step.At);
+        heartbeats.Greet();
+        step.RequestSnapshot();
+    }
+
     public void BeginLeaving() => Nodes.IsLeaving = true;
 
     public void KeepResources() => Nodes.KeepsResources = true;

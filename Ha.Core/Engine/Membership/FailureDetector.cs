@@ -104,8 +104,6 @@ internal sealed class FailureDetector(EngineOptions options, EngineStep step, No
             stalled.AdvanceTime(peer, TimeoutOf(peer));
             UpdateState(peer);
         }
-
-        transport.Identity.ReportDuplicateGone(peer);
     }
 
     /// <summary>Removes a peer that has been fenced, without waiting for its deadtime.</summary>

@@ -80,6 +80,13 @@ internal sealed class HeartbeatSender(EngineOptions options, EngineStep step, No
         announcedView = nodes.ViewId;
         announcedStatus = Status;
         greetingDue = false;
+        if (nodes.LacksAddress)
+        {
+            sender.Begin(MessageTypes.WithoutAddress);
+            sender.SendUnsequenced(to: null);
+            return;
+        }
+
         sender.Begin(MessageTypes.Status);
         var encoder = sender.Encoder;
         encoder.Add(FieldNames.Status, StatusValues.Of(announcedStatus));

@@ -13,6 +13,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
 
     public Message WhyNotJoined()
     {
+        if (nodes.LacksAddress) return SnapshotMessages.SnapshotNodeLacksAddress(options.MissingAddresses);
         if (transport.Identity.IsRefused) return SnapshotMessages.SnapshotNodeRejected();
         if (!executor.Resources.AllProbed) return SnapshotMessages.SnapshotNodeProbing();
         if (executor.Resources.Releasing) return SnapshotMessages.SnapshotNodeReleasing();
@@ -36,6 +37,8 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         Uuid = options.Uuid,
         DeadtimeMs = (long)options.Deadtime.TotalMilliseconds,
         LastHeardAt = null,
+        IsRejected = transport.Identity.IsRefused,
+        CopyAddress = transport.Identity.Copies.AddressOf(nodes.LocalName),
         Hardware = executor.Network.Hardware,
         DefaultRouteSources = executor.Network.DefaultRouteSources,
         Reason = nodes.View is null && !nodes.IsLeaving ? WhyNotJoined().Text : "",
@@ -70,9 +73,8 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         MayStillServe = MayStillServe(peer),
         IsDeaf = peer.IsDeaf,
         NeedsUpgrade = peer.NeedsUpgrade,
-        Reason = transport.Identity.DuplicateOf(peer) is { } other
-            ? SnapshotMessages.SnapshotDuplicateName(peer.Name, other).Text
-            : peer.NeedsUpgrade ? ReleaseMessages.HealthReleaseTooOld(peer.Name).Text
+        CopyAddress = transport.Identity.Copies.AddressOf(peer.Name),
+        Reason = peer.NeedsUpgrade ? ReleaseMessages.HealthReleaseTooOld(peer.Name).Text
             : MayStillServe(peer) ? SnapshotMessages.SnapshotPeerUnconfirmed(peer.Name, peer.Reason).Text : peer.Reason,
         Links = [.. peer.Links.Select((link, medium) => (link, medium))
             .Where(one => !transport.Links.LeadsElsewhere(peer, one.medium))

@@ -19,6 +19,7 @@ internal sealed class NodeTable
             throw new ArgumentException(
                 $"ha.cf lists {options.Nodes.Length} nodes; the maximum is {MembershipView.MaxNodes}", nameof(options));
         LocalNameUtf8 = Encoding.UTF8.GetBytes(options.LocalNode);
+        LacksAddress = !options.MissingAddresses.IsEmpty;
         var seeds = new SplitMix64(options.Seed);
         Peers = [.. options.Nodes.Select((name, index) => (name, index)).Where(node => node.index != LocalIndex)
             .Select(node => new Peer(node.index, node.name, options.Media.Length,
@@ -65,6 +66,9 @@ internal sealed class NodeTable
     /// <summary>Whether this generation has been in a view, which proves that communication works.</summary>
     public bool HasBeenMember { get; private set; }
 
+    /// <summary>Whether this machine still lacks <see cref="EngineOptions.MissingAddresses"/>.</summary>
+    public bool LacksAddress { get; set; }
+
     public bool IsLeaving { get; set; }
 
     /// <summary>As <see cref="NodeReport.KeepsResources"/>.</summary>
@@ -73,8 +77,8 @@ internal sealed class NodeTable
     public MonotonicTime WaitingSince { get; set; }
 
     /// <summary>The end of initdead. Until then, a peer that has sent nothing does not count as unreachable.</summary>
-    public MonotonicTime GraceEnd =>
-        WaitingSince + (HasVrrpMaster && options.Deadtime < options.Initdead ? options.Deadtime : options.Initdead);
+    public MonotonicTime GraceEnd => LacksAddress ? MonotonicTime.Never
+        : WaitingSince + (HasVrrpMaster && options.Deadtime < options.Initdead ? options.Deadtime : options.Initdead);
 
     /// <summary>Whether the VRRP bridge has found a master. The network then works, and needs no time to start.
     /// </summary>

@@ -120,7 +120,7 @@ internal sealed class MessageSender
     }
 
     /// <summary>Ends a message outside the sequence (types that begin with NS_).</summary>
-    public void SendUnsequenced(Peer to)
+    public void SendUnsequenced(Peer? to)
     {
         AddControlFields(to, sequence: 0);
         step.Effects.AddDatagram(allMedia, Encoder.Finish());

@@ -1,80 +1,82 @@
 namespace Ha.Core.Engine.Transport;
 
 /// <summary>
-/// Decides which generation counts when several send under one name. A reachable member stays, and a machine restored
-/// from a snapshot is accepted once it proves that it is live.
+/// Decides which generation counts when several send under one name. A machine at an address of ha.cf wins. Otherwise a
+/// reachable member stays, and a machine restored from a snapshot is accepted once it proves that it is live.
 /// </summary>
 internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeTable nodes, MessageSender sender,
     EventLog events)
 {
-    private Message? rejection;
-
     private readonly DuplicateNames duplicates = new();
 
-    /// <summary>Whether another machine with this name is the member, and no peer echoes this generation.</summary>
-    public bool IsRefused => !nodes.HasBeenMember && duplicates.IsOwnNameTaken(options.Deadtime * 2, step.At)
-        && !IsReceived();
+    // By node, the last generation that has sent from an address of ha.cf.
+    private readonly uint[] configured = new uint[options.Nodes.Length];
+
+    private Message? rejection = nodes.LacksAddress ? DuplicateNodeMessages.DuplicateNodeLacksAddress() : null;
+
+    public OwnAddress Address { get; } = new(options, step, nodes);
+
+    public KnownCopies Copies { get; } = new(options, step, nodes, events);
 
     /// <summary>
-    /// A newer generation from the known address is a restart. From another address it may be a clone.
+    /// Whether this machine lacks the node's address; or another one with this name is the member, and no peer echoes
+    /// this generation.
+    /// </summary>
+    public bool IsRefused => nodes.LacksAddress
+        || (!nodes.HasBeenMember && duplicates.IsOwnNameTaken(options.Deadtime * 2, step.At) && !IsReceived());
+
+    /// <summary>
+    /// A newer generation from the known address is a restart. From another address it may be a copy.
     /// </summary>
     public bool IsRejectedDuplicate(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
     {
-        if (generation <= peer.Generation || peer.Generation == 0 || !peer.IsAlive) return false;
-        message.TryGetUuid(FieldNames.SourceUuid, out var uuid);
-        var known = KnownSource(peer, packet);
-        var isElsewhere = known != 0 && packet.Source != 0 ? known != packet.Source
-            : uuid != Guid.Empty && peer.Uuid != Guid.Empty && uuid != peer.Uuid;
-        if (!isElsewhere) return false;
-        var tolerance = options.ToleranceOf(options.Deadtime) * 2;
-        if (!duplicates.Rejects(peer, generation, uuid, packet.Source, tolerance, step.At))
+        if (generation <= peer.Generation || !IsElsewhere(peer, packet, message) || Outranks(peer, packet))
             return false;
-        if (duplicates.TryReport(peer, out var other))
-        {
-            step.RequestSnapshot();
-            events.Emit(EventKind.DuplicateNode, EventSeverity.Error, peer.Name,
-                DuplicateNodeMessages.DuplicateNodeRejected(
-                    peer.Name, other, known == 0 ? null : DuplicateNames.Text(known)));
-        }
-
+        var since = duplicates.FirstSeen(peer, generation, packet.Source, step.At);
+        // Only a later heartbeat of the known generation proves that there are two machines.
+        if (step.At - MonotonicTime.Max(peer.Heartbeats.Last, since) > options.ToleranceOf(options.Deadtime) * 2)
+            return false;
+        if (peer.Heartbeats.Last > since) Copies.Note(peer.Index, packet.Source);
         return true;
     }
 
-    /// <summary>Whether a packet comes from a second machine with a peer's name and generation.</summary>
+    /// <summary>Whether a packet comes from a copy that knows it, or that has the peer's generation.</summary>
     public bool IsDoubleOf(Peer peer, in HeartbeatMessage message, uint generation, PacketReceived packet)
     {
-        if (peer.Uuid == Guid.Empty || generation != peer.Generation
-            || !message.TryGetUuid(FieldNames.SourceUuid, out var uuid) || uuid == peer.Uuid) return false;
-        if (events.MayRepeat(EventKind.DuplicateNode, peer.Name, out var repeated))
-        {
-            events.Warn(EventKind.DuplicateNode, peer.Name,
-                DuplicateNodeMessages.DuplicateNodeIgnored(
-                    peer.Name, DuplicateNames.Name(uuid, packet.Source), repeated));
-        }
-
-        return true;
+        var isDouble = message.Type.SequenceEqual(MessageTypes.WithoutAddress)
+            || (peer.Uuid != Guid.Empty && generation == peer.Generation
+                && message.TryGetUuid(FieldNames.SourceUuid, out var uuid) && uuid != peer.Uuid);
+        if (isDouble) Copies.Note(peer.Index, packet.Source);
+        return isDouble;
     }
 
-    /// <summary>Reports that a rejected duplicate has stopped sending.</summary>
-    public void ReportDuplicateGone(Peer peer)
+    /// <summary>A heartbeat of an older generation was rejected.</summary>
+    public void NoteOlder(Peer peer, PacketReceived packet, in HeartbeatMessage message)
     {
-        if (duplicates.TakeGone(peer.Index, options.Deadtime, step.At) is not { } gone) return;
-        step.RequestSnapshot();
-        events.Emit(EventKind.DuplicateNode, EventSeverity.Info, peer.Name,
-            DuplicateNodeMessages.DuplicateNodeGone(peer.Name, gone));
+        if (IsElsewhere(peer, packet, message) && !Outranks(peer, packet)) Copies.Note(peer.Index, packet.Source);
+    }
+
+    /// <summary>A heartbeat of the generation that counts has arrived.</summary>
+    public void NoteHeartbeat(Peer peer, PacketReceived packet, uint generation)
+    {
+        if (packet.IsFromConfiguredAddress) configured[peer.Index] = generation;
+        if (generation != peer.Generation) Copies.NoteAccepted(peer.Index, packet.Source);
+        Address.Learn(peer, packet, generation);
     }
 
     /// <summary>
     /// Accepts a lower generation, after a snapshot or a disk repair, if it echoes a heartbeat sent after the higher
     /// one's last: a replay cannot do that. This also applies to a member that a higher generation has just displaced.
     /// </summary>
-    public bool IsRestored(Peer peer, in HeartbeatMessage message, uint generation)
+    public bool IsRestored(Peer peer, PacketReceived packet, in HeartbeatMessage message, uint generation)
     {
         if (!message.TryGet(ClusterFields.Echo, out var echo)
             || !EchoField.TryFind(echo, nodes.LocalNameUtf8, out var ours, out var sequence)
             || ours != options.Generation || !sender.TrySentAt(sequence, out var at)) return false;
         if (!peer.IsAlive) return at > peer.Heartbeats.Last;
-        if (peer.State != NodeState.Joining || at <= peer.Heartbeats.Since) return false;
+        if (at <= peer.Heartbeats.Since) return false;
+        if (packet.IsFromConfiguredAddress != IsAtConfiguredAddress(peer)) return packet.IsFromConfiguredAddress;
+        if (peer.State != NodeState.Joining) return false;
         // The higher generation may be known only from delayed packets: it has echoed nothing recent.
         return peer.Echo.SentAt < peer.Heartbeats.Since
             || nodes.View?.Contains(new Member(peer.Index, generation)) == true;
@@ -98,9 +100,7 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
         if (message.Type.SequenceEqual(MessageTypes.Status) && message.TryGetHex(FieldNames.Sequence, out var sequence)
             && message.TryGet(FieldNames.Status, out var word) && StatusValues.Read(word) == HeartbeatStatus.Active)
             RecordOwnName(generation, sequence);
-        if (!duplicates.IsNewDouble(uuid, generation)) return;
-        events.Warn(EventKind.DuplicateNode, nodes.LocalName,
-            DuplicateNodeMessages.DuplicateNodeUsesLocalName(nodes.LocalName, DuplicateNames.Name(uuid, source)));
+        if (nodes.HasBeenMember) Copies.Note(nodes.LocalIndex, source);
     }
 
     /// <summary>
@@ -116,16 +116,27 @@ internal sealed class NodeIdentity(EngineOptions options, EngineStep step, NodeT
         rejection = DuplicateNodeMessages.DuplicateNodeIsMember(nodes.LocalName);
     }
 
-    /// <summary>Why this node was rejected as a duplicate. Each rejection is returned once.</summary>
+    /// <summary>Why this machine must release what it runs. Each rejection is returned once.</summary>
     public Message? TakeRejection()
     {
         var taken = rejection;
         rejection = null;
-        return taken;
+        return IsRefused ? taken : null;
     }
 
-    /// <summary>The rejected machine that uses a peer's name; null if there is none.</summary>
-    public string? DuplicateOf(Peer peer) => duplicates.Describe(peer.Index);
+    private bool IsAtConfiguredAddress(Peer peer) => configured[peer.Index] == peer.Generation;
+
+    private bool Outranks(Peer peer, PacketReceived packet) =>
+        packet.IsFromConfiguredAddress && !IsAtConfiguredAddress(peer);
+
+    private static bool IsElsewhere(Peer peer, PacketReceived packet, in HeartbeatMessage message)
+    {
+        if (peer.Generation == 0 || !peer.IsAlive) return false;
+        var known = KnownSource(peer, packet);
+        return known != 0 && packet.Source != 0 ? known != packet.Source
+            : peer.Uuid != Guid.Empty && message.TryGetUuid(FieldNames.SourceUuid, out var uuid)
+                && uuid != Guid.Empty && uuid != peer.Uuid;
+    }
 
     private bool IsReceived()
     {

@@ -40,7 +40,8 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
             return null;
         }
 
-        if (identity.IsDoubleOf(peer, message, (uint)generation, packet)) return null;
+        if (!identity.Address.Admits(packet) || identity.IsDoubleOf(peer, message, (uint)generation, packet))
+            return null;
         keys.RecordKey(peer);
         if (!MessageTypes.IsUnsequenced(message.Type)) return ReceiveSequenced(peer, packet, message, (uint)generation);
         ReceiveUnsequenced(peer, packet, message, (uint)generation);
@@ -59,7 +60,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         if (isStatus && identity.IsRejectedDuplicate(peer, packet, message, generation)) return null;
         var verdict = peer.Sequence.Classify(
             generation, sequence, isStatus, peer.State is NodeState.Dead, step.At, out var missing);
-        if (verdict is SequenceVerdict.Replay && isStatus && identity.IsRestored(peer, message, generation))
+        if (verdict is SequenceVerdict.Replay && isStatus && identity.IsRestored(peer, packet, message, generation))
         {
             peer.Sequence.ResumeGeneration(generation);
             verdict = peer.Sequence.Classify(generation, sequence, isStatus, senderIsDead: false, step.At, out missing);
@@ -67,6 +68,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
 
         if (verdict is SequenceVerdict.Replay)
         {
+            if (isStatus) identity.NoteOlder(peer, packet, message);
             if (!identity.MayProveItself(peer) && events.MayRepeat(EventKind.ReplayRejected, peer.Name, out var more))
             {
                 events.Warn(EventKind.ReplayRejected, peer.Name,
@@ -78,6 +80,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
 
         if (verdict is SequenceVerdict.Stale) return null;
         links.RecordPacket(peer, packet);
+        if (isStatus) identity.NoteHeartbeat(peer, packet, generation);
         if (isStatus && sequence >= peer.Sequence.LastStatusSequence)
             links.RecordHeartbeat(peer, packet, generation, isFirst: verdict.IsAccepted());
         if (!verdict.IsAccepted()) return null;

@@ -47,6 +47,7 @@ public static class VerdictRules
             node is { State: NodeState.Online, HostRespondedAt: not null, SilentSince: null }).Select(Stall));
         problems.AddRange(cluster.Nodes.Where(static node =>
             node is { State: NodeState.Online, SilentSince: not null }).Select(Silence));
+        problems.AddRange(CopyProblems.OfOtherMachines(cluster));
         Devices(problems, cluster);
         if (cluster.Arbiter is { UnreachableFrom.IsEmpty: false } arbiter) problems.Add(Arbiter(cluster, arbiter));
         problems.AddRange(AlertProblems.Of(cluster));
@@ -126,7 +127,8 @@ public static class VerdictRules
         }
         else if (cluster.View is null)
         {
-            problems.Add(Problems.Unknown(cluster.Node, HealthNotJoined(cluster.Node)));
+            problems.Add(
+                CopyProblems.OfLocalMachine(cluster) ?? Problems.Unknown(cluster.Node, HealthNotJoined(cluster.Node)));
         }
     }
 

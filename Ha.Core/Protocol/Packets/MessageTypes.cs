@@ -12,6 +12,9 @@ public static class MessageTypes
     /// <summary>The requested messages cannot be retransmitted.</summary>
     public static ReadOnlySpan<byte> RetransmitRefusal => "NS_nak_rexmit"u8;
 
+    /// <summary>Replaces the heartbeat of a machine that lacks its node's address. HaAppliance only.</summary>
+    public static ReadOnlySpan<byte> WithoutAddress => "NS_ha_noaddr"u8;
+
     /// <summary>Echo of a ping node.</summary>
     public static ReadOnlySpan<byte> PingStatus => "NS_st"u8;
 

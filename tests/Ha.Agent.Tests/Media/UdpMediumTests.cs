@@ -40,6 +40,7 @@ public sealed class UdpMediumTests(HostPair hosts) : IClassFixture<HostPair>
         var reception = Await(two, new byte[100]);
         Assert.Equal(RawSocketAddress.AddressOf(IPAddress.Parse(source)), reception.Source);
         Assert.Equal(toAll, reception.ToAll);
+        Assert.Equal(reception.Source + 1, reception.Local);
     }
 
     [Fact]

@@ -77,6 +77,9 @@ internal sealed partial class ScenarioNode
             case VerifyMove move:
                 Verify(move);
                 break;
+            case RememberOwnAddress own:
+                StoredAddress = own.Address;
+                break;
             case RememberFullView:
                 seenFullView = true;
                 break;

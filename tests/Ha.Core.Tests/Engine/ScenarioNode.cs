@@ -138,7 +138,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
         incarnation++;
         Halted = null;
         var options = cluster.Options(Name, Generation)
-            with { SeenFullView = seenFullView, HasCededGrant = HasCededGrant };
+            with { SeenFullView = seenFullView, HasCededGrant = HasCededGrant, MissingAddresses = MissingAddresses };
         engine = new ClusterEngine(Uuid is { } uuid ? options with { Uuid = uuid } : options);
         Step(TimeAdvanced.Instance);
     }
@@ -291,6 +291,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
         packet.Datagram = datagram;
         packet.Source = source;
         (packet.Medium, packet.IsMediumGuessed) = MediumOf(source);
+        DescribeAddresses(packet);
         Step(packet);
     }
 

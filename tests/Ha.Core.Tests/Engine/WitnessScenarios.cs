@@ -38,6 +38,18 @@ public sealed class WitnessScenarios
         Assert.DoesNotContain(cluster["s2"].Events, static one => one.Kind == EventKind.AuthorityLost);
     }
 
+    [Fact]
+    public void ThirdNode_LeavesTheWitnessUnused()
+    {
+        Assert.True(cluster["s1"].Snapshot is { Arbiter.Witness: "w1:8694", UnusedWitness: null });
+
+        cluster["s1"].KillAgent();
+        cluster["s1"].Lists = ["s1", "s2", "s3"];
+        cluster["s1"].Start();
+
+        Assert.True(cluster["s1"].Snapshot is { Arbiter: null, UnusedWitness: "w1:8694" });
+    }
+
     private void Partition(string? holder)
     {
         Grant(holder);
