@@ -41,6 +41,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly OnDemandThread merges;
     private readonly NodeRequests testRequests;
     private readonly SentUrlTests sentTests;
+    private readonly SilentOwnerRequests silentOwner;
 
     public LoadBalancerFeature(AgentContext agent, LocalServices local)
     {
@@ -94,6 +95,8 @@ internal sealed class LoadBalancerFeature : Feature
         var sender = new RequestProcess(local.Programs, Environment.ProcessPath!, local.Environment);
         testRequests = new(agent.Node, local.Cluster, sender.Send, agent.Inputs.SendToPeers, TimeProvider.System);
         sentTests = new(testRequests, [.. agent.Settings.Nodes]);
+        silentOwner = new(testRequests, local.Cluster, () => new(Migrated(editor.InUse)), agent.Inputs.TryPost,
+            agent.Reports.Warn);
         Files.Changed += Certificates.Wake;
     }
 
@@ -131,6 +134,7 @@ internal sealed class LoadBalancerFeature : Feature
     public override void Observe(ClusterSnapshot snapshot)
     {
         Files.Observe(snapshot);
+        silentOwner.Observe(snapshot);
         if (snapshot.HasConfigurationConflict && !merges.IsStarted) merges.Wake();
     }
 
@@ -160,6 +164,7 @@ internal sealed class LoadBalancerFeature : Feature
 
     public override void Dispose()
     {
+        silentOwner.Dispose();
         merges.Dispose();
         Files.Dispose();
         Certificates.Dispose();

@@ -146,6 +146,23 @@ public sealed class SentUrlTestTests : HaproxyScenario
         Assert.Equal([Sight.Failed, Sight.Blind], stopped.Select(static one => one.Sight));
     }
 
+    [Theory]
+    [InlineData(503, 200, true)]
+    [InlineData(503, 503, false)]
+    [InlineData(200, 200, false)]
+    public async Task SilentOwner_HasFailed_IfOnlyThisNodeReachesTheServers(int owner, int own, bool hasFailed)
+    {
+        Start(Site("web"));
+        UrlObservation Respond(PlannedRequest plan) => (plan.Request.Node is null ? owner : own) == 200
+            ? new() { Sight = Sight.Served, Responder = Responder.Server }
+            : new() { Sight = Sight.Failed, Responder = Responder.Haproxy };
+        var standby = new NodeRequests("s2", Snapshot, plans => Array.ConvertAll(plans, Respond), _ => null, clock);
+
+        var failures = await SilentOwnerRequests.FindFailuresAsync(standby, "s2", new(Cluster.Document));
+
+        Assert.Equal(hasFailed ? 1 : 0, failures.Count);
+    }
+
     [Fact]
     public async Task ManyRequests_ReturnInTheirOrder()
     {
