@@ -62,7 +62,7 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(new RoleHooks(agent));
         features.Add(Director.Of(agent, checks.Kinds));
         features.Add(new ForwardingFeature(agent, addresses, haproxy.Instances, checks.Kinds));
-        features.Add(new ProbeFeature(agent, features, haproxy, addresses.Keeper.Duplicates));
+        features.Add(new ProbeFeature(agent, features, haproxy, addresses.Keeper));
         features.Add(new ConnectivityFeature(agent, addresses.Keeper));
         features.Add(new IncidentFeature(agent, haproxy.Instances));
         features.Add(new NodeDrills(agent, haproxy));

@@ -1,4 +1,3 @@
-using Ha.Agent.Addresses;
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.LoadBalancing;
@@ -20,9 +19,8 @@ internal sealed class ProbeFeature : Feature
     private readonly ServiceWatch watch;
     private readonly SharedObservations observations;
 
-    public ProbeFeature(AgentContext agent, FeatureSet features, HaproxyFeature haproxy, DuplicateDetector duplicates)
+    public ProbeFeature(AgentContext agent, FeatureSet features, HaproxyFeature haproxy, VirtualIpKeeper keeper)
     {
-        var keeper = features.Get<AddressFeature>().Keeper;
         prober = new(agent.View, () => keeper.Managed, keeper.Changed, agent.Arp, () =>
         {
             // Just below the loop, because the engine takes a late reply for a silent host.
@@ -43,7 +41,7 @@ internal sealed class ProbeFeature : Feature
             ],
             new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost)) { Prober = prober };
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);
-        observations = new(agent.Publication, duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
+        observations = new(agent.Publication, keeper.Duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
     }
 
     public override void Register(FeatureRoutes routes)

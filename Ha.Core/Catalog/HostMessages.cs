@@ -26,6 +26,11 @@ public static class HostMessages
     public static Message HostRestoreDefaultRoute(string node) =>
         Message.Of($"restore the default route on {node}");
 
+    public static Message HostHasSmallerMtu(string node, int mtu, string other, int otherMtu) =>
+        Message.Of($"{node} has an MTU of {mtu}, but {other} has {otherMtu}, so it may drop large packets");
+
+    public static Message HostAlignMtu() => Message.Of($"set the same MTU on all nodes");
+
     public static TransitionCause HostRouteLostCause(string node) =>
         new(CauseKind.ConditionMissing, node, Message.Of($"node {node} has lost its default route"));
 

@@ -34,6 +34,9 @@ public static class WaitMessages
     public static WaitCondition WaitForMtu(string interfaceName, int mtu) =>
         new(WaitKind.Interface, interfaceName, Message.Of($"an MTU of at least {mtu} on {interfaceName}"));
 
+    public static WaitCondition WaitForPeersMtu(int mtu, string peer) =>
+        new(WaitKind.Interface, "", Message.Of($"an MTU of {mtu}, as on {peer}"));
+
     public static WaitCondition WaitForDefaultRoute(string family) =>
         new(WaitKind.Network, family, Message.Of($"an {family} default route"));
 

@@ -221,6 +221,9 @@ public sealed record NodeSnapshot
     /// <summary>The source addresses of its IPv4 and IPv6 default routes; null if they are unknown.</summary>
     public ImmutableArray<string>? DefaultRouteSources { get; init; }
 
+    /// <summary>The smallest MTU of the interfaces of its virtual IPs; null if it is unknown.</summary>
+    public int? Mtu { get; init; }
+
     /// <summary>Why the node is in this state; empty if it is healthy.</summary>
     public required string Reason { get; init; }
 

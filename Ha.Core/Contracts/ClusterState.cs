@@ -66,6 +66,9 @@ public sealed record NodeSituation
     /// <summary>The source addresses of its default routes; null if they are unknown.</summary>
     public ImmutableArray<string>? DefaultRouteSources { get; init; }
 
+    /// <summary>The smallest MTU of the interfaces of its virtual IPs; null if it is unknown.</summary>
+    public int? Mtu { get; init; }
+
     /// <summary>How long ago that report was made, ms.</summary>
     public long ReportAgeMs { get; init; }
 }

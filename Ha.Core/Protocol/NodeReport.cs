@@ -122,6 +122,9 @@ internal sealed record NodeReport
     /// <summary>The source addresses of the default routes; null if they are unknown.</summary>
     public ImmutableArray<string>? DefaultRouteSources { get; init; }
 
+    /// <summary>The smallest MTU of the interfaces of its virtual IPs; null if it is unknown.</summary>
+    public int? Mtu { get; init; }
+
     /// <summary>The observed owner of each virtual IP, by resource; only for links that this node sees.</summary>
     public ImmutableArray<AddressMapping> Mappings { get; init => field = value.IsDefault ? [] : value; } = [];
 

@@ -4,7 +4,7 @@ namespace Ha.Core.Scheduling;
 
 /// <summary>
 /// Keeps virtual IPs off a node whose network is worse than a peer's, unless no other node is left. Without a default
-/// route, remote clients fail, so the group leaves.
+/// route, remote clients fail, so the group leaves. TCP adapts to a smaller MTU, so the group only does not go there.
 /// </summary>
 internal static class NetworkBans
 {
@@ -20,6 +20,15 @@ internal static class NetworkBans
                 : members.Select(other => MissingFamily(node.DefaultRouteSources, other.DefaultRouteSources,
                     AddressesOf(group), virtualIps)).OfType<string>().Select(WaitMessages.WaitForDefaultRoute)
                     .FirstOrDefault());
+            var owner = members.FirstOrDefault(node => lacks[node.Name] is null && Runs(state, group, node));
+            foreach (var node in members)
+            {
+                // With a pin, an operator has chosen the node.
+                if (node.Mtu < owner?.Mtu && !Runs(state, group, node) && AddressesOf(group).Any()
+                    && state.Intents.Pins.GetValueOrDefault(group.Id) != node.Name)
+                    lacks[node.Name] ??= WaitMessages.WaitForPeersMtu(owner.Mtu.Value, owner.Name);
+            }
+
             ImmutableArray<LocationConstraint> bans = [.. members.Where(node => lacks[node.Name] is not null).Select(
                 node => new ConditionBan(group.Id, group.Id, node.Name, $"{lacks[node.Name]}", IsLiftable: true)
                     .ToConstraint() with { Id = $"network-{group.Id}" })];
@@ -42,12 +51,15 @@ internal static class NetworkBans
             && !virtualIps.Contains(source)
         select family).FirstOrDefault();
 
-    private static bool IsAlike(NodeSituation node, NodeSituation other) =>
-        (node.DefaultRouteSources ?? []).Select(FamilyOf)
+    private static bool IsAlike(NodeSituation node, NodeSituation other) => node.Mtu == other.Mtu
+        && (node.DefaultRouteSources ?? []).Select(FamilyOf)
             .SequenceEqual((other.DefaultRouteSources ?? []).Select(FamilyOf));
 
     private static string FamilyOf(string address) => address.Contains(':', StringComparison.Ordinal) ? "IPv6" : "IPv4";
 
     private static IEnumerable<string> AddressesOf(ResourceGroup group) =>
         group.Resources.Select(static resource => resource.Vip?.Address).OfType<string>();
+
+    private static bool Runs(ClusterState state, ResourceGroup group, NodeSituation node) => group.Resources.Any(
+        resource => state.Find(node.Name, resource.Id)?.State is ResourceState.Started or ResourceState.Starting);
 }

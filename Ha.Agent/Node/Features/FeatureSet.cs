@@ -27,9 +27,6 @@ internal sealed class FeatureSet : IEffectSink, IDisposable
         return feature;
     }
 
-    public T Get<T>()
-        where T : Feature => all.OfType<T>().Single();
-
     public void Start()
     {
         foreach (var feature in all) feature.Start();

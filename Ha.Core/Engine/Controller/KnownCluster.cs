@@ -210,7 +210,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
                 Resources = [.. executor.Resources.All.Select(resource => resource.Report(at))],
                 Checks = executor.Checks,
                 Sightings = membership.Sightings.Shared,
-                DefaultRouteSources = executor.Network.DefaultRouteSources,
+                DefaultRouteSources = executor.Network.DefaultRouteSources, Mtu = executor.Network.Mtu,
                 OutdatedGroups = executor.Files.OutdatedGroups(index),
             };
         }
@@ -234,7 +234,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             Resources = ResourcesOf(peer),
             Checks = peer.Report?.Checks ?? [],
             Sightings = peer.Report?.Sightings,
-            DefaultRouteSources = peer.Report?.DefaultRouteSources,
+            DefaultRouteSources = peer.Report?.DefaultRouteSources, Mtu = peer.Report?.Mtu,
             OutdatedGroups = executor.Files.OutdatedGroups(index),
             ReportAgeMs = (long)(at - peer.ReportedAt).TotalMilliseconds,
         };

@@ -31,7 +31,7 @@ internal sealed class TransitionCauses(EngineStep step, NodeTable nodes, Running
     }
 
     private static HostNetworkSeen NetworkOf(NodeReport report) =>
-        new(report.Hardware, report.DefaultRouteSources, mtu: null);
+        new(report.Hardware, report.DefaultRouteSources, report.Mtu);
 
     // The failure or departure of a single node has already set the cause.
     private TransitionCause CauseOf(MembershipView? before, MembershipView agreed)

@@ -172,6 +172,7 @@ internal sealed class ResourceExecutor
         Mappings = claims.Mappings,
         Hardware = Network.Hardware,
         DefaultRouteSources = Network.DefaultRouteSources,
+        Mtu = Network.Mtu,
     };
 
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot) => snapshot with { Checks = checks.Read() };

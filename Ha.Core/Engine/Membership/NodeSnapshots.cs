@@ -41,6 +41,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         CopyAddress = transport.Identity.Copies.AddressOf(nodes.LocalName),
         Hardware = executor.Network.Hardware,
         DefaultRouteSources = executor.Network.DefaultRouteSources,
+        Mtu = executor.Network.Mtu,
         Reason = nodes.View is null && !nodes.IsLeaving ? WhyNotJoined().Text : "",
         Links = [],
     };
@@ -70,6 +71,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         ClockOffsetSeconds = peer.Heartbeats.ClockOffset,
         Hardware = peer.Hardware,
         DefaultRouteSources = peer.Report?.DefaultRouteSources,
+        Mtu = peer.Report?.Mtu,
         MayStillServe = MayStillServe(peer),
         IsDeaf = peer.IsDeaf,
         NeedsUpgrade = peer.NeedsUpgrade,

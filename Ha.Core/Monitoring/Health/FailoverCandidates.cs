@@ -48,6 +48,7 @@ public static class FailoverCandidates
                 .FirstOrDefault(static found => found is not null)
             ?? Listeners(cluster, group, node.Name) ?? Provider(cluster, group, node.Name)
             ?? MissingRoutes.OfStandby(cluster, group, node.Name)
+            ?? MissingRoutes.WithSmallerMtu(cluster, group, node.Name)
             ?? clones.Prepend(group).Select(part => Checks(cluster, part, node.Name))
                 .FirstOrDefault(static found => found is not null)
             ?? new FailoverCandidate(node.Name, null);

@@ -17,6 +17,17 @@ internal static class MissingRoutes
         Find(cluster, group, node, other => group.ActiveOn.Contains(other.Name)) is not { } fault ? null
         : new(node, fault) { Remedy = HostMessages.HostRestoreDefaultRoute(node), NeedsRepair = true };
 
+    internal static FailoverCandidate? WithSmallerMtu(ClusterSnapshot cluster, GroupSnapshot group, string node) => (
+        from own in cluster.Nodes
+        from owner in cluster.Nodes
+        where own.Name == node && own.Mtu < owner.Mtu && @group.ActiveOn.Contains(owner.Name)
+            && ServiceName.AddressesOf(@group).Any()
+        select new FailoverCandidate(
+            node, HostMessages.HostHasSmallerMtu(node, own.Mtu!.Value, owner.Name, owner.Mtu!.Value))
+        {
+            Remedy = HostMessages.HostAlignMtu(), NeedsRepair = true, CanBeForced = true,
+        }).FirstOrDefault();
+
     private static Message? Find(
         ClusterSnapshot cluster, GroupSnapshot group, string node, Func<NodeSnapshot, bool> isReference)
     {

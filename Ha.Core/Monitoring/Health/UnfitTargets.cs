@@ -21,7 +21,8 @@ public static class UnfitTargets
     }
 
     private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
-        MissingRoutes.OfStandby(cluster, group, node) is { } unfit ? $"{unfit.Against}; {unfit.Remedy}"
+        (MissingRoutes.OfStandby(cluster, group, node) ?? MissingRoutes.WithSmallerMtu(cluster, group, node))
+            is { } unfit ? $"{unfit.Against}; {unfit.Remedy}"
         : cluster.ServiceFindings.FirstOrDefault(found => found.Kind == ServiceFinding.ForwardingAtRisk
             && (found.Node, found.Resource) == (node, node) && !group.ActiveOn.Contains(node)
             && cluster.Services.Any(service => ServiceName.Carries(group, service))) is { } blocked

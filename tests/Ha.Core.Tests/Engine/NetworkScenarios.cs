@@ -58,6 +58,7 @@ public sealed class NetworkScenarios
 
     [Theory]
     [InlineData(null, 1500)]
+    [InlineData(Two, 1400)]
     public void StandbyWithAWorseNetwork_IsNotReady_ButServesWhenNoOtherNodeIsLeft(string? source, int mtu)
     {
         var cluster = Serving();
@@ -68,6 +69,22 @@ public sealed class NetworkScenarios
         cluster["s1"].Stop();
 
         cluster.RunUntil(() => IsOn(cluster, "s2"), 5 * Second);
+    }
+
+    [Fact]
+    public void SmallerMtu_DoesNotKeepTheGroupOnAnOwnerWithoutARoute_ButPreventsAFailback()
+    {
+        var cluster = Serving();
+        cluster["s2"].HasNetwork(Two, 1400);
+        cluster["s1"].HasNetwork(null);
+        cluster.RunUntil(() => IsOn(cluster, "s2"), Second / 2);
+
+        cluster["s1"].HasNetwork(One, 1300);
+        cluster.Run(10 * Second);
+
+        Assert.True(IsOn(cluster, "s2"));
+        cluster["s1"].HasNetwork(One, 1400);
+        cluster.RunUntil(() => IsOn(cluster, "s1"), 5 * Second);
     }
 
     [Fact]
