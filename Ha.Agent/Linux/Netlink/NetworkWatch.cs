@@ -8,10 +8,13 @@ internal enum HostParts
 {
     None = 0,
     Settings = 1,
-    Routes = 2 | Settings,
-    Addresses = 4 | Routes,
-    Links = 8 | Addresses,
+    OnlyRoutes = 2,
+    OnlyAddresses = 4,
+    OnlyLinks = 8,
     Tables = 16,
+    Routes = OnlyRoutes | Settings,
+    Addresses = OnlyAddresses | Routes,
+    Links = OnlyLinks | Addresses,
 }
 
 /// <summary>Learns from rtnetlink's notifications which parts of the host may have changed.</summary>

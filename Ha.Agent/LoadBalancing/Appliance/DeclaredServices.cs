@@ -7,7 +7,6 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.Model;
 using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;
 

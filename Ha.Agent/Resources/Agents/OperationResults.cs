@@ -2,7 +2,6 @@ using Ha.Agent.Linux.Programs;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Masking;
-using Ha.Core.Model;
 
 namespace Ha.Agent.Resources.Agents;
 

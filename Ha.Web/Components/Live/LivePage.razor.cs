@@ -207,39 +207,40 @@ public sealed partial class LivePage
 
     private async Task ConfirmAsync(ConfirmDialog.Confirmation given)
     {
-        if (this.plan is null || sending) return;
-        var plan = amended ?? this.plan;
+        if (plan is null || sending) return;
+        var confirmed = amended ?? plan;
         sending = true;
         mark.NoteSending();
         var until = given.For is { } span ? Now.ClusterNow + span : (DateTimeOffset?)null;
         var answered = await new CommandSequence(SendAsync, lease.Feed, Time).RunAsync(
-            [.. plan.Preceding.Append(plan.Request).Select(request => request(given.Reason, until))
-                .Select(command => command with { Path = Url.Confirming(command.Path, plan.Review) })], stop.Token);
+            [.. confirmed.Preceding.Append(confirmed.Request).Select(request => request(given.Reason, until))
+                .Select(command => command with { Path = Url.Confirming(command.Path, confirmed.Review) })],
+            stop.Token);
         sending = false;
         switch (answered)
         {
             case CommandOutcome.Accepted { Operation: var operation }:
-                this.plan = null;
-                followed = (operation.Id, plan);
+                plan = null;
+                followed = (operation.Id, confirmed);
                 mark.NoteResponse(ChangeOutcome.None with { Operation = operation });
                 outcome = (ProgressAppearance.Of(CommandState.Running), $"In progress: {operation.Title}.");
                 nextFocus = "outcome"; // the steps are about to replace the pressed button
                 break;
-            case CommandOutcome.Done { Response: { } response } when plan.Secret is { } field:
+            case CommandOutcome.Done { Response: { } response } when confirmed.Secret is { } field:
                 done++;
                 secret = response.GetProperty(field).GetString();
                 break;
             case CommandOutcome.Done { Response: var response }:
                 done++;
-                this.plan = null;
+                plan = null;
                 mark.Withdraw();
-                outcome = response is { } reported && plan.Failure?.Invoke(reported) is { } failure
+                outcome = response is { } reported && confirmed.Failure?.Invoke(reported) is { } failure
                     ? (ProgressAppearance.Of(CommandState.Failed), failure)
-                    : (ProgressAppearance.Of(CommandState.Succeeded), plan.Done);
+                    : (ProgressAppearance.Of(CommandState.Succeeded), confirmed.Done);
                 nextFocus = "outcome";
                 break;
             case CommandOutcome.Refused { Fault: var fault }:
-                (this.fault, amended) = (fault, plan.After(fault));
+                (this.fault, amended) = (fault, confirmed.After(fault));
                 mark.NoteResponse(ChangeOutcome.None);
                 return;
         }
