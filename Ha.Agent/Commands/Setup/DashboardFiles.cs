@@ -136,7 +136,7 @@ internal sealed partial class DashboardFiles(
         HostServices.Run("/usr/bin/chown", ["-R", "ha-web:ha-web", webFolder]);
     }
 
-    /// <summary>Tells ha-api that this cluster has never admitted every network, as earlier releases did.</summary>
+    /// <summary>Marks for ha-api a cluster that has never admitted every network, as earlier releases did.</summary>
     public void MarkNewCluster() => File.AppendAllText(ApiSettings, "Api__IsNewCluster=true\n");
 
     /// <summary>Sets this node's mail server, which unlike the cluster's may be a relay on the node.</summary>

@@ -37,7 +37,7 @@ internal sealed class ClusterTransport
         Retransmission = new Retransmission(options, step, nodes, Sender, Events);
         keys = new KeyChange(options, step, nodes, Events);
         nodeLists = new NodeLists(step, nodes, Sender);
-        var unknownSenders = new UnknownSenders(options, step, Events, Reception);
+        var unknownSenders = new UnknownSenders(options, step, Events, Reception, Sender);
         packets = new PacketReceiver(step, nodes, Events, keys, unknownSenders, Identity, Links, Retransmission);
     }
 
@@ -94,7 +94,8 @@ internal sealed class ClusterTransport
 
         // A retransmitted heartbeat that is older than the last one proves nothing.
         if (arrival.Sequence < peer.Sequence.LastStatusSequence) return false;
-        Sender.Sessions?.Learn(peer.Index, message.TryGet(ClusterFields.PublicKey, out var key) ? key : []);
+        var hasKey = message.TryGet(ClusterFields.PublicKey, out var key);
+        Sender.Sessions?.Learn(peer.Index, arrival.Generation, hasKey ? key : []);
         return true;
     }
 

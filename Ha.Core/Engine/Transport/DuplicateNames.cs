@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Ha.Core.Engine.Transport;
 
-/// <summary>Tells a second machine under a node's name from a restart, which looks the same at first.</summary>
+/// <summary>Distinguishes a second machine under a node's name from a restart, which looks alike.</summary>
 internal sealed class DuplicateNames
 {
     private readonly Dictionary<int, (uint Generation, UInt128 Source, MonotonicTime Since)> others = [];

@@ -33,18 +33,22 @@ internal sealed class MessageSender
     private readonly NodeTable nodes;
     private readonly byte[] name;
     private readonly ulong allMedia;
+    private readonly uint?[] informedGenerations;
     private readonly (ulong Sequence, MonotonicTime At)[] statuses = new (ulong, MonotonicTime)[RememberedStatuses];
     private readonly byte[] load = new byte[64];
     private int loadLength;
     private readonly PathWidth path = new();
     private readonly byte[] type = new byte[32];
     private int typeLength;
+    private MonotonicTime sentWithoutKeyAt = MonotonicTime.LongAgo;
+    private MonotonicTime unlistedUntil = MonotonicTime.LongAgo;
 
     public MessageSender(EngineOptions options, EngineStep step, NodeTable nodes)
     {
         this.options = options;
         this.step = step;
         this.nodes = nodes;
+        informedGenerations = new uint?[nodes.Names.Length];
         if (options.EphemeralKey is { } key && !options.Keys.Active.Secret.IsEmpty)
             Sessions = new SessionKeys(key, nodes.Names.Length);
         Encryption = new MessageEncryption(options.Keys, Sessions);
@@ -112,12 +116,15 @@ internal sealed class MessageSender
     /// <summary>Ends a status, which is a message to all whose time of sending is remembered.</summary>
     public void SendStatus()
     {
-        // In each one, so that a peer that is alive always has this node's key.
-        if (Sessions is not null) Encoder.AddBinary(ClusterFields.PublicKey, Sessions.Public);
+        if (Sessions is not null && IsKeyOwed()) Encoder.AddBinary(ClusterFields.PublicKey, Sessions.Public);
+        else sentWithoutKeyAt = step.At;
         AddControlFields(to: null, LastSequence + 1);
         Transmit();
         statuses[LastSequence % RememberedStatuses] = (LastSequence, step.At);
     }
+
+    /// <summary>Such a node has no session key, and needs the reports to learn that this node ignores it.</summary>
+    public void NoteUnlistedNode() => unlistedUntil = step.At + options.Initdead;
 
     /// <summary>Ends a message outside the sequence (types that begin with NS_).</summary>
     public void SendUnsequenced(Peer? to)
@@ -143,12 +150,29 @@ internal sealed class MessageSender
 
     private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith(ClusterMessageTypes.Prefix);
 
+    // Until each peer has echoed a heartbeat with the key. A serial line has no room for it in all of them.
+    private bool IsKeyOwed()
+    {
+        var isOwed = false;
+        foreach (var peer in nodes.Peers)
+        {
+            ref var informed = ref informedGenerations[peer.Index];
+            if (!peer.IsAlive || !peer.Echo.Exists) informed = null;
+            else if (peer.Echo.SentAt - peer.Echo.Forgiven > sentWithoutKeyAt) informed = peer.Generation;
+            isOwed |= informed != peer.Generation
+                && peer.Product is not (NodeProduct.Heartbeat or NodeProduct.Keepalived);
+        }
+
+        return isOwed;
+    }
+
     // Null if a peer needs the message, and can read it only with the cluster key.
     private ulong? SessionRecipients(Peer? to)
     {
         if (Sessions is null) return null;
         var isReport = type.AsSpan(0, typeLength).SequenceEqual(ClusterMessageTypes.Report)
             || type.AsSpan(0, typeLength).SequenceEqual(ClusterMessageTypes.ReportChanges);
+        if (isReport && step.At < unlistedUntil) return null;
         ulong recipients = 0;
         foreach (var peer in nodes.Peers)
         {

@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Transport;
 /// once, and again only when it was quiet for an hour.
 /// </summary>
 internal sealed class UnknownSenders(
-    EngineOptions options, EngineStep step, EventLog events, ReceptionMonitor reception)
+    EngineOptions options, EngineStep step, EventLog events, ReceptionMonitor reception, MessageSender sender)
 {
     /// <summary>Further senders are only counted.</summary>
     private const int MaxSenders = 64;
@@ -16,6 +16,7 @@ internal sealed class UnknownSenders(
     /// <summary>A node that ha.cf does not list has the key of this cluster.</summary>
     public void ReportUnknownNode(UInt128 source, int medium)
     {
+        sender.NoteUnlistedNode();
         if (!MayName(source, EventKind.MalformedPacket, "unknown node", out var repeated)) return;
         events.Warn(EventKind.MalformedPacket, "unknown node",
             PacketMessages.PacketFromUnknownNode(AddressOf(source), options.Media[medium], repeated));

@@ -14,7 +14,8 @@ internal sealed class SessionKeys(EphemeralKey key, int nodes)
 
     private const int NameLength = 4;
 
-    private readonly (byte[]? Public, MessageCipher? Shared)[] peers = new (byte[]?, MessageCipher?)[nodes];
+    private readonly (uint Generation, byte[]? Public, MessageCipher? Shared)[] peers =
+        new (uint, byte[]?, MessageCipher?)[nodes];
 
     public ReadOnlySpan<byte> Public => key.Public.Span;
 
@@ -23,12 +24,14 @@ internal sealed class SessionKeys(EphemeralKey key, int nodes)
 
     public bool IsSharedWith(int peer) => peers[peer].Shared is not null;
 
-    /// <summary>Takes the public key of a heartbeat, which is empty from the previous release.</summary>
-    public void Learn(int peer, ReadOnlySpan<byte> announced)
+    /// <summary>Takes the public key of a heartbeat, which is empty once it is known, or from 0.4.0.</summary>
+    public void Learn(int peer, uint generation, ReadOnlySpan<byte> announced)
     {
-        if (announced.SequenceEqual(peers[peer].Public)) return;
+        if (generation == peers[peer].Generation && (announced.IsEmpty || announced.SequenceEqual(peers[peer].Public)))
+            return;
         var copy = announced.ToArray();
-        peers[peer] = (copy, copy.Length == Public.Length && key.Agree(copy) is { } secret ? new(secret) : null);
+        peers[peer] =
+            (generation, copy, copy.Length == Public.Length && key.Agree(copy) is { } secret ? new(secret) : null);
     }
 
     /// <param name="recipients">A bit for the index of each peer with which a secret is shared.</param>

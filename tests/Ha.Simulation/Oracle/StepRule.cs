@@ -202,7 +202,8 @@ public sealed class StepRule(ClusterRecords cluster, HandsOffRule handsOff, Conf
         var field = "(0)t=ha_"u8;
         if (datagram.IndexOf(field) is not (>= 0 and var at)) return false;
         var type = datagram[(at + field.Length)..];
-        return !type.StartsWith("enc_"u8) && !type.StartsWith("view"u8) && !type.StartsWith("ask,"u8);
+        return !type.StartsWith("enc_"u8) && !type.StartsWith("ses_"u8) && !type.StartsWith("view"u8)
+            && !type.StartsWith("ask,"u8);
     }
 
     private void CheckDatagram(long now, int node, SendDatagram send)
