@@ -99,6 +99,9 @@ internal static class ClusterFields
     /// <summary>In a heartbeat: the public part of the sender's <see cref="Packets.EphemeralKey"/>.</summary>
     public static ReadOnlySpan<byte> PublicKey => "ek"u8;
 
+    /// <summary>In a heartbeat: the sender lacks the public key of a reachable node.</summary>
+    public static ReadOnlySpan<byte> LacksKey => "nk"u8;
+
     /// <summary>The key of the ciphertext, encrypted for each recipient.</summary>
     public static ReadOnlySpan<byte> KeySlots => "ks"u8;
 

@@ -95,7 +95,8 @@ internal sealed class ClusterTransport
         // A retransmitted heartbeat that is older than the last one proves nothing.
         if (arrival.Sequence < peer.Sequence.LastStatusSequence) return false;
         var hasKey = message.TryGet(ClusterFields.PublicKey, out var key);
-        Sender.Sessions?.Learn(peer.Index, arrival.Generation, hasKey ? key : []);
+        Sender.Sessions?.Learn(peer.Index, arrival.Generation, hasKey ? key : [],
+            isRequest: message.TryGet(ClusterFields.LacksKey, out _));
         return true;
     }
 

@@ -33,14 +33,12 @@ internal sealed class MessageSender
     private readonly NodeTable nodes;
     private readonly byte[] name;
     private readonly ulong allMedia;
-    private readonly uint?[] informedGenerations;
     private readonly (ulong Sequence, MonotonicTime At)[] statuses = new (ulong, MonotonicTime)[RememberedStatuses];
     private readonly byte[] load = new byte[64];
     private int loadLength;
     private readonly PathWidth path = new();
     private readonly byte[] type = new byte[32];
     private int typeLength;
-    private MonotonicTime sentWithoutKeyAt = MonotonicTime.LongAgo;
     private MonotonicTime unlistedUntil = MonotonicTime.LongAgo;
 
     public MessageSender(EngineOptions options, EngineStep step, NodeTable nodes)
@@ -48,7 +46,6 @@ internal sealed class MessageSender
         this.options = options;
         this.step = step;
         this.nodes = nodes;
-        informedGenerations = new uint?[nodes.Names.Length];
         if (options.EphemeralKey is { } key && !options.Keys.Active.Secret.IsEmpty)
             Sessions = new SessionKeys(key, nodes.Names.Length);
         Encryption = new MessageEncryption(options.Keys, Sessions);
@@ -116,8 +113,7 @@ internal sealed class MessageSender
     /// <summary>Ends a status, which is a message to all whose time of sending is remembered.</summary>
     public void SendStatus()
     {
-        if (Sessions is not null && IsKeyOwed()) Encoder.AddBinary(ClusterFields.PublicKey, Sessions.Public);
-        else sentWithoutKeyAt = step.At;
+        if (Sessions is not null) AddKey(Sessions);
         AddControlFields(to: null, LastSequence + 1);
         Transmit();
         statuses[LastSequence % RememberedStatuses] = (LastSequence, step.At);
@@ -150,20 +146,19 @@ internal sealed class MessageSender
 
     private bool IsOwnType => type.AsSpan(0, typeLength).StartsWith(ClusterMessageTypes.Prefix);
 
-    // Until each peer has echoed a heartbeat with the key. A serial line has no room for it in all of them.
-    private bool IsKeyOwed()
+    // A serial line has no room for the key in every heartbeat.
+    private void AddKey(SessionKeys sessions)
     {
-        var isOwed = false;
+        var (isOwed, lacksKey) = (false, false);
         foreach (var peer in nodes.Peers)
         {
-            ref var informed = ref informedGenerations[peer.Index];
-            if (!peer.IsAlive || !peer.Echo.Exists) informed = null;
-            else if (peer.Echo.SentAt - peer.Echo.Forgiven > sentWithoutKeyAt) informed = peer.Generation;
-            isOwed |= informed != peer.Generation
-                && peer.Product is not (NodeProduct.Heartbeat or NodeProduct.Keepalived);
+            if (peer.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived) continue;
+            isOwed |= !peer.IsAlive || !peer.Echo.Exists || sessions.IsRequestedBy(peer.Index);
+            lacksKey |= peer.IsAlive && !sessions.IsSharedWith(peer.Index);
         }
 
-        return isOwed;
+        if (isOwed) Encoder.AddBinary(ClusterFields.PublicKey, sessions.Public);
+        if (lacksKey) Encoder.AddDecimal(ClusterFields.LacksKey, 1);
     }
 
     // Null if a peer needs the message, and can read it only with the cluster key.

@@ -17,6 +17,8 @@ internal sealed class SessionKeys(EphemeralKey key, int nodes)
     private readonly (uint Generation, byte[]? Public, MessageCipher? Shared)[] peers =
         new (uint, byte[]?, MessageCipher?)[nodes];
 
+    private readonly bool[] requests = new bool[nodes];
+
     public ReadOnlySpan<byte> Public => key.Public.Span;
 
     /// <summary>Encrypts what this node sends.</summary>
@@ -24,9 +26,13 @@ internal sealed class SessionKeys(EphemeralKey key, int nodes)
 
     public bool IsSharedWith(int peer) => peers[peer].Shared is not null;
 
+    /// <summary>Whether the peer's last heartbeat has asked for public keys.</summary>
+    public bool IsRequestedBy(int peer) => requests[peer];
+
     /// <summary>Takes the public key of a heartbeat, which is empty once it is known, or from 0.4.0.</summary>
-    public void Learn(int peer, uint generation, ReadOnlySpan<byte> announced)
+    public void Learn(int peer, uint generation, ReadOnlySpan<byte> announced, bool isRequest)
     {
+        requests[peer] = isRequest;
         if (generation == peers[peer].Generation && (announced.IsEmpty || announced.SequenceEqual(peers[peer].Public)))
             return;
         var copy = announced.ToArray();
