@@ -19,6 +19,7 @@ public sealed class LineQueue
     private const int SecondsWaiting = 2;
     private const int MaxWaiting = 64;
     private const int Remembered = 32;
+    private const int ShortLength = 300;
 
     // Suppresses retransmissions requested before the original can have arrived.
     private static readonly TimeSpan OnTheWay = TimeSpan.FromSeconds(1);
@@ -97,7 +98,9 @@ public sealed class LineQueue
         message = default;
         if (now < NextTake) return false;
         var isStatus = statusLength > 0 && (count == 0 || now - statusTaken >= statusWithin);
-        var (length, sequence) = isStatus ? (statusLength, newestStatus) : count > 0 ? waiting[0] : (requestLength, 0);
+        var (next, offset) = FindNext();
+        var (length, sequence) =
+            isStatus ? (statusLength, newestStatus) : count > 0 ? waiting[next] : (requestLength, 0);
         if (sequence == 0)
         {
             request.AsSpan(0, length).CopyTo(taken);
@@ -111,16 +114,27 @@ public sealed class LineQueue
         }
         else
         {
-            others.AsSpan(0, length).CopyTo(taken);
-            othersLength -= length;
-            others.AsSpan(length, othersLength).CopyTo(others);
-            waiting.AsSpan(1, --count).CopyTo(waiting);
+            others.AsSpan(offset, length).CopyTo(taken);
+            others.AsSpan((offset + length)..othersLength).CopyTo(others.AsSpan(offset));
+            waiting.AsSpan((next + 1)..count).CopyTo(waiting.AsSpan(next));
+            (othersLength, count) = (othersLength - length, count - 1);
         }
 
         freeAt = now + TimeOf(length);
         left[nextLeft++ % Remembered] = (sequence, freeAt + OnTheWay);
         message = taken.AsSpan(0, length);
         return true;
+    }
+
+    // Short messages, such as those of a view, would time out behind the reports, and their repeats fill the line.
+    private (int Index, int Offset) FindNext()
+    {
+        for (var (index, offset) = (0, 0); index < count; offset += waiting[index++].Length)
+        {
+            if (waiting[index].Length <= ShortLength) return (index, offset);
+        }
+
+        return (0, 0);
     }
 
     private bool IsOnItsWay(ulong sequence, MonotonicTime now)
