@@ -26,7 +26,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
 
     public Uplink Uplink => nodes.View is not { Members.Length: 1 } ? Uplink.Unknown
         : IsIsolated || Gateway == Uplink.Lost
-            || (nodes.IsPair && membership.Sightings.FavoursPeer(nodes.Peers[0], mustServe: false)) ? Uplink.Lost
+            || (nodes.IsPair && membership.Sightings.Favours(nodes.Peers[0])) ? Uplink.Lost
         : pings.Responding is not null || (nodes.IsPair && membership.Sightings.FailsOn(nodes.Peers[0])) ? Uplink.Works
         : Gateway;
 
@@ -104,7 +104,7 @@ internal sealed class Reachability(EngineOptions options, EngineStep step, NodeT
     }
 
     public AddressEvidence Addresses(Peer peer) =>
-        membership.Sightings.FavoursPeer(peer, mustServe: true) ? AddressEvidence.OnlyOnPeer
+        membership.Sightings.IsReplacedBy(peer) ? AddressEvidence.OnlyOnPeer
         : membership.Served.Any ? AddressEvidence.OnPeer : AddressEvidence.NotOnPeer;
 
     public PingEvidence Evidence() => !pings.Any ? PingEvidence.NotConfigured

@@ -48,7 +48,7 @@ internal sealed class ClusterMembership
         stalled = new StalledPeer(options, step, running, events, prober, margin);
         Network = new OwnNetwork(step, nodes, running, events, work, prober);
         SilentOwner = new SilentOwner(step, nodes, prober);
-        Sightings = new Sightings(options, step, nodes, running, local);
+        Sightings = new Sightings(options, step, nodes, running, executor);
         Served = new ServedAddresses(options, step, nodes, running, local, work, stalled, Sightings);
         detector = new FailureDetector(options, step, nodes, transport, running, heartbeats, oneWay, stalled);
         statuses = new StatusReader(options, step, nodes, transport, views);

@@ -116,7 +116,7 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
 
     // A kernel accepts connections for a hung service, and without a route to the gateway or the backend servers.
     private bool IsImpaired(Peer peer, string resource) => stalled.IsServiceHung || failing.Contains(resource)
-        || running.Active.ReportOf(resource, peer.Report?.Resources ?? []) is { WaitsFor.Length: > 0 };
+        || sightings.IsUnready(peer, resource);
 
     private bool IsAnyInDoubt()
     {

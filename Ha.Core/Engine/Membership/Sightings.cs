@@ -1,4 +1,5 @@
 using Ha.Core.Engine.Executor;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Membership;
 
@@ -7,7 +8,7 @@ namespace Ha.Core.Engine.Membership;
 /// A success counts at once, and a failure after a deadtime, so that a shorter interruption moves nothing.
 /// </summary>
 internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTable nodes, RunningConfiguration running,
-    LocalResourceSet local)
+    ResourceExecutor executor)
 {
     /// <summary>The prober has waited at least this long before it reports a failure.</summary>
     private static readonly TimeSpan ProberDelay = TimeSpan.FromMilliseconds(250);
@@ -64,19 +65,39 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         step.RequestPlan();
     }
 
-    /// <summary>Whether clients do not reach a virtual IP of this node, but would reach the peer.</summary>
-    /// <param name="mustServe">Whether the peer must have the address already.</param>
-    public bool FavoursPeer(Peer peer, bool mustServe)
+    /// <summary>Whether clients do not reach a virtual IP on this node, and the peer serves it too.</summary>
+    public bool IsReplacedBy(Peer peer)
     {
         foreach (var there in Latest)
         {
-            if (there.Node == peer.Name && (mustServe ? there.Address : there.Host) == Sight.Served
-                && local.Find(there.Resource) is { State: ResourceState.Started, IsUnmanaged: false } here
-                && (here.WaitsFor.Length > 0 || Fails(settled, there.Resource, nodes.LocalName))) return true;
+            if (there.Node == peer.Name && there.Address == Sight.Served && Holds(there.Resource)
+                && (IsUnreadyHere(there.Resource, peer) || Fails(settled, there.Resource, nodes.LocalName))) return true;
         }
 
         return false;
     }
+
+    /// <summary>Whether clients do not reach a virtual IP on this node, and might reach it on the peer.</summary>
+    public bool Favours(Peer peer)
+    {
+        foreach (var resource in running.Active.ObservedAddresses)
+        {
+            if (Holds(resource) && IsUnreadyHere(resource, peer)) return true;
+        }
+
+        foreach (var there in settled)
+        {
+            if (there.Node == peer.Name && there.Host == Sight.Served && Holds(there.Resource)
+                && Fails(settled, there.Resource, nodes.LocalName)) return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether a peer reports a fault of its host that a probe on the link does not show.</summary>
+    public bool IsUnready(Peer peer, string resource) => peer.Report is { } report
+        && (running.Active.ReportOf(resource, report.Resources) is { WaitsFor.Length: > 0 }
+            || LacksRoute(resource, report.DefaultRouteSources, executor.Network.DefaultRouteSources));
 
     /// <summary>Whether the peer has a virtual IP that does not accept connections there.</summary>
     public bool FailsOn(Peer peer) => Fails(Latest, resource: null, peer.Name);
@@ -104,6 +125,18 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
 
     private static NodeSighting? NewlyFailed(ImmutableArray<NodeSighting>? before, ImmutableArray<NodeSighting>? now) =>
         now?.FirstOrDefault(seen => seen.Address == Sight.Failed && !Fails(before ?? [], seen.Resource, seen.Node));
+
+    private bool Holds(string resource) =>
+        executor.Resources.Find(resource) is { State: ResourceState.Started, IsUnmanaged: false };
+
+    private bool IsUnreadyHere(string resource, Peer peer) => executor.Resources.Find(resource)!.WaitsFor.Length > 0
+        || LacksRoute(
+            resource, executor.Network.DefaultRouteSources, (peer.Report ?? peer.Past.Report)?.DefaultRouteSources);
+
+    // The lengths are compared first, because that allocates nothing.
+    private bool LacksRoute(string resource, ImmutableArray<string>? own, ImmutableArray<string>? other) =>
+        own?.Length < other?.Length && running.Active.Find(resource)?.Vip is { } vip
+        && NetworkBans.MissingFamily(own, other, [vip.Address], [vip.Address]) is not null;
 
     private TransitionCause CauseOf(NodeSighting failed) => ConnectivityMessages.AddressUnreachableCause(
         running.Active.Find(failed.Resource)?.Vip?.Address ?? failed.Resource, failed.Node);

@@ -51,6 +51,24 @@ public sealed class OwnershipScenarios
     }
 
     [Fact]
+    public void OwnerThatLosesItsRouteAndItsHeartbeats_IsReplaced_ThoughItServesTheLink()
+    {
+        var cluster = Warm();
+        cluster["s1"].HasNetwork("192.168.1.202");
+        cluster["s2"].HasNetwork("192.168.1.203");
+        cluster.Run(Second);
+        cluster["s1"].ServesWithoutHeartbeats = cluster["s2"].ServesWithoutHeartbeats = true;
+
+        cluster.Cut("s2", "s1");
+        cluster["s1"].HasNetwork(null);
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+        cluster["s1"].Observes(Sees("s2", Sight.Served));
+        cluster.Run(Long);
+
+        Assert.Equal(["s2"], cluster.HoldersOf(Address));
+    }
+
+    [Fact]
     public void NodeThatBootsWithoutHeartbeats_LeavesTheAddress()
     {
         var cluster = Warm();
