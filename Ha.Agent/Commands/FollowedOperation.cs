@@ -42,7 +42,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
                     else Console.Out.WriteLine($"{seen.Title}: done in {ValueText.Duration(Duration(seen))}");
                     return ExitCode.Done;
                 case CommandState.Failed:
-                    Console.Error.WriteLine($"{seen.Title}: failed: {seen.Detail}");
+                    Console.Error.WriteLine(ScriptIds.MaskUnknown($"{seen.Title}: failed: {seen.Detail}"));
                     return ExitCode.Failed;
             }
         }
@@ -70,10 +70,10 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
         foreach (var group in snapshot.Groups)
         {
             if (group.State == GroupState.Active)
-                Console.Out.WriteLine($"{group.Id} runs on {string.Join(", ", group.ActiveOn)}");
+                Console.Out.WriteLine(ScriptIds.MaskUnknown($"{group.Id} runs on {string.Join(", ", group.ActiveOn)}"));
             else
-                Console.Error.WriteLine(
-                    $"warning: {group.Id} does not run as configured ({ValueText.Of(group.State)}): {group.Reason}");
+                Console.Error.WriteLine(ScriptIds.MaskUnknown(
+                    $"warning: {group.Id} does not run as configured ({ValueText.Of(group.State)}): {group.Reason}"));
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
     {
         if (push?.Entry is { Event: { Kind: EventKind.ConfigurationWarning } reported }
             && (reported.Subject == AgentReports.Document || reported.At >= requestedAt))
-            Console.Error.WriteLine($"warning: {reported.Node}: {reported.Sentence}");
+            Console.Error.WriteLine(ScriptIds.MaskUnknown($"warning: {reported.Node}: {reported.Sentence}"));
     }
 
     private static TimeSpan Duration(CommandSnapshot operation) =>

@@ -18,7 +18,8 @@ public sealed class RouteSocketTests(HostPair hosts) : IClassFixture<HostPair>
         Assert.Equal(Errno.None, Add(routes, claim));
 
         var added = Assert.Single(routes.ListAddresses(), address => address.Address.Equals(Vip));
-        Assert.Equal(new InterfaceAddress(eth0.Index, Vip, 24, "eth0:0") { IsSecondary = true }, added);
+        Assert.Equal(new InterfaceAddress(eth0.Index, Vip, 24, "eth0:0") { IsSecondary = true },
+            added with { IsMarked = false });
         Assert.Contains(
             "inet 10.77.0.100/24 brd 10.77.0.255 scope global secondary eth0:0",
             hosts.One.Execute("ip", "addr", "show", "eth0"), StringComparison.Ordinal);
