@@ -31,7 +31,8 @@ public sealed class UpgradeTests : PackageScenario
         Upgrade(S2);
         Assert.NotEqual(released, Version(S2));
         AddService(S1, 8001);
-        AddService(S2, 8002);
+        // It opens the server that has /admin protected, which the new version asks to confirm.
+        AddService(S2, 8002, "--yes");
         Upgrade(S1);
         Assert.Equal(Version(S2), Version(S1));
 
@@ -103,9 +104,9 @@ public sealed class UpgradeTests : PackageScenario
         server.Placement().StartsWith("haproxy-clone: s1 s2 | vip: s", StringComparison.Ordinal)), S1.StatusText);
 
     // The change reaches the node of the other version: each HAProxy listens on the port.
-    private void AddService(Server on, int port)
+    private void AddService(Server on, int port, string options = "")
     {
-        on.Shell($"ha-agent service add p{port} --listen 192.168.1.100:{port} --server 192.168.1.2:80 --wait");
+        on.Shell($"ha-agent service add p{port} --listen 192.168.1.100:{port} --server 192.168.1.2:80 --wait {options}");
         Assert.Equal("hello", SiteResponse.Get(Lab, $"http://192.168.1.100:{port}/").Body);
         Assert.All(Both, server => Assert.NotEmpty(server.Run("ss", "-Hltn", $"sport = :{port}")));
     }
