@@ -7,8 +7,8 @@ namespace Ha.Core.Engine.Membership;
 /// (docs/internals/partition-handling.md#ownership-of-addresses).
 /// </summary>
 /// <remarks>
-/// Only a response to a probe after the loss counts, and it expires by itself. So neither a host that fails with its
-/// agent nor a defect of the prober delays a failover.
+/// Only a response to a probe after the loss counts, or the report of an owner whose heartbeats still arrive. Both
+/// expire by themselves, so neither a host that fails with its agent nor a defect of the prober delays a failover.
 /// </remarks>
 internal sealed class ServedAddresses(EngineOptions options, EngineStep step, NodeTable nodes,
     RunningConfiguration running, LocalResourceSet local, Workload work, StalledPeer stalled, Sightings sightings)
@@ -76,21 +76,33 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
             step.Effects.Add(Probe);
         }
 
-        if (!Any && responses.Count == 0) return;
+        if (!Any && nextProbeAt == MonotonicTime.Never) return;
         foreach (var resource in running.Active.ObservedAddresses) Review(resource);
         served.RemoveWhere(resource => !running.Active.ObservedAddresses.Contains(resource));
     }
 
     private void Review(string resource)
     {
-        var isServed = responses.TryGetValue(resource, out var last) && step.At < last.Until && IsInDoubt(resource)
-            && !nodes.IsMember(last.Peer) && last.Peer.State != NodeState.Left && !IsImpaired(last.Peer, resource);
-        if (isServed) seenServing |= NodeTable.Bit(last.Peer.Index);
+        var responds = responses.TryGetValue(resource, out var last) && step.At < last.Until;
+        var owner = responds ? last.Peer : PeerWithClients(resource);
+        var isServed = owner is { State: not NodeState.Left } && IsInDoubt(resource) && !nodes.IsMember(owner)
+            && !(responds ? IsImpaired(owner, resource) : sightings.IsUnready(owner, resource));
+        if (isServed) seenServing |= NodeTable.Bit(owner!.Index);
         if (isServed ? !served.Add(resource) : !served.Remove(resource)) return;
         if (!isServed && last.Peer is { IsAlive: false } or { State: NodeState.HalfConnected })
             step.NoteCause(NodeMessages.NodeUnreachableCause([last.Peer.Name]));
         step.RequestPlan();
         step.RequestSnapshot();
+    }
+
+    private Peer? PeerWithClients(string resource)
+    {
+        foreach (var peer in nodes.Peers)
+        {
+            if (sightings.ReportsClients(peer, resource)) return peer;
+        }
+
+        return null;
     }
 
     private void Note(string resource, string? node)

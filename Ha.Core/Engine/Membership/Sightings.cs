@@ -20,8 +20,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     /// <summary>The prober's latest results for all groups, however short they have lasted.</summary>
     public ImmutableArray<NodeSighting> Latest { get; private set; } = [];
 
-    /// <summary>The results for the report. Null while no node sees a failure, because nothing depends on them.
-    /// </summary>
+    /// <summary>The results for the report. Null while nothing depends on them.</summary>
     public ImmutableArray<NodeSighting>? Shared { get; private set; }
 
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
@@ -39,7 +38,13 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         everServed.UnionWith(served);
         foreach (var key in latest.Keys) tracks.TryAdd(key, new Track());
         foreach (var (key, track) in tracks)
-            track.Follow(latest.GetValueOrDefault(key), served.Contains(key.Resource), step.At + Patience);
+        {
+            var seen = latest.GetValueOrDefault(key);
+            // A node that receives nothing at all has no evidence that it still serves.
+            var isCutOff = key.Node == nodes.LocalName && seen is null or { Address: Sight.Blind };
+            track.Follow(seen, served.Contains(key.Resource), isCutOff ? step.At : step.At + Patience);
+        }
+
         Settle();
     }
 
@@ -48,7 +53,13 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     {
         if (step.At >= NextDeadline) Settle();
         var isNeeded = HasFailure(settled);
-        foreach (var peer in nodes.Peers) isNeeded |= HasFailure(peer.Report?.Sightings ?? []);
+        foreach (var peer in nodes.Peers)
+        {
+            // A firewall may block a peer and admit the clients. Only this node can see that.
+            isNeeded |= HasFailure(peer.Report?.Sightings ?? []) || (peer.State != NodeState.Left
+                && !peer.HasContact(step.At, options.Deadtime) && Has(settled, Sight.Served, null, nodes.LocalName));
+        }
+
         var shared = isNeeded ? settled : (ImmutableArray<NodeSighting>?)null;
         if (shared == Shared) return;
         if (NewlyFailed(Shared, shared) is { } failed) step.NoteCause(CauseOf(failed));
@@ -102,12 +113,31 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     /// <summary>Whether the peer has a virtual IP that does not accept connections there.</summary>
     public bool FailsOn(Peer peer) => Fails(Latest, resource: null, peer.Name);
 
-    private static bool Fails(ImmutableArray<NodeSighting> sightings, string? resource, string node)
+    /// <summary>Whether the peer's latest report has arrived and says that it answers clients at a virtual IP.
+    /// </summary>
+    public bool ReportsClients(Peer peer, string resource) => peer.IsAlive && step.At < peer.SilentFrom
+        && peer.NextReportRequest == default && peer.Report is { Sightings: { } seen } report
+        && report.MayServe(resource) && Has(seen, Sight.Served, resource, peer.Name) && !IgnoresArp(peer);
+
+    // Only the clients that know its MAC address already reach such a host.
+    private bool IgnoresArp(Peer peer)
+    {
+        foreach (var seen in Latest)
+        {
+            if (seen.IsUnresolved && seen.Node == peer.Name) return true;
+        }
+
+        return false;
+    }
+
+    private static bool Fails(ImmutableArray<NodeSighting> sightings, string? resource, string node) =>
+        Has(sightings, Sight.Failed, resource, node);
+
+    private static bool Has(ImmutableArray<NodeSighting> sightings, Sight sight, string? resource, string node)
     {
         foreach (var seen in sightings)
         {
-            if (seen.Address == Sight.Failed && seen.Node == node && seen.Resource == (resource ?? seen.Resource))
-                return true;
+            if (seen.Address == sight && seen.Node == node && seen.Resource == (resource ?? seen.Resource)) return true;
         }
 
         return false;

@@ -110,6 +110,20 @@ public sealed class OwnershipScenarios
     }
 
     [Fact]
+    public void OwnerThatAdmitsOnlyClients_KeepsTheAddress_UntilItAnswersNone()
+    {
+        var cluster = Observed();
+        cluster.Cut("s2", "s1");
+        cluster["s2"].Observes(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster.Run(Long);
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+
+        cluster["s1"].Observes(Sees("s1", Sight.Failed), OpenStandby);
+
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+    }
+
+    [Fact]
     public void UnreachableOwner_LosesTheAddress_AndGetsItBackWhenItsPortsOpen()
     {
         var cluster = Observed();
