@@ -45,7 +45,9 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
         {
             FailedNodes = [], FailedResources = [], Standby = [], Online = [], Configuration = file,
         };
-        new SimulateCommand(simulation, output, errors).Run(paths);
+        using var masked = new MaskedIdWriter(output);
+        new SimulateCommand(simulation, withSecrets ? output : masked, errors).Run(paths);
+        masked.Flush();
         return ExitCode.Done;
     }
 }
