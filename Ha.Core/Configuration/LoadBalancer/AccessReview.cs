@@ -38,7 +38,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     /// <summary>What a service exposes of protected ones, and what others expose of it.</summary>
     /// <param name="includesOtherHosts">Whether to name sites that a server may separate by their host names.</param>
     public IEnumerable<string> Exposures(string id, bool includesOtherHosts) =>
-        Exposures(id, includesOtherHosts, static (_, _, _) => true).Select(static risk => risk.Text);
+        Exposures(ByService[id], includesOtherHosts, static (_, _, _) => true).Select(static risk => risk.Text);
 
     /// <summary>The warning for a change that takes access away; empty for any other.</summary>
     public IEnumerable<string> RevocationsSince(AccessReview before) => ChangedSince(before)
@@ -50,12 +50,18 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
         .Select(static service => service.Key).Distinct()
         .Where(id => !ServiceEquality.AreEqual(ServiceOf(id), before.ServiceOf(id)));
 
-    /// <summary>The exposures by routes that did not lead to those servers before.</summary>
-    internal IEnumerable<ChangeRisk> ExposuresSince(AccessReview before, string id) =>
-        Exposures(id, includesOtherHosts: true, (closed, open, host) => !before.ByService[open.Service.Id].Any(old =>
-            !old.Zone.IsProtected && (old.Hosts is [""] || old.Hosts.Contains(host))
-            && old.Servers.Intersect(closed.Servers).Any()
-            && UrlPaths.ResolvesWithin(open.ServerPath, old.ServerPath)));
+    /// <summary>The exposures of content that was not open at that service before.</summary>
+    internal IEnumerable<ChangeRisk> ExposuresSince(AccessReview before, string id)
+    {
+        // A rewrite can point a protected prefix elsewhere, and leave its former content to an open one.
+        var left = before.ByService[id].Where(old => old.Zone.IsProtected
+            && Counterpart(old) is { Zone.IsProtected: true } now && now.ServerPath != old.ServerPath);
+        return Exposures(ByService[id].Concat(left), includesOtherHosts: true, (closed, open, host) =>
+            !before.ByService[open.Service.Id].Any(old => !old.Zone.IsProtected
+                && (old.Hosts is [""] || old.Hosts.Contains(host)) && old.Servers.Intersect(closed.Servers).Any()
+                && (before.Leads(old, host, closed.ServerPath) || (before.Leads(old, host, open.ServerPath)
+                    && UrlPaths.ResolvesWithin(open.ServerPath, closed.ServerPath)))));
+    }
 
     internal ServiceDefinition? ServiceOf(string id) => ByService[id].FirstOrDefault()?.Service;
 
@@ -95,8 +101,8 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     }
 
     private IEnumerable<ChangeRisk> Exposures(
-        string id, bool includesOtherHosts, Func<Entrance, Entrance, string, bool> counts) => (
-        from own in ByService[id]
+        IEnumerable<Entrance> owns, bool includesOtherHosts, Func<Entrance, Entrance, string, bool> counts) => (
+        from own in owns
         from other in own.Servers.SelectMany(server => ByServer[(server, !own.Zone.IsProtected)]).Distinct()
         let pair = own.Zone.IsProtected ? (Closed: own, Open: other) : (Closed: other, Open: own)
         from risk in Exposures(pair.Closed, pair.Open, includesOtherHosts, counts).Take(1)
@@ -126,6 +132,14 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
 
         bool IsSameSite(string host) =>
             closed.Hosts.Contains(host) || closed.Hosts is [""] || open.Service.Mode > ServiceMode.Http;
+    }
+
+    /// <summary>Whether an entrance leads to a path of its servers at a URL that no other one protects.</summary>
+    private bool Leads(Entrance open, string host, string serverPath)
+    {
+        var (inner, outer) = (UrlPaths.Resolve(serverPath), UrlPaths.Resolve(open.ServerPath));
+        return inner.StartsWith(outer, StringComparison.Ordinal) && open.Ports.Any(port =>
+            Find(port, host, open.Prefix + inner[outer.Length..]) is not { Zone.IsProtected: true });
     }
 
     private Entrance? Find(HostPort port, string host, string path) =>

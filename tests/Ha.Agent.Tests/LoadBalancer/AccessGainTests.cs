@@ -51,6 +51,23 @@ public sealed class AccessGainTests
         Assert.InRange(verdicts.Count(static gains => gains), 300, 1200);
     }
 
+    [Fact]
+    public void RewriteThatLeadsAroundAProtectedPath_NeedsConfirmation_ButProtectingThatPathDoesNot()
+    {
+        var admin = new PathRule { Path = "/admin", Access = new() { Allow = ["10.0.0.1"] } };
+        var site = Site("site", 443, 9000) with { Certificates = ["a"], PathRules = [admin] };
+        var stripped = new PathRule { Path = "/pub", Servers = site.Servers, StripPath = true };
+
+        Assert.Equal([RiskKind.ExposedServers], Risks(site, site with { PathRules = [admin, stripped] }));
+        Assert.Equal([RiskKind.ExposedServers], Risks(site, site with { AddPath = "/admin" }));
+        Assert.Empty(Risks(site, site with { AddPath = "/app" }));
+        Assert.Empty(Risks(site with { PathRules = [stripped] }, site with { PathRules = [admin, stripped] }));
+
+        static IEnumerable<RiskKind> Risks(ServiceDefinition old, ServiceDefinition next) =>
+            new AccessGains(new([old]), new([next]), ImmutableHashSet<string>.Empty).Find()
+                .Where(static risk => risk.NeedsConfirmation).Select(static risk => risk.Kind);
+    }
+
     // Null if no service has the URL.
     private static bool? Admits(
         List<ServiceDefinition> services, string host, string path, IPAddress client, string credential)
