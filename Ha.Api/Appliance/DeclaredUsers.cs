@@ -79,6 +79,14 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
 
         plan.Deny(at, Rights.Exceed([.. before?.Access.Granted ?? [], .. after?.Access.Granted ?? []], plan.Caller));
         plan.RemovedAdministrators.Add((at, Administrators.CountIn(before) - Administrators.CountIn(after)));
+        if (before is not null && after is { Access.IsEnabled: true }
+            && (!before.Access.IsEnabled || after.Access.Granted.Except(before.Access.Granted).Any()))
+        {
+            plan.Risks.Add(new(RiskKind.Users, $"users/{after.Name}", after.Name, "the dashboard and the API",
+                $"The user {after.Name} gains rights in the dashboard and the API, with the role "
+                + $"{AuditNote.Word(after.Access.Role)}."));
+        }
+
         plan.Add($"users/{(after ?? before)!.Name}", before, after, note,
             () => store.Change(() => after is null ? new([], [before!.Id]) : new([after], [])));
     }

@@ -112,6 +112,20 @@ public sealed class ApplianceTests
     }
 
     [Fact]
+    public async Task UserWhoGainsRights_NeedsConfirmation()
+    {
+        const string Operator = """{ "users": [{ "name": "anna", "role": "operator" }] }""";
+        await using var api = await StartAsync("s1");
+        await api.AddUserAsync("anna", UserRole.Viewer);
+        var before = await api.Client.GetStringAsync(Route);
+
+        Assert.Equal(409, await api.Client.PutAsync(Route, new StringContent(Operator)).StatusAsync());
+        Assert.Equal(before, await api.Client.GetStringAsync(Route));
+        Assert.True((await ApplyAsync(api, Operator, "?confirm=true")).Changed);
+        Assert.True((await ApplyAsync(api, Operator.Replace("operator", "viewer"))).Changed);
+    }
+
+    [Fact]
     public async Task TokenThatCannotAdminister_NeitherSeesNorChangesUsers()
     {
         await using var api = await StartAsync("s1");

@@ -82,6 +82,9 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
             ?? throw new InvalidDataException($"No user is named '{Name}'. Run 'ha-api user list'.");
         return Action switch
         {
+            SetRole when Role != UserRole.Administrator && Administrators.CountIn(account) > 0
+                && accounts.Records.Sum(Administrators.CountIn) == 1 => throw new InvalidDataException(
+                $"No other user is an administrator, so '{Name}' keeps that role. Give it to another user first."),
             ResetPassword => account.WithPassword(passwordHash(), isReset: true, Now()),
             RemoveTotp => account.WithTotp("", isReset: true, Now()),
             _ => account.WithRole(

@@ -32,6 +32,8 @@ public sealed class UserCommandTests
         Assert.Empty(await s1.RightsAsync(session.Token));
         Assert.NotNull((await s1.SignInAsync("anna", OtherPassword)).Challenge);
         Assert.Equal(0, await RunAsync(s2, "", "remove-totp", "anna"));
+        Assert.Equal(1, await RunAsync(s2, "", "set-role", "anna", "--role=viewer"));
+        Assert.Equal(0, await RunAsync(s2, Password, "add", "carl", "--role", "administrator"));
         Assert.Equal(0, await RunAsync(s2, "", "set-role", "anna", "--role=viewer"));
         Assert.Equal([Right.Read], await s1.RightsAsync((await s1.SignInAsync("anna", OtherPassword)).Token));
 
