@@ -1,21 +1,31 @@
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Monitoring.Connectivity;
 using Ha.Agent.Node.Features;
+using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 
 namespace Ha.Agent.Monitoring;
 
-/// <summary>Reports which side of a partition is connected: by the ping nodes, and by the clients' traffic.</summary>
+/// <summary>Reports which side of a partition is connected: by ping nodes, gateway and client traffic.</summary>
 internal sealed class ConnectivityFeature : Feature
 {
+    private static readonly TimeSpan GatewayInterval = TimeSpan.FromMilliseconds(250);
+
+    private readonly AgentContext agent;
     private readonly PingNodes pings;
     private readonly ClientTrafficWatch traffic;
+    private readonly GatewayWatch gateway = new();
+    private readonly OnDemandThread gatewayThread;
+    private volatile GatewayLoss? gatewayLoss;
+    private Uplink uplink;
 
     public ConnectivityFeature(AgentContext agent, VirtualIpKeeper addresses)
     {
         var (settings, reports) = (agent.Settings, agent.Reports);
         pings = new(settings.PingNodes, settings.Keepalive, settings.Deadping, agent.Inputs.TryPost, reports.Warn);
         traffic = new(HeldDuringPartition, agent.Inputs.TryPost, reports.Warn);
+        (this.agent, gatewayThread) = (agent, new("gateway", PingGateway, reports.Warn));
 
         IEnumerable<(string Resource, IPAddress Address)> HeldDuringPartition() =>
             agent.Cluster is { } cluster && MayBePartitioned(cluster)
@@ -24,12 +34,31 @@ internal sealed class ConnectivityFeature : Feature
                 : [];
     }
 
+    public override void Start() => gatewayThread.Wake();
+
+    public override ClusterSnapshot Complete(ClusterSnapshot snapshot) => snapshot with { GatewayLoss = gatewayLoss };
+
     public override void Observe(ClusterSnapshot snapshot) => traffic.Observe(MayBePartitioned(snapshot));
 
     public override void Dispose()
     {
         pings.Dispose();
         traffic.Dispose();
+        gatewayThread.Dispose();
+        gateway.Dispose();
+    }
+
+    private TimeSpan PingGateway()
+    {
+        if (agent.Cluster is { } cluster && gateway.Step(cluster) is var loss && loss != gatewayLoss)
+        {
+            gatewayLoss = loss;
+            agent.Publication.Renew();
+        }
+
+        if (gateway.Uplink is var state && state != uplink && agent.Inputs.TryPost(new GatewayChanged(state)))
+            uplink = state;
+        return LoopClocks.UntilPoll(GatewayInterval);
     }
 
     private static bool MayBePartitioned(ClusterSnapshot cluster) =>

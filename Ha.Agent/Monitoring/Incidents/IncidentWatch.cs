@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Monitoring.Connectivity;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
@@ -20,7 +19,6 @@ internal sealed class IncidentWatch : IDisposable
 
     private readonly IncidentTracker tracker;
     private readonly IncidentOutbox outbox = new();
-    private readonly GatewayWatch gateway = new();
     private readonly Publication publication;
     private readonly IncidentFile file;
     private readonly Func<ClusterInput, bool> post;
@@ -30,10 +28,8 @@ internal sealed class IncidentWatch : IDisposable
     private readonly ManualResetEvent closed = new(initialState: false);
     private readonly Thread thread;
     private volatile Published published = new(new([], null), [], Version: 1);
-    private volatile GatewayLoss? gatewayLoss;
     private ClusterSnapshot? observed;
     private int sendingDebt;
-    private Uplink uplink;
 
     /// <param name="file">The stored incidents. The watch disposes of it.</param>
     /// <param name="post">Hands events and messages to the engine.</param>
@@ -53,10 +49,7 @@ internal sealed class IncidentWatch : IDisposable
     public ClusterSnapshot Complete(ClusterSnapshot snapshot)
     {
         var current = published;
-        return snapshot with
-        {
-            ProblemStarts = current.Starts, IncidentsVersion = current.Version, GatewayLoss = gatewayLoss,
-        };
+        return snapshot with { ProblemStarts = current.Starts, IncidentsVersion = current.Version };
     }
 
     /// <summary>Loop: takes a published snapshot.</summary>
@@ -92,8 +85,6 @@ internal sealed class IncidentWatch : IDisposable
             isLast = closed.WaitOne(LoopClocks.UntilPoll(Interval));
             guard.Run(round);
         }
-
-        gateway.Dispose();
     }
 
     private void Round()
@@ -101,13 +92,6 @@ internal sealed class IncidentWatch : IDisposable
         var latest = publication.Current?.Snapshot;
         while (inputs.TryDequeue(out var input)) Take(input);
         if (latest is not null && !(latest.TakenAt <= observed?.TakenAt)) Take(latest);
-        if (latest is not null && gateway.Step(latest) is var loss && loss != gatewayLoss)
-        {
-            gatewayLoss = loss;
-            publication.Renew();
-        }
-
-        if (gateway.Uplink is var state && state != uplink && post(new GatewayChanged(state))) uplink = state;
         var now = DateTimeOffset.UtcNow;
         foreach (var report in tracker.Update(now)) post(report);
         var messages = unsent.Count == 0 ? outbox.Take(tracker, now) : [];
