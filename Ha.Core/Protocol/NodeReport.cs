@@ -131,7 +131,7 @@ internal sealed record NodeReport
     /// <summary>Coordinator only: where each group belongs and why.</summary>
     public ImmutableArray<GroupPlacement>? Placements { get; init; }
 
-    /// <summary>Coordinator only: operators' operations.</summary>
+    /// <summary>The coordinator's operations, or the unfinished ones of a member that it lacks.</summary>
     public ImmutableArray<CommandSnapshot>? Operations { get; init; }
 
     /// <summary>Coordinator only: the transition in progress.</summary>

@@ -187,6 +187,7 @@ internal sealed class ClusterController
         // A node that has released its resources rejects all earlier actions.
         if (report.Releases > before?.Releases) transition.Abort(step.Plans.Cause.Description);
         orders.NoteActive(report.Resources);
+        if (nodes.IsCoordinator && intents.AreGathered && report.Operations is [_, ..]) Commands.TakeOver();
     }
 
     /// <summary>Adopts the intents and commands in the coordinator's report of this view.</summary>
@@ -224,7 +225,7 @@ internal sealed class ClusterController
     {
         NewestTransition = receiver.Newest.View == nodes.ViewId ? receiver.Newest.Transition : 0,
         Placements = nodes.IsCoordinator ? scheduler.Placements : null,
-        Operations = nodes.IsCoordinator ? [.. Commands.All.Where(Commands.IsReported)] : null,
+        Operations = Commands.Report(),
         Transition = transition.Current?.Snapshot(),
     };
 

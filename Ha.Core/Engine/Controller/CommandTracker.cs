@@ -19,6 +19,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     // The intents before each operation in progress.
     private readonly Dictionary<string, ClusterIntents> wantedBefore = [];
 
+    // On a member: the unfinished operations that the coordinator's report lacks.
+    private List<string> unlisted = [];
+
     /// <summary>
     /// On the coordinator: a command whose document is being fetched from another member; null when there is none.
     /// </summary>
@@ -79,10 +82,20 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
         }
     }
 
-    /// <summary>On a new coordinator, fails the commands that were still queued on the old one, or lost with it.
+    /// <summary>
+    /// On the coordinator: continues the operations that only members know, and fails those that were still queued
+    /// on the old coordinator, or lost with it.
     /// </summary>
     public void TakeOver()
     {
+        foreach (var operation in OfMembers().Reverse())
+        {
+            step.RequestReport();
+            if (All.Exists(known => known.Id == operation.Id)) continue;
+            Remember(operation);
+            step.RequestPlan();
+        }
+
         foreach (var operation in All.Where(other =>
             (other.State == CommandState.Queued || IsLost(other) || Watch.IsUnverified(other))
             && other.Id != Awaited?.Message.OperationId && other.Id != Tried
@@ -174,18 +187,39 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
             Withdraw(command, before ?? ClusterIntents.None);
     }
 
-    /// <summary>Replaces this node's list with the coordinator's.</summary>
+    /// <summary>Merges the coordinator's list. No operation leaves this node's list before it has ended.</summary>
     public void Follow(ImmutableArray<CommandSnapshot> known)
     {
-        All.RemoveAll(command => !manual.IsOwn(command.Id));
-        All.AddRange(known);
+        foreach (var operation in known.Reverse())
+        {
+            if (All.FindIndex(own => own.Id == operation.Id) is >= 0 and var index) All[index] = operation;
+            else Remember(operation);
+        }
+
         Forwarded.RemoveAll(command => known.Any(operation => operation.Id == command.OperationId));
+        var before = unlisted;
+        unlisted = [.. All.Where(own => !IsFinal(own) && IsShared(own)).Select(static own => own.Id)
+            .Except(known.Select(static operation => operation.Id))
+            .Except(Forwarded.Select(static command => command.OperationId))];
+        if (!unlisted.SequenceEqual(before)) step.RequestReport();
+    }
+
+    /// <summary>The operations for this node's report. A member lists those that the coordinator must end.</summary>
+    public ImmutableArray<CommandSnapshot>? Report()
+    {
+        if (!nodes.IsCoordinator)
+            return unlisted.Count == 0 ? null : [.. All.Where(own => !IsFinal(own) && unlisted.Contains(own.Id))];
+        return [.. All.Where((own, index) => IsShared(own) && (!IsFinal(own) || index < MaxReportedOperations
+            || OfMembers().Any(awaited => awaited.Id == own.Id)))];
     }
 
     // Fence and start-alone commands are listed only by the node that runs them.
-    public bool IsReported(CommandSnapshot operation) =>
-        operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone)
-        && (!IsFinal(operation) || All.IndexOf(operation) < MaxReportedOperations);
+    private static bool IsShared(CommandSnapshot operation) =>
+        operation.Kind is not (CommandKind.Fence or CommandKind.StartAlone);
+
+    private IEnumerable<CommandSnapshot> OfMembers() => nodes.Peers
+        .Where(peer => nodes.IsMember(peer) && peer.Report?.View == nodes.ViewId.ToString())
+        .SelectMany(static peer => peer.Report!.Operations ?? []);
 
     // Only the old coordinator may have had the new configuration.
     private bool IsLost(CommandSnapshot operation) =>

@@ -7,17 +7,11 @@ namespace Ha.Core.Engine.Fencing;
 /// </remarks>
 internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningConfiguration running, Fencer fencer)
 {
-    private const int MaxRemembered = 8;
-
     private readonly Dictionary<string, (string Operation, uint Generation)> byTarget = [];
-    private readonly Queue<string> recent = [];
 
     public bool IsFencing(string target) => byTarget.ContainsKey(target);
 
     public bool IsInProgress(string operation) => byTarget.Values.Any(order => order.Operation == operation);
-
-    /// <summary>Whether this node runs the command, or has run it recently.</summary>
-    public bool IsOwn(string operation) => recent.Contains(operation);
 
     public CommandRejection? Refuse(Command.Fence command)
     {
@@ -47,8 +41,6 @@ internal sealed class ManualFencing(EngineStep step, NodeTable nodes, RunningCon
     {
         var peer = nodes.Get(command.Node);
         byTarget.Add(peer.Name, (operation, peer.Generation));
-        if (recent.Count == MaxRemembered) recent.Dequeue();
-        recent.Enqueue(operation);
         fencer.Order(peer.Name, peer.Generation, command.Action, command.Actor, step.Now, step.Effects);
         step.RequestPlan();
         step.RequestReport();

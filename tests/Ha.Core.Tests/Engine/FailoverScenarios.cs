@@ -49,6 +49,31 @@ public sealed class FailoverScenarios
     }
 
     [Fact]
+    public void CoordinatorReturnsWithoutTheOperation_ItStillSucceeds()
+    {
+        for (var delay = 0; delay < 40; delay++)
+        {
+            var cluster = Running();
+            cluster["s2"].Ask(Command(CommandKind.Standby, "s2"));
+            cluster.Run(Second);
+            cluster["s1"].StopAgentOnly();
+            cluster.RunUntil(() => cluster["s2"].Snapshot.View?.Members.Length == 1, 5 * Second);
+            cluster.Run(Second);
+            cluster["s1"].Start();
+            cluster.Run(TimeSpan.FromMilliseconds(delay));
+            var online = Command(CommandKind.Online, "s2");
+
+            cluster["s2"].Ask(online);
+            cluster.Run(5 * Second);
+
+            Assert.Equal("s1", cluster["s2"].Snapshot.View!.Coordinator);
+            Assert.Equal(CommandState.Succeeded,
+                Assert.Single(cluster["s2"].Snapshot.Operations, one => one.Command?.Id == online.Id).State);
+            Assert.NotEqual(NodeMode.Standby, cluster["s1"].Snapshot.Nodes[1].Mode);
+        }
+    }
+
+    [Fact]
     public void DeadNodeReturns_GroupStays_WhenAutoFailbackIsOff()
     {
         var cluster = Running(AutoFailback.Off);

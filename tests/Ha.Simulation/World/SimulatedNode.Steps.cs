@@ -18,6 +18,7 @@ public sealed partial class SimulatedNode
 
     private readonly EffectList effects = new();
     private readonly PacketReceived packetReceived = new();
+    private readonly AcceptedOperations accepted = new();
     private StepRecorder? recorder;
     private long wakeAt;
     private long lastWake = -1;
@@ -85,6 +86,8 @@ public sealed partial class SimulatedNode
         recorder?.Add(Clock.Read(now), input, effects);
         if (recorder is { IsFull: true }) RepeatSteps(now);
 
+        if (input is OperatorCommanded) accepted.Note(effects);
+        if (accepted.AreOpen) accepted.Check(now, Snapshot(now)!);
         if (effects.Count > 0 || input is OperatorCommanded)
         {
             world.Checker.Steps.StepDone(now, Index, input, effects, replayed);

@@ -211,6 +211,7 @@ public sealed partial class SimulatedNode
         foreach (var (packet, _) in socket) world.Network.Release(packet);
         socket.Clear();
         waiting.Clear();
+        accepted.Clear();
         Array.Clear(carriersLost);
         Array.Fill(conditionsSeen, WaitCondition.None);
         engine = null;
