@@ -77,6 +77,10 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     internal Entrance? Serving(Port port, string host, string path) =>
         Matches(port, host, path, UrlPaths.IsWithin).FirstOrDefault() is ({ } entrance, true) ? entrance : null;
 
+    /// <summary>The entrance that takes a request, even if only to redirect it to HTTPS.</summary>
+    internal Entrance? Route(Port port, string host, string path) =>
+        Matches(port, host, path, UrlPaths.IsWithin).FirstOrDefault().Entrance;
+
     /// <summary>Whether a service has a route for a request, even one that another route overrides.</summary>
     internal bool Routes(string id, Port port, string host, string path) => Matches(port, host, path, UrlPaths.IsWithin)
         .Any(route => route.ReachesBackend && route.Entrance.Service.Id == id);
