@@ -1,6 +1,6 @@
 namespace Ha.Core.Contracts;
 
-/// <summary>The problems and outages that have one cause. All times are UTC.</summary>
+/// <summary>The problems and outages of one subject. All times are UTC.</summary>
 public sealed record Incident
 {
     /// <summary>The most entries of <see cref="Services"/>.</summary>
@@ -8,6 +8,12 @@ public sealed record Incident
 
     /// <summary>The permanent id, for example <c>20261227-120003-s2</c>. It is safe in a URL.</summary>
     public required string Id { get; init; }
+
+    /// <summary>
+    /// What the incident is about: <c>group/ID</c> for the virtual IPs of a group, <c>service/NAME</c>,
+    /// <c>node/NAME</c>, or <c>topic/NAME</c> for a standing defect. Null if an earlier release has recorded it.
+    /// </summary>
+    public string? Subject { get; init; }
 
     /// <summary>Whether the incident is a failure or planned work.</summary>
     public required IncidentKind Kind { get; init; }
