@@ -45,13 +45,18 @@ public static class Revocations
         var changed = earlier.Where(line => !later.ContainsKey(line.Key))
             .Concat(later.Where(line => !earlier.ContainsKey(line.Key))).Select(static line => line.Value);
         var (oldRoutes, newRoutes) = (RoutesOf(earlier.Values), RoutesOf(later.Values));
+        var kept = earlier.Values.Select(static path => path.Service).ToHashSet(StringComparer.Ordinal);
+        kept.IntersectWith(later.Values.Select(static path => path.Service));
         var pairs = from path in changed
             from port in path.Ports
             from host in path.Hosts
             let old = Find(oldRoutes[port], host, path.Prefix)
             where old?.Gate is not null
+            let next = Find(newRoutes[port], host, path.Prefix)
+            // Only a new service can be a removed one under another id.
+            let isRemoved = !kept.Contains(old.Service) && (next is null || kept.Contains(next.Service))
             // The service may have moved to another port or name, where it has the same clients.
-            select (Old: old, Next: Find(newRoutes[port], host, path.Prefix)
+            select (Old: old, Next: isRemoved ? null : next
                 ?? later.Values.FirstOrDefault(other => other.Service == old.Service && other.Prefix == old.Prefix));
         return
         [

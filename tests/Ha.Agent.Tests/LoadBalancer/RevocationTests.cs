@@ -32,6 +32,15 @@ public sealed class RevocationTests : HaproxyScenario
     }
 
     [Fact]
+    public void RemovedService_LosesItsClients_AlsoIfAServiceWithoutHostsGetsItsName()
+    {
+        var named = Open with { Hosts = ["a.test"] };
+
+        Assert.Equal(Everyone, Lost([named, Site("rest")], [Site("rest")]));
+        Assert.Equal("", Lost([named, Site("rest")], [named with { Id = "renamed" }, Site("rest")]));
+    }
+
+    [Fact]
     public void ChangesThatNarrowNothing_RevokeNothing()
     {
         var closed = Open with { BasicAuth = Users("a"), Allow = ["10.0.0.0/24"], Deny = ["10.0.0.1"] };
@@ -89,12 +98,14 @@ public sealed class RevocationTests : HaproxyScenario
     };
 
     // The addresses that lose the first service. Its neighbour on the port must lose none.
-    private static string Lost(ServiceDefinition before, params ServiceDefinition[] after)
+    private static string Lost(ServiceDefinition before, params ServiceDefinition[] after) => Lost([before], after);
+
+    private static string Lost(ServiceDefinition[] before, ServiceDefinition[] after)
     {
         static string Record(ServiceDefinition[] services) => ServiceRenderer
             .Render([Neighbour, .. services], new("/ha", static name => name, "/state")).Files[$"/ha/{Gates.FileName}"];
-        var revocations = Revocations.Between(Record([before]), Record(after));
-        Assert.All(revocations, one => Assert.Equal(ProxyNames.Backend(before), one.Backend));
+        var revocations = Revocations.Between(Record(before), Record(after));
+        Assert.All(revocations, one => Assert.Equal(ProxyNames.Backend(before[0]), one.Backend));
         return string.Join(' ', revocations.SelectMany(static one => one.Clients));
     }
 }
