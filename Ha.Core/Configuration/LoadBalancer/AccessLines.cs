@@ -55,7 +55,7 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
         }
 
         output.Mark(Access.BasicAuth is null ? RequestRule.ForwardAuth : RequestRule.Password);
-        if (Access.BasicAuth is null) AuthServer.Of(service)!.WriteRules(needed, context, output);
+        if (Access.BasicAuth is null) new AuthServer(service, Access.ForwardAuth!).WriteRules(needed, context, output);
         else WritePassword(needed);
     }
 

@@ -87,7 +87,7 @@ internal sealed class Admission
 
         // The rest of the URL can hold a secret.
         if (Access.ForwardAuth is { } auth
-            && (auth.Url != old.Access.ForwardAuth?.Url || auth.Provider != old.Access.ForwardAuth.Provider))
+            && !(old.Access.ForwardAuth is { } asked && AuthEndpoint.Of(auth)!.IsWithin(AuthEndpoint.Of(asked)!)))
             yield return new(RiskKind.ForwardAuth, $"everyone whom {HttpUrl.TryParse(auth.Url)!.Address} admits", from);
         if (Access.AllowPreflight == true && !(old.Access.AllowPreflight == true && old.Access.HasCredentials()))
             yield return new(RiskKind.Preflight, "anyone", " for CORS preflights");

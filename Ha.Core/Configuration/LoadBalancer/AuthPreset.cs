@@ -8,7 +8,7 @@ internal sealed record AuthPreset(string Endpoint, string? HealthPath, Immutable
     private static readonly AuthPreset Oauth2Proxy = new("/oauth2/auth", "/ping",
         Headers("x-auth-request-", "user email groups preferred-username access-token"))
     {
-        PublicPath = "/oauth2/", SignIn = "/oauth2/start?rd=",
+        PublicPath = "/oauth2/", SignIn = "/oauth2/start?rd=", QueryRestricts = true,
     };
 
     private static readonly AuthPreset Authelia =
@@ -35,6 +35,13 @@ internal sealed record AuthPreset(string Endpoint, string? HealthPath, Immutable
 
     /// <summary>Whether the server rejects the requests of a site without HTTPS.</summary>
     public bool NeedsHttps { get; init; }
+
+    /// <summary>Whether a query can only add conditions, such as a group.</summary>
+    public bool QueryRestricts { get; init; }
+
+    /// <summary>The path and query to request.</summary>
+    public string TargetOf(HttpUrl url) =>
+        CorrectEndpoint(url) ?? (url.Path.Length == 0 ? Endpoint + url.Target.TrimStart('/') : url.Target);
 
     /// <summary>
     /// The statuses that admit a request, as a pattern of Lua. Before 7.15.2, oauth2-proxy can respond with 200 to

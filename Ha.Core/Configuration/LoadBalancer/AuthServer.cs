@@ -15,7 +15,7 @@ public sealed class AuthServer
     private readonly HttpUrl url;
     private readonly AuthPreset preset;
 
-    private AuthServer(ServiceDefinition service, ForwardAuthentication settings)
+    internal AuthServer(ServiceDefinition service, ForwardAuthentication settings)
     {
         (this.service, this.settings, url) = (service, settings, HttpUrl.TryParse(settings.Url)!);
         preset = AuthPreset.Of(settings.Provider, url)!;
@@ -23,8 +23,6 @@ public sealed class AuthServer
 
     /// <summary>A service whose health check is a request without credentials.</summary>
     public ServiceDefinition AnonymousCheck => Checked(Endpoint);
-
-    internal ImmutableArray<string> OwnHeaders => settings.IdentityHeaders;
 
     /// <summary>The backend of the server's pages on the protected site; null if it has none.</summary>
     internal ServiceBackend? SignIn => preset.PublicPath is not { } path ? null : new(service, Checked("/") with
@@ -38,8 +36,7 @@ public sealed class AuthServer
 
     internal bool NeedsHttps => preset.NeedsHttps;
 
-    private string Endpoint => AuthPreset.CorrectEndpoint(url)
-        ?? (url.Path.Length == 0 ? preset.Endpoint + url.Target.TrimStart('/') : url.Target);
+    private string Endpoint => preset.TargetOf(url);
 
     private string Backend => ProxyNames.Backend(service) + ProxyNames.AuthSuffix;
 
@@ -49,18 +46,21 @@ public sealed class AuthServer
         url.IsTls ? [new() { Name = "Host", Value = url.Address.Host }] : [];
 
     /// <param name="service">A valid service, with the content of its access lists.</param>
-    public static AuthServer? Of(ServiceDefinition service) => AccessRules.In(service)
-        .Select(static entry => entry.Access.ForwardAuth).FirstOrDefault(static auth => auth is not null) is { } found
-        ? new(service, found) : null;
+    public static AuthServer? Of(ServiceDefinition service) =>
+        SettingsIn(service).FirstOrDefault() is { } found ? new(service, found) : null;
 
     /// <summary>The services that ask a server which they did not ask before.</summary>
     public static IEnumerable<ServiceDefinition> NewIn(ServiceTopology next, ServiceTopology old) =>
         next.Services.Where(service => Of(service) is { } server && !old.Services.Any(known =>
             known.Id == service.Id && ServiceEquality.AreEqual(Of(known)?.AnonymousCheck, server.AnonymousCheck)));
 
+    /// <summary>Those of a service and its paths, which all ask the same endpoint.</summary>
+    internal static IEnumerable<ForwardAuthentication> SettingsIn(ServiceDefinition service) =>
+        AccessRules.In(service).Select(static entry => entry.Access.ForwardAuth).OfType<ForwardAuthentication>();
+
     internal void WriteRules(string condition, RenderContext context, HaproxyWriter output)
     {
-        var identity = preset.Identity.Union(OwnHeaders.Select(static name => name.ToLowerInvariant()));
+        var identity = preset.Identity.Union(settings.IdentityHeaders.Select(static name => name.ToLowerInvariant()));
         // Each waiting request may hold one of HAProxy's connections.
         var waiting = Math.Clamp((context.MaxConnections ?? int.MaxValue) / 2, 1, MaxWaiting);
         output.Line($"http-request lua.ha_authenticate abns@{Relay} {waiting} {Quote(Endpoint)} "

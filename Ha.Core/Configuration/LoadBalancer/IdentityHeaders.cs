@@ -27,11 +27,12 @@ internal sealed class IdentityHeaders(IEnumerable<ServiceDefinition> services)
     private static IEnumerable<string> NamesOf(ServiceDefinition service)
     {
         if (ClientVerification.AuthoritiesOf(service) is not null) yield return "x-client-subject";
-        if (AuthServer.Of(service) is not { } server) yield break;
+        if (AuthServer.Of(service) is null) yield break;
         yield return Usual;
 
         // Servers verify credentials themselves, and passwords and the authentication server need the client's.
-        foreach (var name in server.OwnHeaders.Except(["Authorization", "Cookie"], StringComparer.OrdinalIgnoreCase))
+        foreach (var name in AuthServer.SettingsIn(service).SelectMany(static auth => auth.IdentityHeaders)
+            .Except(["Authorization", "Cookie"], StringComparer.OrdinalIgnoreCase))
             yield return ClientHeaders.PatternOf(name);
     }
 }

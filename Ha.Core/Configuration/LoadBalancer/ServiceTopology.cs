@@ -56,6 +56,10 @@ public sealed class ServiceTopology(ConfigurationDocument document)
             ? "`trustedProxies` in another mode than `http`"
         : configuration.Services.Select(ClientVerification.AuthoritiesOf).Any(AuthorityFile.HasList)
             ? "a revocation list in `clientAuthorities`"
+        : configuration.Services.Select(one => AccessRules.Resolve(one, configuration.AccessLists))
+            .Select(AuthServer.SettingsIn)
+            .Any(static all => all.Any(auth => !ServiceEquality.AreEqual(auth, all.First())))
+            ? "different `forwardAuth` settings within a service"
         : null;
 
     /// <summary>The services as the cluster's state lists them.</summary>

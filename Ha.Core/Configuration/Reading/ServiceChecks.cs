@@ -57,7 +57,7 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
 
     private void CheckAccess(string at, ServiceDefinition service, ImmutableArray<AccessList> lists)
     {
-        ForwardAuthentication? first = null;
+        AuthEndpoint? first = null;
         foreach (var (rule, access) in AccessRules.In(AccessRules.Resolve(service, lists)))
         {
             var field = at + rule + (access.AccessList is null ? "/forwardAuth/url" : "/accessList");
@@ -66,8 +66,11 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
             else if (access.AccessList is not null && access.HasCredentials() && service.Mode > ServiceMode.Http)
                 findings.Error(field, "the list's credentials require the mode `http`", "use a list of addresses");
             if (access.ForwardAuth is not { } auth) continue;
-            if (!ServiceEquality.AreEqual(first ??= auth, auth))
-                findings.Error(field, "a service has only one authentication server", "use the same settings");
+            if (AuthEndpoint.Of(auth) is { } endpoint && !endpoint.DiffersOnlyInQuery(first ??= endpoint))
+            {
+                findings.Error(field, "a service has only one authentication server",
+                    "use the same provider and URL; only the query may differ");
+            }
             else if (HttpUrl.TryParse(auth.Url) is { } url
                 && HttpListeners[url.Address.Port].Any(port => url.LeadsTo(port) || port.Covers(url.Address)))
             {

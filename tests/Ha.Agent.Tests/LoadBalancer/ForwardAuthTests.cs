@@ -65,6 +65,44 @@ public sealed class ForwardAuthTests : HaproxyScenario
     }
 
     [Fact]
+    public void PathWithItsOwnQuery_AsksTheSitesServer_AndOnlyItsRemovalNeedsConfirmation()
+    {
+        StartNginx(9600, """
+            add_header X-Test anna always;
+            location / { if ($arg_allowed_groups !~ "^(staff)?$") { return 403; } return 202; }
+            """);
+        var site = Site("app") with
+        {
+            ForwardAuth = new() { Url = "http://127.0.0.1:9600", Provider = AuthProvider.Oauth2Proxy },
+        };
+        PathRule For(string group, int port = 9600) => new()
+        {
+            Path = $"/{group}", Access = new()
+            {
+                ForwardAuth = new()
+                {
+                    Url = $"http://127.0.0.1:{port}/oauth2/auth?allowed_groups={group}", IdentityHeaders = ["X-Test"],
+                },
+            },
+        };
+        ChangeRejection? PutUnconfirmed(params PathRule[] rules) => Cluster.Send(
+            new() { Action = ServiceAction.Put, Service = site with { PathRules = [.. rules] } }, null).Rejection;
+        Cluster.Put(site);
+        Assert.Null(ServiceTopology.FindLatestSetting(Cluster.Document));
+
+        Assert.Null(PutUnconfirmed(For("admins"), For("staff")));
+        Start();
+
+        Assert.Equal([200, 200, 403, 400], [Status("/"), Status("/staff"), Status("/admins/x"), Status("//admins")]);
+        Assert.Equal([null, "anna"], ((string[])["/", "/staff"]).Select(path =>
+            Haproxy.Get($"http://a.test{path}", "-H", "X-Test: forged").Header("test")));
+        Assert.NotNull(ServiceTopology.FindLatestSetting(Cluster.Document));
+        Assert.Equal(ChangeRejectionKind.Unconfirmed, PutUnconfirmed(For("staff"))?.Kind);
+        Assert.Equal("/pathRules/0/access/forwardAuth/url",
+            PutUnconfirmed(For("staff", 9601))?.Errors.Single().Pointer);
+    }
+
+    [Fact]
     public void StoredEndpointForEnvoy_IsReplacedByTheOneThatLearnsThePath()
     {
         StartNginx(9600, "location /api/authz/ext-authz { return 200; } location / { return 403; }");
