@@ -82,7 +82,7 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
             static (service, value) => service with { RedirectExact = value });
         AddFlag("strip-path", "Remove the matching --path prefix from each request",
             static (service, value) => service with { StripPath = value });
-        AddDefaultSwitch("restore-path", "Redirect a stripped prefix to its trailing slash, and correct Location",
+        AddDefaultSwitch("restore-path", "Add the slash after a stripped prefix, and correct Location and Destination",
             static (service, value) => service with { RestorePath = value });
         AddValue("add-path", "PREFIX", "Add this prefix to each request's path",
             static (service, value) => service with { AddPath = value });

@@ -126,7 +126,7 @@ public sealed record ServiceDefinition
     /// <summary>Whether the redirect omits the request's path and query.</summary>
     public bool? RedirectExact { get; init; }
 
-    /// <summary>Whether a rewritten path gets its trailing slash, and is restored in Location. Default true.</summary>
+    /// <summary>Whether a stripped prefix gets its slash, and URLs in headers are corrected. Default true.</summary>
     public bool? RestorePath { get; init; }
 
     /// <summary>Whether servers get X-Real-IP, X-Forwarded-Host and X-Forwarded-Prefix. Default true.</summary>

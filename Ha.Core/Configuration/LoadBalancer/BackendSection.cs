@@ -42,9 +42,10 @@ internal sealed class BackendSection(
 
     /// <summary>Writes a backend to which no client is routed.</summary>
     public static void WriteAlone(ServiceDefinition settings, RenderContext context, HaproxyWriter output) =>
-        new BackendSection(new(settings, settings), context, output).Write(new([]), new([]), new([]));
+        new BackendSection(new(settings, settings), context, output).Write(new([]), new([]), new([]), served: null);
 
-    public void Write(GuardedPaths guarded, IdentityHeaders identities, ClientHeaders headers)
+    /// <param name="served">Null for a backend without the application's clients.</param>
+    public void Write(GuardedPaths guarded, IdentityHeaders identities, ClientHeaders headers, ServedPorts? served)
     {
         output.Begin("backend", ProxyNames.Backend(service));
         if (!IsHttp) output.Line("mode tcp");
@@ -55,7 +56,7 @@ internal sealed class BackendSection(
         if (IsHttp && service.RequestLog == RequestLogMode.Full) output.Line(RequestLogFormat.ShowQuery);
         WriteAccess(guarded, identities, headers);
         WriteMaintenance();
-        if (IsHttp) WriteHttp();
+        if (IsHttp) WriteHttp(served);
         output.ClearMark();
         check.Write(output);
         output.Line("load-server-state-from-file local");
@@ -167,10 +168,11 @@ internal sealed class BackendSection(
         foreach (var zone in zones) zone.WriteCredentials(context);
     }
 
-    private void WriteHttp()
+    private void WriteHttp(ServedPorts? served)
     {
         forwarding.WriteHeaders();
         new RewriteLines(backend, output).Write();
+        if (served is not null) new OriginLines(backend, output).Write(served);
         WriteHeaders("http-request", service.RequestHeaders);
         WriteKerberos();
         WriteHeaders("http-response", service.ResponseHeaders);

@@ -190,8 +190,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
                 + $"{{ path_reg '^{ChallengePath}[-_A-Za-z0-9]+$' }}{hosts}");
         }
 
-        if (LogsRequests)
-            output.Line($"http-request set-var({RequestLogFormat.HostVariable}) req.hdr(host),bytes(0,255)");
+        if (LogsRequests) output.Line(RequestLogFormat.KeepHost);
         TestRequestLines.WriteHttp(LogsRequests, output);
         ClientHeaders.WriteFrontend(listeners, output);
         output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}");

@@ -28,12 +28,14 @@ public static class RequestLogFormat
 
     internal const string HostVariable = "txn.ha_host";
 
+    internal const string KeepHost = $"http-request set-var({HostVariable}) req.hdr(host),bytes(0,255)";
+
     /// <summary>Rules and samples exclude each other, and each further field would cost every request.</summary>
     internal const string MarkVariable = "txn.ha_mark";
 
-    /// <summary>The format of <c>option httplog</c>, whose request line would have the query string.</summary>
+    /// <summary>The format of <c>option httplog</c>, whose request line could have a query or a password.</summary>
     internal const string HttpLine = "%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %B %CC %CS %tsc "
-        + $"%ac/%fc/%bc/%sc/%rc %sq/%bq %hr %hs \"%HM %HP%{{-M}}[var({QueryVariable})] %HV\"";
+        + $"%ac/%fc/%bc/%sc/%rc %sq/%bq %hr %hs \"%HM %HPO%{{-M}}[var({QueryVariable})] %HV\"";
 
     /// <summary>The rule of a frontend. A user's target in the format rfc5424 also gets the structured data.</summary>
     internal const string MaskQuery = $"http-request set-var({QueryVariable}) str(?***) if {{ query -m found }}";

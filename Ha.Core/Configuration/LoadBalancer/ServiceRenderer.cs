@@ -111,7 +111,7 @@ public static class ServiceRenderer
         }
 
         var (guarded, identities) = (new GuardedPaths(services), new IdentityHeaders(services));
-        var (headers, gates) = (new ClientHeaders(services), new Gates());
+        var (headers, served, gates) = (new ClientHeaders(services), new ServedPorts(services), new Gates());
         foreach (var service in services)
         {
             if (service.Mode == ServiceMode.Forward)
@@ -124,9 +124,13 @@ public static class ServiceRenderer
 
             var authentication = AuthServer.Of(service);
             foreach (var backend in ServiceBackend.Of(service))
-                new BackendSection(backend, context, output, gates.Add(backend)).Write(guarded, identities, headers);
+            {
+                new BackendSection(backend, context, output, gates.Add(backend))
+                    .Write(guarded, identities, headers, served);
+            }
+
             if (authentication?.SignIn is { } pages)
-                new BackendSection(pages, context, output).Write(guarded, identities, headers);
+                new BackendSection(pages, context, output).Write(guarded, identities, headers, served: null);
             authentication?.WriteRelay(context, output);
         }
 

@@ -214,8 +214,8 @@ internal static class ServiceShapes
         .. AccessMembers,
         new("pathRules", new ListShape(Rule, 0, 32), "Paths with their own access rule, redirect or servers"),
         Public("redirectExact", Flag, "Redirect without the request's path and query", "`false`"),
-        Public("restorePath", Flag, "Redirect a stripped prefix to its trailing slash, and correct `Location`",
-            "`true`"),
+        Public("restorePath", Flag, "Add the trailing slash of a stripped prefix, and correct `Location` and "
+            + "WebDAV's `Destination`", "`true`"),
         Public("forwardHeaders", Flag, "Send `X-Real-IP`, `X-Forwarded-Host` and `X-Forwarded-Prefix`",
             "`true`"),
         Public("serverAuthorities", Authorities, "PEM certificates that verify the servers", "the system's"),

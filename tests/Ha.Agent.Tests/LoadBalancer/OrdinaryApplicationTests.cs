@@ -36,6 +36,47 @@ public sealed class OrdinaryApplicationTests : HaproxyScenario
             "-H", "X-Real-IP: 10.0.0.1", "-H", "X-Forwarded-Host: z", "-H", "X-Forwarded-Prefix: /z").Header("seen"));
     }
 
+    [Fact]
+    public void RedirectToTheServersOwnPortOrScheme_LeadsToTheSite_UnlessAServiceIsThere()
+    {
+        StartNginx(9600, Application);
+        var site = Site("tls", 443, 9600) with
+        {
+            Listen = [$"{Vip}:443", $"{Vip}:8443"], Certificates = ["server.test"],
+        };
+        Start(site with { Hosts = ["a.test"], RedirectToHttps = true }, site with { Id = "both", Hosts = ["b.test"] },
+            site with { Id = "off", Hosts = ["c.test"], RestorePath = false },
+            Site("plain", 80, 9600) with { Hosts = ["b.test"] },
+            Site("unlogged", 81, 9600) with { RequestLog = RequestLogMode.Off, Hosts = ["d.test"] },
+            Site("direct", 9600) with { Hosts = ["b.test"] });
+        string? Follow(string origin, string location) =>
+            Haproxy.Get($"{origin}/to", "-k", "-H", $"To: {location}").Header("location");
+
+        Assert.All(["http://a.test:9600", "https://A.test:9600", "http://a.test"], own =>
+            Assert.Equal("https://a.test/dir/?to=http://x/", Follow("https://a.test", $"{own}/dir/?to=http://x/")));
+        Assert.Equal("https://b.test:8443/g", Follow("https://b.test:8443", "http://b.test:8443/g"));
+        Assert.Equal("http://d.test:81/g", Follow("http://d.test:81", "http://d.test:9600/g"));
+        Assert.All(["/g", "http://z.test:9600/", "http://a.test:96001/", "http://a.test.z/", "http://a.test:9600@z/"],
+            other => Assert.Equal(other, Follow("https://a.test", other)));
+        Assert.All(["http://b.test/", "http://b.test:9600/"],
+            served => Assert.Equal(served, Follow("https://b.test", served)));
+        Assert.Equal("https://b.test/", Follow("http://b.test", "https://b.test/"));
+        Assert.Equal("http://c.test:9600/", Follow("https://c.test", "http://c.test:9600/"));
+    }
+
+    [Fact]
+    public void DestinationOnTheSameSite_GetsTheServersScheme()
+    {
+        StartNginx(9600, "location / { add_header Seen $http_destination; return 204; }");
+        Start(Site("dav", 443, 9600) with { Certificates = ["server.test"] });
+        string? Seen(string method, string destination) =>
+            Haproxy.Get("https://a.test/a", "-k", "-X", method, "-H", $"Destination: {destination}").Header("seen");
+
+        Assert.All(["MOVE", "COPY"], method => Assert.Equal("http://a.test/b,c", Seen(method, "https://a.test/b,c")));
+        Assert.Equal("https://b.test/b", Seen("COPY", "https://b.test/b"));
+        Assert.Equal("https://a.test/b", Seen("POST", "https://a.test/b"));
+    }
+
     [Theory]
     [InlineData("608202C406092A864886F71201020201006E", false)]
     [InlineData("608202C406092A864886F71201020201006E", false, "http-reuse always")]

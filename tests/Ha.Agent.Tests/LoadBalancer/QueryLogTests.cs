@@ -39,10 +39,25 @@ public sealed class QueryLogTests : HaproxyScenario
         }
     }
 
-    private static string Next(UdpClient log)
+    [Theory]
+    [InlineData("a.test")]
+    [InlineData("anna:canary@a.test")]
+    public void PasswordInTheRequestTarget_IsInNoLog(string host)
+    {
+        using UdpClient syslog = Listen(514), requests = Listen(RequestLogFormat.Port);
+        File.AppendAllText(Cluster.MainFile, "global\n log 127.0.0.1:514 local0 info\n");
+        Start(Site("site"), Site("guarded") with { Paths = ["/admin"], Allow = ["10.0.0.1"] });
+
+        var response = Receive(Send(80, $"GET http://anna:canary@a.test/page HTTP/1.1\r\nHost: {host}"));
+
+        Assert.Equal(400, response.Status);
+        Assert.All([Next(syslog, " 400 "), Next(requests, " 400 ")], line => Assert.DoesNotContain("canary", line));
+    }
+
+    private static string Next(UdpClient log, string part = "/page")
     {
         var line = "";
-        for (IPEndPoint? from = null; !line.Contains("/page");) line = Encoding.ASCII.GetString(log.Receive(ref from));
+        for (IPEndPoint? from = null; !line.Contains(part);) line = Encoding.ASCII.GetString(log.Receive(ref from));
         return line;
     }
 
