@@ -29,6 +29,7 @@
 #                                  that many generated pairs, whose owners are compared with keepalived's
 #   ./test.sh reachability [88] [--from N]
 #                                  that many firewalls and network changes on each of three installed clusters
+#   ./test.sh applications         WordPress, Gitea and four more behind a default HTTPS service; needs micromamba
 #   ./test.sh oldest-sdk           builds the last commit with the oldest SDK that global.json accepts; needs micromamba
 #   ./test.sh golden               rewrites the golden files of the messages and the generated reference pages
 # Exit codes: 0 all tests passed, 1 a test or the build failed, 2 usage.
@@ -141,6 +142,14 @@ run_reachability() {
         --logger "console;verbosity=detailed"
 }
 
+run_applications() {
+    need_dotnet
+    need_root
+    install_applications
+    step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
+    exit_with_result run_tests 30m Ha.Agent.Tests RealApplicationTests
+}
+
 run_troubles() {
     need_dotnet
     if [ "${1:-}" = --list ]; then
@@ -186,6 +195,7 @@ golden)
     update_golden_files
     exit
     ;;
+applications) run_applications ;;
 faults) run_troubles "${@:2}" ;;
 keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;

@@ -42,6 +42,13 @@ is_long() {
     [ "$tier" != gate ] && [ "$tier" != ci ]
 }
 
+install_applications() {
+    need_packages apache2-bin curl docker-registry git haproxy iproute2 jq libapache2-mod-php mariadb-client-core \
+        mariadb-server-core nginx-light openssl php-mysql python3-boto3 skopeo wordpress \
+        wordpress-theme-twentytwentythree
+    step "installing Gitea, MinIO and oauth2-proxy" tests/applications.sh
+}
+
 install_tools() {
     local names=() has_providers=0
     if [ "$tier" = gate ]; then
@@ -81,6 +88,7 @@ install_tools() {
     if selected web packages; then step "installing the OpenID Connect provider" tests/oidc-provider/install.sh; fi
     if selected packages; then step "installing oauth2-proxy" tests/oauth2-proxy.sh; fi
     if ((has_providers)); then step "installing the mocks of cloud providers" tests/cloud-providers.sh; fi
+    if selected agent && is_long; then install_applications; fi
 }
 
 # apt mostly waits for the network and the disk, so it runs beside the compiler.
