@@ -125,7 +125,8 @@ internal sealed class ConfigurationFeature : Feature
         {
             var next = DocumentCompiler.Compile(document, agent.Facts.Nodes);
             return new NodeAddresses(agent.Settings.Media, agent.View.Cluster)
-                .CheckChanged(document, next, agent.Configuration, agent.Node)
+                .CheckChanged(document, next, agent.Configuration,
+                    [.. agent.Store.Current.Records.Select(static record => record.Document)], agent.Node)
                 .AddRange(new NewDependencies(agent.Configuration, RunsHere, BootUnits.Exists)
                     .Check(document, next, changesFrontends));
         });

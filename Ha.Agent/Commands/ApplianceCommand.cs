@@ -95,7 +95,7 @@ internal static class ApplianceCommand
         return values;
     }
 
-    private static string Describe(ApplyResult result, bool isDryRun)
+    public static string Describe(ApplyResult result, bool isDryRun)
     {
         var text = new StringBuilder();
         foreach (var change in result.Changes)

@@ -6,7 +6,7 @@ using static Ha.Agent.Commands.Verbs;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The commands for the whole appliance as one document.</summary>
+/// <summary>The commands for the whole appliance: as one document, and as a history of changes.</summary>
 internal static class ApplianceVerbs
 {
     public static IEnumerable<Command> Build()
@@ -33,5 +33,18 @@ internal static class ApplianceVerbs
             var code = ApplianceCommand.Apply(paths, line.GetValue(file)!, options, line.GetValue(AsJson));
             return code == ExitCode.Changed && !line.GetValue(exitCode) ? ExitCode.Done : code;
         }, file, DryRun, prune, exitCode, force, Yes, Reason, AsJson);
+
+        yield return Verb("history", "List the changes of services, certificates, files and settings, newest first",
+            static (paths, line) => UndoCommand.History(paths, line.GetValue(AsJson)), AsJson);
+
+        var change = Optional("CHANGE", "Id from 'ha-agent history'. Default: the latest change");
+        yield return Verb("undo", "Reverse a change with a new one, and wait until it is live", (paths, line) =>
+        {
+            var options = new ApplyOptions(line.GetValue(DryRun), Force: line.GetValue(force))
+            {
+                Reason = line.GetValue(Reason), Confirmation = Confirmed(line),
+            };
+            return UndoCommand.Undo(paths, line.GetValue(change), options, line.GetValue(AsJson));
+        }, change, DryRun, force, Yes, Reason, AsJson);
     }
 }

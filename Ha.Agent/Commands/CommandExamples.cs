@@ -18,6 +18,8 @@ internal static class CommandExamples
         "export --secrets secrets",
         "apply appliance.json --dry-run --exit-code",
         "apply appliance.json --prune",
+        "undo --dry-run",
+        "undo haproxy@7",
         "witness add 192.168.1.9",
         "witness remove",
         "witness remove s1+s2",

@@ -100,8 +100,12 @@ internal static class ConfigurationCommands
         }
 
         foreach (var one in history)
+        {
             Console.Out.WriteLine(
-                $"{one.Version,-8} {ValueText.LocalTime(one.At)}  {one.Hash[..8]}  {one.Actor}: {one.Reason}");
+                $"{one.Version,-8} {ValueText.LocalTime(one.At)}  {one.Hash[..8]}  {one.Actor}: {one.Reason}"
+                + (one.Summary is null ? "" : $"{(one.Reason.Length > 0 ? " " : "")}({one.Summary})"));
+        }
+
         return ExitCode.Done;
     }
 

@@ -43,8 +43,10 @@ internal sealed class FilesCommand(RolloutClient client, string? set)
     public int Check(string path, byte[] content)
     {
         var reply = Query(new() { Action = FileAction.Validate, Path = path, Content = content });
-        client.Print(new FileValidation { Errors = reply.Errors, Differences = Shown(reply) },
+        client.Print(
+            new FileValidation { Errors = reply.Errors, Warnings = reply.Warnings, Differences = Shown(reply) },
             HaJson.Default.FileValidation, static result => FilesText.Differences(result.Differences));
+        foreach (var warning in reply.Warnings) client.Errors.WriteLine($"warning: {warning}");
         return client.Report(reply.Errors);
     }
 

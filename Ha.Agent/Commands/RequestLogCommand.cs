@@ -65,18 +65,9 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
         : (agent.Request(new(ControlMethod.Haproxy)).Haproxy ?? []).Any(haproxy => haproxy.Process is null
             || haproxy.Backends.Any(backend => backend.Servers.Any(known => known.Name == server)));
 
-    private static RequestLogPage Search(ControlClient agent, string node, RequestLogQuery query)
-    {
-        var request = new RequestLogMessage(Guid.NewGuid().ToString("N")) { Query = query, OfAllNodes = true };
-        var responses = new PeerResponses<RequestLogPage>([node], PeerTopics.RequestSearch, text =>
-            JsonSerializer.Deserialize(text, HaJson.Default.RequestLogMessage) is { } response
-            && response.Id == request.Id ? response.Page : null);
-        agent.QueryPeers(
-            PeerTopics.RequestSearch.Message(JsonSerializer.Serialize(request, HaJson.Default.RequestLogMessage), node),
-            responses, ResponseTimeout);
-        return responses.Received.GetValueOrDefault(node) ?? throw new RequestFailedException(
+    private static RequestLogPage Search(ControlClient agent, string node, RequestLogQuery query) =>
+        agent.SearchRequests(node, query, ResponseTimeout) ?? throw new RequestFailedException(
             $"ha-api on {node} keeps the request log, and did not respond; check 'systemctl status ha-api'");
-    }
 
     private bool IsNew(LoggedRequest request) => request.At > printed.GetValueOrDefault(request.Node);
 

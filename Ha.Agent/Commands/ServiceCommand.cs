@@ -45,7 +45,7 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
     public int Update(string id, Func<ServiceStatus, ServiceDefinition> change) => Retry(() =>
     {
         var status = Find(id);
-        return Replacement(change(status), status.Tag);
+        return Replacement(change(status), status.Tag) with { Basis = status.Service };
     });
 
     /// <summary>Sends a request, and builds it again while it is outdated.</summary>

@@ -37,6 +37,8 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly TicketKeys tickets;
     private readonly PendingMigration migration;
     private readonly ServicePlanner planner;
+    private readonly ChangeHistory history;
+    private readonly FileReview fileReview;
     private readonly GeneratedFiles generated;
     private readonly OnDemandThread merges;
     private readonly NodeRequests testRequests;
@@ -74,6 +76,8 @@ internal sealed class LoadBalancerFeature : Feature
             Check = (active, proposed) => Files.Check(active, proposed, staged: null),
             CheckNewAddress = addresses.CheckNew, CheckServers = new CheckTrial(local.Programs).Run,
             States = () => local.Cluster() is { } cluster ? ServiceStates.Of(cluster) : [],
+            CountRequests = new RecentTraffic(
+                agent.Node, agent.Paths.RuntimeDirectory, () => agent.Publication.HasSubscribers).Count,
             NodeAddresses = addresses.FindAll, Cluster = local.Cluster, Statuses = () => local.Haproxies.Status(),
             Http2Names = new Http2Names(local.Programs, Environment.ProcessPath!, local.Environment).Read,
         };
@@ -90,7 +94,12 @@ internal sealed class LoadBalancerFeature : Feature
             TimeProvider.System);
         tickets = new(host, TimeProvider.System);
         migration = new(host, Generator, editor, facts, agent.Reports.Warn);
-        Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files);
+        history = new(() => editor.History,
+            () => from set in Files.Overview.Sets where set.Value.Head is not null select (set.Key, set.Value.Head),
+            Files.Store.FindContent);
+        fileReview = new(host);
+        Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files,
+            new(history, host, planner, Certificates.Declared));
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         var sender = new RequestProcess(local.Programs, Environment.ProcessPath!, local.Environment);
         testRequests = new(agent.Node, local.Cluster, sender.Send, agent.Inputs.SendToPeers, TimeProvider.System);
@@ -116,7 +125,10 @@ internal sealed class LoadBalancerFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        var files = new FileRequests(Files, Requests.Edits.Find);
+        var files = new FileRequests(Files, Requests.Edits.Find, change => fileReview.Of(change, editor.Current));
+        routes.OnRequestAsync(ControlMethod.Changes, call => RunAsync((_, _) =>
+            FileErrors.OrDefault(() => call.Reply with { Changes = history.List() })
+            ?? call.Fail($"{local.Node} cannot read its history of files; ask another node"), call));
         routes.OnRequestAsync(ControlMethod.Files, call => RunAsync(files.Respond, call));
         routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(Requests.RespondAsync, call).Unwrap());
         routes.OnRequestAsync(ControlMethod.Certificates, call => RunAsync(Certificates.Respond, call));
@@ -160,7 +172,7 @@ internal sealed class LoadBalancerFeature : Feature
     public void SwitchOffBridge() => _ = Task.Run(() => editor.ApplyAsync(
         present => planner.Validate(
             present with { Vrrp = present.Vrrp is { } vrrp ? vrrp with { Enabled = false } : null }, present),
-        "VRRP bridge", "all nodes run HaAppliance"));
+        ChangeHistory.BridgeActor, "all nodes run HaAppliance"));
 
     public override void Dispose()
     {

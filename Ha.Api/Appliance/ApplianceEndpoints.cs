@@ -39,6 +39,7 @@ internal static class ApplianceEndpoints
                 ProblemType.ChangeUnavailable, ProblemType.StorageUnavailable, ProblemType.AgentRefused,
                 ProblemType.AgentNotRunning, ProblemType.AgentNoAnswer);
 
+        api.MapChanges();
         routes.MapGet("", ExportAsync).WithName("exportAppliance").WithSummary("Export the appliance")
             .WithDescription(
                 "Returns the same document as 'ha-agent export', with *** for each secret. Without the permission " +

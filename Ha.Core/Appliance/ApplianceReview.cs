@@ -36,7 +36,7 @@ public sealed class ApplianceReview(bool prunes)
     public static ChangeRejection Invalid(IEnumerable<ProblemError> errors) => new()
     {
         Kind = ChangeRejectionKind.Invalid, Errors = [.. errors.Take(DocumentFindings.Limit)],
-        Detail = "the document was rejected, and nothing was changed",
+        Detail = "the change was rejected, and nothing was changed",
     };
 
     /// <summary>Whether an object that its section omits is deleted. Otherwise it is listed as kept.</summary>

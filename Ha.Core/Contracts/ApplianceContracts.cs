@@ -16,7 +16,11 @@ public sealed record ApplyOptions(bool DryRun = false, bool Prune = false, bool 
 /// <summary>A request for the agent's sections of the appliance. Without a document, it exports them.</summary>
 /// <param name="WithSecrets">Whether an export has private keys, credentials and private files.</param>
 public sealed record ApplianceRequest(
-    ApplianceDocument? Document = null, ApplyOptions? Options = null, bool WithSecrets = false);
+    ApplianceDocument? Document = null, ApplyOptions? Options = null, bool WithSecrets = false)
+{
+    /// <summary>The change to undo, in place of a document.</summary>
+    public UndoRequest? Undo { get; init; }
+}
 
 /// <summary>What a document has changed, or would change.</summary>
 /// <param name="Changes">The objects that differ.</param>
@@ -28,7 +32,7 @@ public sealed record ApplyResult(
     /// <summary>Whether any object differs.</summary>
     public bool Changed => !Changes.IsEmpty;
 
-    /// <summary>Who gains access to what.</summary>
+    /// <summary>Who gains access to what, and what is no longer served.</summary>
     public ImmutableArray<ChangeRisk> Risks { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The version of the configuration with which <see cref="Risks"/> compares the change.</summary>
@@ -43,6 +47,26 @@ public sealed record ObjectChange(string Name, ObjectAction Action, ImmutableArr
 {
     /// <summary>For a managed file, the lines that differ.</summary>
     public FileDifference? File { get; init; }
+
+    /// <summary>The object in words, such as <c>service shop</c>.</summary>
+    public string Title() => Name.Split('/') switch
+    {
+        ["files", ..] => Name["files".Length..],
+        ["accessLists", var id] => $"access list {id}",
+        ["fileSets", var id] => $"file set {id}",
+        [[.. var kind, 's'], var id] => $"{kind} {id}",
+        ["configuration", [.. var kind, 's'], _, ..] parts => $"{kind} {string.Join('/', parts[2..])}",
+        var parts => parts[^1],
+    };
+
+    /// <summary>The change in words, with a line for each field.</summary>
+    public IEnumerable<string> Describe() => Fields
+        .Select(change => $"{Title()}, {change.Describe()}").DefaultIfEmpty(Title() + Action switch
+        {
+            ObjectAction.Create => ": added",
+            ObjectAction.Update => ": changed",
+            ObjectAction.Delete => ": removed",
+        });
 }
 
 /// <summary>What applying a document does to an object.</summary>

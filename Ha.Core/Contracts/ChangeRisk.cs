@@ -10,6 +10,9 @@ public sealed record ChangeRisk(RiskKind Kind, string Subject, string Who, strin
 {
     /// <summary>Whether the change is rejected unless it is confirmed.</summary>
     public bool NeedsConfirmation { get; init; } = true;
+
+    /// <summary>For a removal, the logged requests of the last day; null if they are unknown.</summary>
+    public long? RecentRequests { get; init; }
 }
 
 /// <summary>The kinds of <see cref="ChangeRisk"/>.</summary>
@@ -54,6 +57,12 @@ public enum RiskKind
 
     /// <summary>The list is incomplete.</summary>
     Unlisted = 12,
+
+    /// <summary>A host name, port or path is no longer served.</summary>
+    Removal = 13,
+
+    /// <summary>The cluster loses a protection against split-brain or the loss of data.</summary>
+    LostProtection = 14,
 }
 
 /// <summary>The risks of a change.</summary>
@@ -62,7 +71,7 @@ public enum RiskKind
 public sealed record RiskReview(string BaseVersion, ImmutableArray<ChangeRisk> Risks)
 {
     /// <summary>The cause and the remedy of a rejection.</summary>
-    public const string Unconfirmed = "the change lets more people in, so nothing was changed; to accept its risks, "
+    public const string Unconfirmed = "the change has unconfirmed risks, so nothing was changed; to accept them, "
         + "repeat it with --yes, or with confirm=true in the REST API";
 
     /// <summary>Whether the change may be applied. After another change, its risks could be others.</summary>

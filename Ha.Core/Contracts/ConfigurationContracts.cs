@@ -27,6 +27,9 @@ public sealed record ConfigurationView
     /// <summary>In lists, who has changed what, in one line; null for the oldest version.</summary>
     public string? Summary { get; init; }
 
+    /// <summary>In lists, a line for each changed object or setting, without secrets; at most 20.</summary>
+    public ImmutableArray<string> Details { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>In lists, the services that it has added, changed or removed; null if there are none.</summary>
     public ImmutableArray<string>? Services { get; init; }
 }

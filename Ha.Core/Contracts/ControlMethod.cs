@@ -136,4 +136,7 @@ public enum ControlMethod
 
     /// <summary>Sends <see cref="ControlRequest.UrlTest"/> → <see cref="ControlReply.SentUrlTest"/>.</summary>
     SendUrlTest = 32,
+
+    /// <summary>The latest changes by users, newest first → <see cref="ControlReply.Changes"/>.</summary>
+    Changes = 33,
 }

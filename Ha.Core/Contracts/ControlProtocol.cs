@@ -143,6 +143,9 @@ public sealed record ControlReply
     /// <summary>Answer to configuration history.</summary>
     public ImmutableArray<ConfigurationView>? History { get; init; }
 
+    /// <summary>The response to changes.</summary>
+    public ImmutableArray<ChangeRecord>? Changes { get; init; }
+
     /// <summary>Answer to configuration differences.</summary>
     public ImmutableArray<ConfigurationDifference>? Differences { get; init; }
 

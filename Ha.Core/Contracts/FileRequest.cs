@@ -100,6 +100,9 @@ public sealed record FileReply
     public ImmutableArray<FileDifference> Differences { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>For validate.</summary>
+    public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>For validate.</summary>
     public ImmutableArray<FileError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
@@ -130,6 +133,9 @@ public sealed record FileValidation
 {
     /// <summary>The errors; empty if the content is valid.</summary>
     public ImmutableArray<FileError> Errors { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>What clients would notice, such as a port that closes.</summary>
+    public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The differences from the committed version.</summary>
     public ImmutableArray<FileDifference> Differences { get; init => field = value.IsDefault ? [] : value; } = [];

@@ -86,6 +86,8 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(Simulation))]
 [JsonSerializable(typeof(ConfigurationCheck))]
 [JsonSerializable(typeof(Page<ConfigurationView>))]
+[JsonSerializable(typeof(Page<ChangeRecord>))]
+[JsonSerializable(typeof(ImmutableArray<ChangeRecord>))]
 [JsonSerializable(typeof(Page<ConfigurationDifference>))]
 [JsonSerializable(typeof(Page<ObjectConflict>))]
 [JsonSerializable(typeof(ResolveRequest))]

@@ -110,7 +110,16 @@ public sealed record RequestLogQuery
 
     /// <summary>Whether stored query strings are masked, also for <see cref="Text"/>.</summary>
     public bool MasksQueries { get; init; }
+
+    /// <summary>Counts the matches of each site, and returns no requests.</summary>
+    public ImmutableArray<LoggedSite>? Counted { get; init; }
 }
+
+/// <summary>The requests of a service with one host name and path.</summary>
+/// <param name="Service">The service's id.</param>
+/// <param name="Host">A name or a wildcard in lower case; empty for any.</param>
+/// <param name="Path">A prefix with a final slash.</param>
+public sealed record LoggedSite(string Service, string Host, string Path);
 
 /// <summary>HTTP statuses from <paramref name="First"/> to <paramref name="Last"/>.</summary>
 /// <param name="First">The lowest status.</param>
@@ -142,6 +151,9 @@ public sealed record RequestLogPage
     /// The requests of all services that the log has left out in the period of this page, because too many arrived.
     /// </summary>
     public long Skipped { get; init; }
+
+    /// <summary>The number of requests of each counted site; null unless the search counts.</summary>
+    public ImmutableArray<long>? Counts { get; init; }
 
     /// <summary>Why further requests may be missing, such as a node that does not respond.</summary>
     public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];

@@ -27,6 +27,9 @@ public sealed record ServiceRequest
     /// <summary>The <see cref="ServiceStatus.Tag"/> that the service must still have.</summary>
     public string? ExpectedTag { get; init; }
 
+    /// <summary>The service that has the expected tag. With it, changes of other settings are no conflict.</summary>
+    public ServiceDefinition? Basis { get; init; }
+
     /// <summary>The reason that the history records.</summary>
     public string? Reason { get; init; }
 
@@ -141,10 +144,13 @@ public sealed record ServicePreview
     /// <summary>The differences from the current file.</summary>
     public ImmutableArray<ComparedLine> Lines { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The submitted service as it would be stored, with its secrets masked.</summary>
+    public ServiceDefinition? Service { get; init; }
+
     /// <summary>The virtual IPs that the change would create.</summary>
     public ImmutableArray<string> NewVirtualIps { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Who would gain access to what.</summary>
+    /// <summary>Who would gain access to what, and what would no longer be served.</summary>
     public ImmutableArray<ChangeRisk> Risks { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The version of the configuration with which <see cref="Risks"/> compares the change.</summary>

@@ -30,6 +30,12 @@ public sealed class ConfigurationVerbTests
         Assert.Contains("\"batchLimit\": 7", node.Ask("config", "show").Output, StringComparison.Ordinal);
         Assert.Contains("fewer at once", node.Ask("config", "history").Output, StringComparison.Ordinal);
 
+        Assert.Equal(0, node.Ask("undo", "--dry-run").Code);
+        Assert.Contains("batchLimit", node.Ask("history").Output, StringComparison.Ordinal);
+        Assert.Equal(0, node.Ask("undo", "2.0").Code);
+        Assert.DoesNotContain("batchLimit", node.Ask("config", "show").Output, StringComparison.Ordinal);
+        Assert.Equal(4, node.Ask("undo", "9.0").Code);
+
         Assert.Equal(0, LonelyNode.Terminate(agent));
     }
 

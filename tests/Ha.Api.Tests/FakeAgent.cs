@@ -244,7 +244,7 @@ internal sealed class FakeAgent : IAsyncDisposable
 
     private async Task<ControlReply?> ReplyAsync(ControlRequest request) =>
         request.Method is ControlMethod.Files or ControlMethod.Services or ControlMethod.Certificates
-            or ControlMethod.Appliance or ControlMethod.SendUrlTest
+            or ControlMethod.Appliance or ControlMethod.SendUrlTest or ControlMethod.Changes
             ? await OnLoadBalancer(request).WaitAsync(stop.Token) : Reply(request);
 
     private ControlReply? Reply(ControlRequest request)

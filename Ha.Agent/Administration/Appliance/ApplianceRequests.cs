@@ -8,7 +8,7 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Administration.Appliance;
 
-/// <summary>The control method <c>appliance</c>. It handles one document at a time.</summary>
+/// <summary>The control method <c>appliance</c>. It handles one document or undo at a time.</summary>
 internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps steps) : IDisposable
 {
     /// <summary>Long enough for a node that has just been set up, or for the same document on another node.</summary>
@@ -63,7 +63,8 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
     {
         try
         {
-            return request.Document is { } document ? Apply(call, document, request.Options ?? new())
+            return request.Undo is { } undo ? Undo(call, undo, request.Options ?? new())
+                : request.Document is { } document ? Apply(call, document, request.Options ?? new())
                 : call.Reply with { Appliance = planner.Export(request.WithSecrets) };
         }
         catch (RejectedException rejected)
@@ -79,7 +80,17 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
     private ControlReply Apply(ControlCall call, ApplianceDocument document, ApplyOptions options)
     {
         if (options.Reason is null or "") options = options with { Reason = "Apply the appliance document" };
-        var plan = planner.Plan(document, options.Prune, call.Actor, options.Reason);
+        return Run(call, planner.Plan(document, options.Prune, call.Actor, options.Reason), options, document);
+    }
+
+    private ControlReply Undo(ControlCall call, UndoRequest undo, ApplyOptions options)
+    {
+        if (options.Reason is null or "") options = options with { Reason = planner.ReasonFor(undo) };
+        return Run(call, planner.Plan(undo, call.Actor, options.Reason), options, document: null);
+    }
+
+    private ControlReply Run(ControlCall call, AppliancePlan plan, ApplyOptions options, ApplianceDocument? document)
+    {
         var change = new ApplianceChange(steps, plan, call, options);
         try
         {
@@ -103,8 +114,9 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
                         ? ChangeRejectionKind.Outdated : why.Kind,
                     Errors =
                     [
-                        .. new DeclaredConfiguration(document).Locate(plan.Next ?? plan.Present, why.Errors),
-                        .. planner.Locate(document, plan, rejected.Findings),
+                        .. document is null ? why.Errors
+                            : new DeclaredConfiguration(document).Locate(plan.Next ?? plan.Present, why.Errors),
+                        .. planner.Locate(document ?? new(), plan, rejected.Findings),
                     ],
                 },
             };

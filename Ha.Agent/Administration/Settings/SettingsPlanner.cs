@@ -86,8 +86,17 @@ internal sealed class SettingsPlanner(
 
     private static bool IsShort(HeartbeatTimers timers) => timers.DeadtimeMs < Reload.MinDeadtime.TotalMilliseconds;
 
-    private static string TextOf(HeartbeatTimers timers) =>
-        $"keepalive {timers.KeepaliveMs} ms and deadtime {timers.DeadtimeMs} ms";
+    private string TextOf(HeartbeatTimers timers)
+    {
+        (string Name, Func<HeartbeatTimers, long> Ms)[] all =
+        [
+            ("keepalive", static of => of.KeepaliveMs), ("deadtime", static of => of.DeadtimeMs),
+            ("initdead", static of => of.InitdeadMs),
+        ];
+        var changed = all.Where(timer => staying.Exists(node => timer.Ms(node.Timers) != timer.Ms(timers))).ToArray();
+        return string.Join(" and ",
+            (changed.Length > 0 ? changed : all).Select(timer => $"{timer.Name} {timer.Ms(timers)} ms"));
+    }
 
     private bool Lists(NodeSettings node) => node.Members.Contains(request.Node!);
 
@@ -113,6 +122,10 @@ internal sealed class SettingsPlanner(
                     + "crc key with 'ha-agent key renew'.";
             }
         }
+
+        if (cluster.Groups.SelectMany(static group => group.Resources).Select(static resource => resource.Vip?.Address)
+            .Intersect(request.Addresses).FirstOrDefault() is { } shared)
+            return $"{shared} is a virtual IP. Enter the new host's own address.";
 
         return request.Node is null ? null : FindObstacleForNode(request.Node);
     }

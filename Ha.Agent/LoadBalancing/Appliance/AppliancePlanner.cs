@@ -15,8 +15,8 @@ internal sealed record AppliancePlan(
     ConfigurationDocument Present, ConfigurationDocument? Next, List<FileChange> Files, ApplyResult Result);
 
 /// <summary>Exports the agent's sections of the appliance, and compares a document with them. Blocks.</summary>
-internal sealed class AppliancePlanner(
-    ConfigurationEditor editor, DeclaredServices services, DeclaredCertificates certificates, FileSets sets)
+internal sealed class AppliancePlanner(ConfigurationEditor editor, DeclaredServices services,
+    DeclaredCertificates certificates, FileSets sets, UndoPlanner undo)
 {
     /// <exception cref="RejectedException">This node's state may be incomplete.</exception>
     public ApplianceDocument Export(bool withSecrets) =>
@@ -36,18 +36,26 @@ internal sealed class AppliancePlanner(
             document.Certificates is { } declared ? certificates.Plan(declared, users, review) : null,
             .. new DeclaredFiles(sets, review).Plan(document, next),
         ];
-        RejectedException.ThrowIf(review.Rejection);
+        return Join(present, next, parts.OfType<FileChange>(), review, actor, reason);
+    }
 
-        var files = parts.OfType<FileChange>().GroupBy(static part => part.Set).Select(set =>
-            new FileChange(set.Key, actor, reason, [.. set.SelectMany(static part => part.Edits)])
-            {
-                Definition = set.Select(static part => part.Definition).FirstOrDefault(static one => one is not null),
-                Originals = [.. set.SelectMany(static part => part.Originals)],
-            }).ToList();
-        if (ReferenceEquals(next, present)) return new(present, null, files, review.Result);
+    /// <exception cref="RejectedException">The change is unknown.</exception>
+    public string ReasonFor(UndoRequest request) => undo.ReasonFor(undo.Find(request.Change));
 
-        review.Warnings.AddRange(services.Warnings(present, next, set => Proposed(set, files)));
-        return new(present, next, files, review.Result);
+    /// <exception cref="RejectedException">The change cannot be undone, or this node's state may be incomplete.
+    /// </exception>
+    public AppliancePlan Plan(UndoRequest request, string actor, string reason)
+    {
+        var (present, review, change) = (Settled(), new ApplianceReview(prunes: false), undo.Find(request.Change));
+        var wanted = undo.Configuration(change, present);
+        if (request.Restricted && !undo.IsOpenToOperators(change, present, wanted))
+        {
+            throw new RejectedException(
+                ChangeRejectionKind.Forbidden, "undoing this change needs the permission 'configure'");
+        }
+
+        var next = services.Validate(present, wanted, review, static errors => errors);
+        return Join(present, next, undo.Files(change, next, review), review, actor, reason);
     }
 
     /// <summary>Makes the errors of the nodes' validators point to the file or raw line that has caused them.</summary>
@@ -68,6 +76,26 @@ internal sealed class AppliancePlanner(
             let text = generated.GetValueOrDefault(path)?.ElementAtOrDefault((error.Line ?? 0) - 1) ?? ""
             select new ProblemError(files.GetValueOrDefault(path) ?? rawLines[text.Trim()].FirstOrDefault(""),
                 $"{error.Node}: {(error.Line is { } line ? $"{path}:{line}: " : "")}{error.Message}");
+    }
+
+    private AppliancePlan Join(ConfigurationDocument present, ConfigurationDocument next, IEnumerable<FileChange> parts,
+        ApplianceReview review, string actor, string reason)
+    {
+        RejectedException.ThrowIf(review.Rejection);
+
+        var stays = ReferenceEquals(next, present);
+        var whole = stays ? Guid.NewGuid().ToString("N") : $"{editor.History.Next(next).Version}";
+        var files = parts.GroupBy(static part => part.Set).Select(set =>
+            new FileChange(set.Key, actor, reason, [.. set.SelectMany(static part => part.Edits)])
+            {
+                Definition = set.Select(static part => part.Definition).FirstOrDefault(static one => one is not null),
+                Originals = [.. set.SelectMany(static part => part.Originals)], PartOf = whole,
+            }).ToList();
+        review.Warnings.AddRange(files.SelectMany(change => services.Warnings(change, next)));
+        if (stays) return new(present, null, files, review.Result);
+
+        review.Warnings.AddRange(services.Warnings(present, next, set => Proposed(set, files)));
+        return new(present, next, files, review.Result);
     }
 
     private FileSetContent? Proposed(string set, List<FileChange> changes) => sets.Committed(set) is { } content

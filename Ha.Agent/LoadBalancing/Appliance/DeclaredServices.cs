@@ -1,5 +1,6 @@
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Appliance;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
@@ -33,15 +34,22 @@ internal sealed class DeclaredServices(
         var next = declared.MergeInto(present, review);
         // A declared configuration has all virtual IPs. Otherwise an edited address would return as a second one.
         if (document.Configuration is null) next = WithVirtualIps(next, document.Services ?? [], review);
-        if (review.Errors.Count > 0 || DeclaredConfiguration.Compare(present, next).ToList() is not [_, ..] changes)
-            return present;
+        return review.Errors.Count > 0 ? present
+            : Validate(present, next, review, errors => declared.Locate(next, errors));
+    }
+
+    /// <summary>Lists the changes to a configuration. Returns the present one if there are none, or an error.</summary>
+    public ConfigurationDocument Validate(ConfigurationDocument present, ConfigurationDocument next,
+        ApplianceReview review, Func<IEnumerable<ProblemError>, IEnumerable<ProblemError>> locate)
+    {
+        if (DeclaredConfiguration.Compare(present, next).ToList() is not [_, ..] changes) return present;
 
         var proposed = ProposedConfiguration.ReadEdit(ConfigurationText.Write(next), facts, present);
-        if (review.Reject("", declared.Locate(next, proposed.Refusal?.Errors ?? [])))
+        if (review.Reject("", locate(proposed.Refusal?.Errors ?? [])))
         {
             var pruned = changes.FindAll(static change => change.Action == ObjectAction.Delete);
             if (pruned.Count > 0)
-                review.Errors.Add(new("", $"pruning would delete {NameList.Of([.. pruned.Select(one => one.Name)])}"));
+                review.Errors.Add(new("", $"this would delete {NameList.Of([.. pruned.Select(one => one.Name)])}"));
             return present;
         }
 
@@ -73,6 +81,9 @@ internal sealed class DeclaredServices(
             .Concat(changed.Take(MaxReviewed).SelectMany(service => risks.OfServers(service, new(present), topology)
                 .Select(warning => $"{service.Id}: {warning}")));
     }
+
+    public IEnumerable<string> Warnings(FileChange change, ConfigurationDocument next) =>
+        new FileReview(host).Of(change, next);
 
     /// <summary>The lines of the files that a configuration generates, by path.</summary>
     public Dictionary<string, string[]> GeneratedLines(

@@ -7,6 +7,8 @@ namespace Ha.Agent.LoadBalancing.Certificates;
 /// <summary>The certificates in one version of a file set. Immutable.</summary>
 internal sealed class CertificateInventory
 {
+    public const string DashboardFile = "dashboard-certificate";
+
     private readonly Dictionary<string, ManagedFile> files;
     private readonly SortedDictionary<string, StoredCertificate> certificates = new(StringComparer.Ordinal);
 
@@ -54,7 +56,7 @@ internal sealed class CertificateInventory
 
     public string HttpNamesPath => Path.Join(Layout.AcmeDirectory, "http-names");
 
-    public string DashboardPath => Path.Join(Layout.Directory, "dashboard-certificate");
+    public string DashboardPath => Path.Join(Layout.Directory, DashboardFile);
 
     public string RecordPath(string name) => Path.Join(Layout.AcmeDirectory, name + ".json");
 

@@ -69,6 +69,37 @@ internal sealed class DeclaredCertificates(
         return review.Changes.Count == known || review.Errors.Count > 0 ? null : edits.ToChange(sources.Blobs, "", "");
     }
 
+    /// <summary>The change that restores the files of certificates, with the guards of a replacement.</summary>
+    /// <param name="restored">Their paths and earlier contents; null deletes one.</param>
+    /// <param name="services">The services after the change.</param>
+    public FileChange Restore(
+        IReadOnlyDictionary<string, byte[]?> restored, IEnumerable<ServiceDefinition> services, ApplianceReview review)
+    {
+        var inventory = store.ReadForChange();
+        var (edits, dashboard) = (new CertificateEdits(inventory), inventory.Dashboard?.Name);
+        List<string> deleted = [];
+        foreach (var (path, content) in restored)
+        {
+            var (name, text) =
+                (Path.GetFileNameWithoutExtension(path), content is null ? null : Encoding.UTF8.GetString(content));
+            if (path == inventory.DashboardPath) edits.SetDashboard(dashboard = text?.Trim());
+            if (path == inventory.RecordPath(name))
+                edits.SetRecord(name, content is null ? null : AcmeRecord.Parse(content));
+            if (path != inventory.Layout.Certificate(name)) continue;
+            edits.SetPem(name, text);
+            if (text is null) deleted.Add(name);
+        }
+
+        var replaced = new CertificateReplacements(inventory, edits, services);
+        var errors = deleted.SelectMany(name => services.Where(service => service.Certificates.Contains(name))
+            .Select(static service => $"service {service.Id}").Concat(name == dashboard ? ["the dashboard"] : [])
+            .Take(1).Select(user => $"certificate {name} is used by {user}; select another one there first")).ToList();
+        if (errors.Count == 0) review.Warnings.AddRange(replaced.Warnings);
+        review.Errors.AddRange((errors.Count > 0 ? errors : replaced.Errors)
+            .Select(static error => new ProblemError("", error)));
+        return edits.ToChange(sources.Blobs, "", "");
+    }
+
     private static AcmeSettings Unmask(AcmeSettings given, AcmeSettings? stored) => given with
     {
         EabMacKey = ApplianceReview.Unmasked(given.EabMacKey),

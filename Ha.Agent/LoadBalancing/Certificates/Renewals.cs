@@ -12,7 +12,7 @@ internal sealed class Renewals(CertificateSources sources, IAcmeClient client)
     /// <summary>The time between automatic orders. Let's Encrypt allows an account 300 in three hours.</summary>
     public static readonly TimeSpan Spacing = TimeSpan.FromSeconds(40);
 
-    private const string Author = "acme";
+    public const string Author = "acme";
     private static readonly TimeSpan FirstRolloutRetry = TimeSpan.FromSeconds(5);
 
     // By the revision that was ordered: at most one for each certificate.

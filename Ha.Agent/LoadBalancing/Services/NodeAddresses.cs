@@ -3,6 +3,7 @@ using Ha.Agent.Linux.Netlink;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
@@ -24,41 +25,64 @@ internal sealed class NodeAddresses(ImmutableArray<MediumDefinition> media, Func
         if (routes.ListAddresses().Exists(own => own.Address.Equals(address))
             || media.Any(medium => address.Equals(PeerOf(medium))))
             return $"{address} belongs to a node; use a virtual IP or a free address";
+        if (routes.ListAddresses().Exists(own => IsReserved(address, (own.Address, own.PrefixLength))))
+            return $"{address} is the network or broadcast address of its subnet; choose a free address";
         if (IsOfAnotherHost(address, routes)) return $"another host uses {address}; choose a free address";
+        if ((cluster()?.Nodes ?? []).Any(node => node.DefaultRouteSources?.Contains($"{address}") == true))
+            return $"{address} belongs to a node; use a virtual IP or a free address";
         return !address.IsIPv6LinkLocal && routes.FindRoute(address) is { IsConnected: true } ? null
             : $"{address} is not a host address in a subnet of this node; correct it, or add the virtual IP with its "
                 + "prefix and interface by `ha-agent config edit`";
     }
 
-    /// <summary>Finds the changed virtual IPs, and the new ones of services, that would not work.</summary>
-    public ImmutableArray<DocumentFinding> CheckChanged(
-        ConfigurationDocument document, ActiveConfiguration next, ActiveConfiguration present, string node)
+    /// <summary>Finds the new and changed virtual IPs that would not work, or would take a host's address.</summary>
+    /// <param name="history">The retained configurations, oldest first.</param>
+    public ImmutableArray<DocumentFinding> CheckChanged(ConfigurationDocument document, ActiveConfiguration next,
+        ActiveConfiguration present, IReadOnlyList<ConfigurationDocument> history, string node)
     {
         using var routes = new RouteSocket();
         var known = present.Groups.SelectMany(static group => group.Resources)
-            .Select(static resource => resource.Vip?.Address).ToHashSet();
-        var served = next.Services.SelectMany(static service => service.Listen)
-            .Select(static port => port.Resource).ToHashSet();
+            .Select(static resource => resource.Vip?.Address).Concat(VirtualIpsOf(history.TakeLast(1))).ToHashSet();
         var changed = from entry in document.Resources.Index()
             let resource = next.Find(entry.Item.Id)?.On(node)
             let before = present.Find(entry.Item.Id)?.On(node).Vip
             where resource is { IsVip: true, AddressKind: AddressKind.Link } && resource.Vip != before
-                && (before is not null || served.Contains(resource.Id))
             select (entry.Index, Before: before, After: resource.Vip!);
+        // keepalived or Heartbeat may hold the address, also under a virtual MAC address.
+        var isShared = document.Vrrp is not null || (cluster()?.Nodes ?? [])
+            .Any(static one => one.Product is NodeProduct.Keepalived or NodeProduct.Heartbeat);
+        var pings = 0;
         return
         [
-            .. from change in changed.Take(MaxChecked)
+            .. from change in changed
                let problem = FindProblem(change.Before, change.After)
                where problem is not null
-               select new DocumentFinding(
-                   FindingSeverity.Error, $"/resources/{change.Index}", problem, "correct it, or force the change"),
+               select new DocumentFinding(FindingSeverity.Error, $"/resources/{change.Index}", problem,
+                   "choose a free address in a subnet of the nodes"),
         ];
 
         // A node that could not run the earlier address either is no judge of the new one.
         string? FindProblem(VirtualIp? before, VirtualIp after) =>
             before is not null && FindObstacle(before) is null && FindObstacle(after) is { } obstacle ? obstacle
-            : !known.Contains(after.Address) && IsOfAnotherHost(IPAddress.Parse(after.Address), routes)
-                ? $"another host uses {after.Address}" : null;
+            : known.Contains(after.Address) ? null : FindOwner(IPAddress.Parse(after.Address), after);
+
+        string? FindOwner(IPAddress address, VirtualIp vip)
+        {
+            var subnets = routes.ListAddresses().Select(static own => (own.Address, own.PrefixLength));
+            if (subnets.Append((address, vip.PrefixLength ?? 32)).Any(subnet => IsReserved(address, subnet)))
+                return $"{address} is the network or broadcast address of its subnet";
+            if (history.TakeLast(1).SelectMany(static active => active.Services).SelectMany(ServiceBackend.ServersIn)
+                .Any(entry => HostPort.Parse(entry.Server.Address).Host == vip.Address))
+                return $"{address} belongs to a backend server";
+            if (media.Any(medium => address.Equals(PeerOf(medium)))) return $"{address} belongs to a node";
+            if (isShared) return null;
+            if (pings++ < MaxChecked && IsOfAnotherHost(address, routes)) return $"another host uses {address}";
+            // The ping has resolved the neighbour. A node may still hold a virtual IP that has just been removed.
+            return (cluster()?.Nodes ?? []).Any(one => one.DefaultRouteSources?.Contains(vip.Address) == true)
+                || address.Equals(FindOwn(own => known.Contains($"{own}")))
+                || (FindAll().Contains(address) && !VirtualIpsOf(history).Contains(vip.Address))
+                ? $"{address} belongs to a node" : null;
+        }
 
         string? FindObstacle(VirtualIp vip) => vip.Interface is { } name
             ? routes.FindInterface(name) is null ? $"{node} has no interface {name}" : null
@@ -97,6 +121,20 @@ internal sealed class NodeAddresses(ImmutableArray<MediumDefinition> media, Func
 
         return usable.FirstOrDefault()?.Address;
     }
+
+    /// <summary>Whether an address is the first or last of an IPv4 subnet that reserves them.</summary>
+    public static bool IsReserved(IPAddress address, (IPAddress Member, int PrefixLength) subnet)
+    {
+        if (subnet.PrefixLength > 30 || address.AddressFamily != AddressFamily.InterNetwork
+            || subnet.Member.AddressFamily != AddressFamily.InterNetwork) return false;
+        var value = BinaryPrimitives.ReadUInt32BigEndian(address.GetAddressBytes());
+        var member = BinaryPrimitives.ReadUInt32BigEndian(subnet.Member.GetAddressBytes());
+        var hosts = uint.MaxValue >> subnet.PrefixLength;
+        return value == (member & ~hosts) || value == (member | hosts);
+    }
+
+    private static IEnumerable<string> VirtualIpsOf(IEnumerable<ConfigurationDocument> documents) =>
+        documents.SelectMany(static document => new ServiceTopology(document).VirtualIps.Keys);
 
     // A node may still hold a virtual IP that has just been removed.
     private bool IsOfAnotherHost(IPAddress address, RouteSocket routes)

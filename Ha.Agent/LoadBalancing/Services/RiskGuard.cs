@@ -1,6 +1,7 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 
@@ -8,7 +9,7 @@ namespace Ha.Agent.LoadBalancing.Services;
 
 /// <summary>
 /// Lists the risks of each change of the configuration that a user submits. The node that accepts the change runs it,
-/// so the coordinator's release does not matter. It blocks while it asks authentication servers.
+/// so the coordinator's release does not matter. It blocks while it asks authentication servers and the API.
 /// </summary>
 internal sealed class RiskGuard(ServiceHost host, ServiceGenerator files)
 {
@@ -17,10 +18,31 @@ internal sealed class RiskGuard(ServiceHost host, ServiceGenerator files)
     /// <summary>Asking a server can take seconds.</summary>
     private const int MaxAsked = 3;
 
+    /// <summary>Each site lengthens the search of the request log.</summary>
+    private const int MaxCounted = 20;
+
     private ConfigurationHistory History => host.Configurations()?.History ?? ConfigurationHistory.Empty;
 
     public RiskReview Review(ConfigurationDocument present, ConfigurationDocument next) =>
-        Listed(present, Compare(present, next));
+        Listed(present, OfRemovals(present, next).Concat(Compare(present, next, isRollback: false)));
+
+    /// <summary>Decides as <see cref="Review(ConfigurationDocument, ConfigurationDocument)"/>, but faster.</summary>
+    public RiskReview ReviewWithoutRemovals(ConfigurationDocument present, ConfigurationDocument next) =>
+        Listed(present, Compare(present, next, isRollback: false));
+
+    public IEnumerable<ChangeRisk> OfRemovals(ConfigurationDocument present, ConfigurationDocument next)
+    {
+        if (!ServiceTopology.ServicesDiffer(present, next)) return [];
+        var removals = Removals.Between(present, next).Find().ToList();
+        var unlogged = present.Services
+            .Where(static service => service.Mode == ServiceMode.Forward || service.RequestLog == RequestLogMode.Off)
+            .Select(static service => service.Id).ToHashSet(StringComparer.Ordinal);
+        var counted = removals.Where(removal => !unlogged.Contains(removal.Service)).Take(MaxCounted).ToList();
+        var counts = counted.Count == 0 ? []
+            : host.CountRequests([.. counted.Select(static one => new LoggedSite(one.Service, one.Host, one.Path))]);
+        return removals.Select(removal => removal.ToRisk(
+            counted.IndexOf(removal) is >= 0 and var index && index < counts.Length ? counts[index] : null));
+    }
 
     /// <param name="submitted">The configuration of the command, unless it is a rollback.</param>
     /// <returns>Null if the command changes no configuration, or the engine rejects it anyway.</returns>
@@ -66,14 +88,20 @@ internal sealed class RiskGuard(ServiceHost host, ServiceGenerator files)
 
     // A password also returns with a removed site, or in a list that no site uses yet.
     private RiskReview OfRollback(ConfigurationDocument present, ConfigurationDocument target) => Listed(present,
-        Compare(present, target).Concat(
+        OfRemovals(present, target).Concat(Compare(present, target, isRollback: true)).Concat(
             from revived in RevivedPassword.In(target, present)
             group revived.User by revived.Place into place
             let users = string.Join(", ", place)
             select new ChangeRisk(RiskKind.EarlierPassword, "services", users, place.Key,
                 $"The removed or replaced passwords of {users} in {place.Key} become valid again.")));
 
-    private IEnumerable<ChangeRisk> Compare(ConfigurationDocument present, ConfigurationDocument proposed)
+    private IEnumerable<ChangeRisk> Compare(ConfigurationDocument present, ConfigurationDocument next, bool isRollback)
+    {
+        ImmutableArray<string> nodes = [.. (host.Cluster()?.Nodes ?? []).Select(static node => node.Name)];
+        return LostProtections.Find(present, next, nodes, isRollback).Concat(OfAccess(present, next));
+    }
+
+    private IEnumerable<ChangeRisk> OfAccess(ConfigurationDocument present, ConfigurationDocument proposed)
     {
         if (!ServiceTopology.ServicesDiffer(present, proposed)) return [];
         var (old, next) = (new ServiceTopology(present), new ServiceTopology(proposed));

@@ -35,6 +35,9 @@ internal sealed record ServiceHost
     /// <summary>The status of this node's HAProxies. Blocks.</summary>
     public Func<ImmutableArray<HaproxyStatus>> Statuses { get; init; } = static () => [];
 
+    /// <summary>The requests of each site in the last day; empty if they are unknown. Blocks.</summary>
+    public Func<ImmutableArray<LoggedSite>, ImmutableArray<long>> CountRequests { get; init; } = static _ => [];
+
     public required BlobStore Blobs { get; init; }
 
     /// <summary>An HAProxy by its resource id; null while its files are unknown.</summary>

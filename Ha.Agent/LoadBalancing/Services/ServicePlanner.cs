@@ -2,6 +2,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -52,8 +53,11 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
 
         if (request.ExpectedTag is { } tag && (current is null || tag != TagOf(current, document.Version)))
         {
-            return Reject(ChangeRejectionKind.Outdated,
-                $"{kind} {id} may have changed since you read it; read it again, and reapply your change");
+            return request is { Basis: { } basis, Service: { } edited, Restricted: false } && current is not null
+                && ServiceMerge.Of(basis, edited, current) is { } merged
+                ? Put(merged, current, document, isRestricted: false)
+                : Reject(ChangeRejectionKind.Outdated,
+                    $"{kind} {id} may have changed since you read it; read it again, and reapply your change");
         }
 
         if (request.IsOfList())

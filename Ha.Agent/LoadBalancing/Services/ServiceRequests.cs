@@ -106,9 +106,10 @@ internal sealed class ServiceRequests(
         {
             var plan = Plan(request, current);
             if (plan.Proposed?.Reading.Document is not { } next) return plan;
-            var risks = files.Risks.Review(current, next);
-            if (!risks.Permits(confirmation)) return new(null, ChangeRejection.Of(risks));
-            review = () => [.. risks.Risks.Select(static risk => risk.Text).Union(
+            var risks = files.Risks.ReviewWithoutRemovals(current, next);
+            IEnumerable<ChangeRisk> All() => risks.Risks.Concat(files.Risks.OfRemovals(current, next));
+            if (!risks.Permits(confirmation)) return new(null, ChangeRejection.Of(risks with { Risks = [.. All()] }));
+            review = () => [.. All().Select(static risk => risk.Text).Union(
                 FileErrors.OrDefault(() => changeWarnings.Find(request, current, next).ToList()) ?? [])];
             return plan;
         }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request));
@@ -153,7 +154,11 @@ internal sealed class ServiceRequests(
                 .Except(risks.Select(static risk => risk.Text));
             return reply with
             {
-                Preview = preview with { Risks = risks, BaseVersion = version, Warnings = [.. warnings] },
+                Preview = preview with
+                {
+                    Risks = risks, BaseVersion = version, Warnings = [.. warnings],
+                    Service = request.Service is null ? null : ServiceMasks.Hide(Subject(request, after)!),
+                },
             };
         }
         finally

@@ -15,6 +15,8 @@ internal sealed class UserConfiguration
     private readonly List<UserBind> binds = [];
     private string section = "";
 
+    public IReadOnlyList<UserBind> Binds => binds;
+
     /// <summary>Whether the <c>global</c> section has a log target.</summary>
     public bool HasLog { get; private set; }
 

@@ -22,6 +22,9 @@ internal sealed record FileChange(string Set, string Author, string Reason, Immu
     /// <summary>Unmanaged files that the change replaces. The history gets a version with them, for rollback.</summary>
     public ImmutableArray<ManagedFile> Originals { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>As <see cref="HistoryEntry.PartOf"/>.</summary>
+    public string? PartOf { get; init; }
+
     /// <summary>The services that must work after the change if they did before it.</summary>
     public ImmutableArray<WatchedService>? Watched { get; init; }
 

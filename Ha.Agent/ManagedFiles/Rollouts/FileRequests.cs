@@ -6,7 +6,9 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>Responds to the control method <c>files</c>.</summary>
 /// <param name="findEdit">The rollout of a service's change that was submitted on this node.</param>
-internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEdit = null)
+/// <param name="review">The warnings about a change's content.</param>
+internal sealed class FileRequests(
+    FileSets sets, Func<string, Rollout?>? findEdit = null, Func<FileChange, IEnumerable<string>>? review = null)
 {
     /// <summary>Responds to an actor's request. It may block for a validation or for a peer's disk.</summary>
     public ControlReply Respond(ControlRequest control, string actor)
@@ -46,8 +48,9 @@ internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEd
         {
             RejectedException.ThrowIf(sets.Unavailable());
             var change = build(new RequestedChange(sets, request, actor));
+            var warnings = WarningsOf(change);
             var (rollout, rejection) = sets.Submit(change);
-            if (rollout is not null && FindRisks(change) is [_, ..] risks) rollout = rollout with { Warnings = risks };
+            if (rollout is not null && !warnings.IsEmpty) rollout = rollout with { Warnings = warnings };
             return reply with { Rollout = rollout, Rejection = rejection };
         }
     }
@@ -59,6 +62,9 @@ internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEd
             .Select(static writer => $"{writer.Why}, so a link there could redirect the agent's writes. "
                 + $"Run '{writer.Command}' on every node."),
     ];
+
+    private ImmutableArray<string> WarningsOf(FileChange change) =>
+        FindRisks(change).AddRange(review?.Invoke(change) ?? []);
 
     private Rollout Find(FileRequest request) =>
         findEdit?.Invoke(request.RolloutId ?? "") ?? sets.Find(request.RolloutId ?? "") ?? throw RequestedSet.NotFound(
@@ -132,6 +138,7 @@ internal sealed class FileRequests(FileSets sets, Func<string, Rollout?>? findEd
             throw new RejectedException(ChangeRejectionKind.TooLarge, excess);
         return new()
         {
+            Warnings = WarningsOf(change),
             // A local error needs no rollout, so it is found in maintenance mode and without quorum too.
             Errors = sets.Local.Validate(committed, proposed) is [_, ..] local ? local : sets.Check(change),
             Differences = FileComparison.Of(sets.Blobs, [.. committed.Files, .. change.Originals], proposed.Files),

@@ -169,7 +169,10 @@ internal sealed class ProposalBuilder(
                 .Take(MaxChangedPaths).TakeWhile(path => (length += path.Length) <= MaxChangedCharacters)],
         };
         return revision.Append(new HistoryEntry(
-            summary, kind, rolloutId, context.Writer, context.Store.Add(after), written.Sum(static file => file.Size)));
+            summary, kind, rolloutId, context.Writer, context.Store.Add(after), written.Sum(static file => file.Size))
+        {
+            PartOf = change.PartOf,
+        });
     }
 
     /// <param name="Paths">The paths whose values the version replaces.</param>

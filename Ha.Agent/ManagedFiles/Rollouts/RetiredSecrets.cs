@@ -5,7 +5,7 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>
 /// The keys and credentials of deleted or replaced certificates, and replaced generated keys. No rollback needs them,
-/// so the history keeps only their hashes.
+/// so backups and the transfer of the history omit them.
 /// </summary>
 internal static class RetiredSecrets
 {
@@ -29,6 +29,24 @@ internal static class RetiredSecrets
         // A merge or an operator may yet take a certificate from the losing side of a divergence.
         bool IsRecoverable(ManagedFile file) => file.Origin == FileOrigin.Certificates
             && (head.IsMerging == true || !(paths.Contains(file.Path) || head.HasRemoved(file.Path)));
+    }
+
+    /// <summary>
+    /// Those that a node erases. The predecessor of each certificate stays while its version does, so that a
+    /// replacement can be undone.
+    /// </summary>
+    public static IEnumerable<string> ToErase(Revision head, RevisionStore store)
+    {
+        var versions = head.History.Where(static entry => entry.Kind != VersionKind.Superseded)
+            .Take(Revision.RecentVersions).Select(entry => store.FindContent(entry.Manifest)?.Files ?? []).ToList();
+        var current = versions[0].Where(static file => file.Origin == FileOrigin.Certificates)
+            .ToDictionary(static file => file.Path, static file => file.Hash);
+        // An upload over an ordered certificate replaces its PEM file, and deletes its record.
+        var names = current.Keys.Select(Path.GetFileNameWithoutExtension).ToHashSet();
+        return Of(head, store).Except(versions.SelectMany(static files => files)
+            .Where(file => file.Origin == FileOrigin.Certificates && file.Hash != current.GetValueOrDefault(file.Path)
+                && names.Contains(Path.GetFileNameWithoutExtension(file.Path)))
+            .DistinctBy(static file => file.Path).Select(static file => file.Hash));
     }
 
     /// <summary>The certificates that services name, but no set has.</summary>

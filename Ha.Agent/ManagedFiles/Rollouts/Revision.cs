@@ -25,7 +25,13 @@ internal enum VersionKind
 /// <param name="Manifest">The blob that lists its files.</param>
 /// <param name="Bytes">The size of the files that it changed.</param>
 internal sealed record HistoryEntry(
-    FileSetVersion Summary, VersionKind Kind, string RolloutId, string Writer, string Manifest, long Bytes);
+    FileSetVersion Summary, VersionKind Kind, string RolloutId, string Writer, string Manifest, long Bytes)
+{
+    /// <summary>
+    /// Ties the versions of one <c>apply</c> or undo together: the version of its configuration, or else a unique id.
+    /// </summary>
+    public string? PartOf { get; init; }
+}
 
 /// <summary>The last version that one run of an agent has contributed to a revision.</summary>
 internal sealed record WriterVersion(string Writer, long Version);

@@ -77,7 +77,7 @@ internal sealed class RevisionStore(IStoreDisk disk)
             if (head is null) continue;
             keep.UnionWith(head.UnusedBlobs.Append(head.Hash));
             keep.UnionWith(Blobs(head.History.Select(static entry => entry.Manifest))
-                .Except(erasesSecrets ? RetiredSecrets.Of(head, this) : []));
+                .Except(erasesSecrets ? RetiredSecrets.ToErase(head, this) : []));
         }
 
         disk.PruneBlobs(keep);

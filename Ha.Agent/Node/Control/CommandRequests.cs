@@ -34,24 +34,26 @@ internal sealed class CommandRequests(PendingCommands commands, DocumentReader d
         // Parsed here and not in the engine, so that client input cannot delay heartbeats.
         var (command, proposed, invalid) = await documents.ReadAsync(restrict(given), call.Cancellation);
         if (invalid is not null) return call.Refuse(invalid);
-        var document = proposed?.Reading.Document;
+        var submitted = proposed?.Reading.Document;
+        var document = submitted ?? guard.TargetOf(command);
         var findings = document is null ? [] : await validate(document, command);
         if (!command.Force && DocumentReplies.Refusal(findings) is { } refusal) return call.Refuse(refusal);
         if (await guard.RefuseAsync(command, document, call.Cancellation) is { } stop) return call.Refuse(stop);
         var risks = command.Kind is not (CommandKind.Configure or CommandKind.RollBack) ? null
-            : await Task.Run(() => review(command, document), call.Cancellation);
+            : await Task.Run(() => review(command, submitted), call.Cancellation);
         // The engine can check only a submitted configuration.
-        if (checkServices is not null && document is null)
-            return call.Reply with { Answer = new(null, null), Review = risks };
+        var isCheckedHere = checkServices is not null && submitted is null;
         if (checkServices is null && risks?.Permits(call.Request.Confirmation) == false)
             return call.Refuse(new(RejectionCode.Unconfirmed, RiskReview.Unconfirmed)) with { Review = risks };
         try
         {
-            var response = await commands.SubmitAsync(command with { Actor = call.ActorOf(command.Actor) }, proposed,
-                isCheck: checkServices is not null, call.Cancellation);
+            var response = isCheckedHere ? new(null, null)
+                : await commands.SubmitAsync(command with { Actor = call.ActorOf(command.Actor) }, proposed,
+                    isCheck: checkServices is not null, call.Cancellation);
             if (response.Rejection is { } rejection) return call.Refuse(rejection);
             if (checkServices is null) DocumentReplies.Warn(findings, warn);
-            else response = new(null, DocumentReplies.Refusal(await checkServices(document!, call)));
+            else if (document is not null)
+                response = new(null, DocumentReplies.Refusal(await checkServices(document, call)));
             return call.Reply with { Answer = response, Review = risks };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -36,8 +36,11 @@ internal static class ConfigurationReplies
         var records = node.History.Records;
         var later = records.Zip(records.Skip(1), (previous, record) =>
         {
-            var (text, services) = VersionSummary.Of(previous, record);
-            return View(record, node) with { Summary = text, Services = services.IsEmpty ? null : services };
+            var (text, services, details) = VersionSummary.Of(previous, record);
+            return View(record, node) with
+            {
+                Summary = text, Details = details, Services = services.IsEmpty ? null : services,
+            };
         });
         return new() { Id = request.Id, History = [.. later.Reverse(), View(records[0], node)] };
     }

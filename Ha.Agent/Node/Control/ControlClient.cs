@@ -54,8 +54,9 @@ internal sealed class ControlClient : IDisposable
     {
         var id = ++lastId;
         Send(ControlLine.Of(request with { Id = id }));
-        var limit = request is { Method: ControlMethod.CheckConfiguration } or { Services.Preview: true }
-            or { Files.Action: FileAction.Validate } ? CheckLimit : ReplyLimit;
+        var limit = request.Method == ControlMethod.Appliance ? ApplyOptions.TimeLimit + CheckLimit
+            : request is { Method: ControlMethod.CheckConfiguration } or { Services.Preview: true }
+                or { Files.Action: FileAction.Validate } ? CheckLimit : ReplyLimit;
         var line = ReadLine(limit) ??
             throw new RequestFailedException($"the agent did not respond within {limit.TotalSeconds} s");
         var reply = JsonSerializer.Deserialize(line.Span, HaJson.Default.ControlReply) ??
@@ -89,6 +90,19 @@ internal sealed class ControlClient : IDisposable
         {
             if (subscription.Next(left)?.Message is { } message) responses.Take(message);
         }
+    }
+
+    /// <summary>Has a node's API search the request logs of all nodes; null if it does not respond.</summary>
+    public RequestLogPage? SearchRequests(string node, RequestLogQuery query, TimeSpan timeout)
+    {
+        var request = new RequestLogMessage(Guid.NewGuid().ToString("N")) { Query = query, OfAllNodes = true };
+        var responses = new PeerResponses<RequestLogPage>([node], PeerTopics.RequestSearch, text =>
+            JsonSerializer.Deserialize(text, HaJson.Default.RequestLogMessage) is { } response
+            && response.Id == request.Id ? response.Page : null);
+        QueryPeers(
+            PeerTopics.RequestSearch.Message(JsonSerializer.Serialize(request, HaJson.Default.RequestLogMessage), node),
+            responses, timeout);
+        return responses.Received.GetValueOrDefault(node);
     }
 
     /// <summary>Sends one request on a connection of its own.</summary>

@@ -21,19 +21,13 @@ internal sealed class ResourceStopGuard(Publication publication, Func<Configurat
         if (known.Current is not { } present
             || await publication.StateAsync(cancellation) is not { State: var state }) return null;
         ImmutableArray<string> nodes = [.. state.Nodes.Select(static node => node.Name)];
-        return Next(command, request, known, present.Version) is not { } next ? null
-            : StoppedGroups.Refuse(DocumentCompiler.Compile(present.Document, nodes), next, state, known);
+        return request is null
+            || (command.Kind == CommandKind.Configure && command.ExpectedVersion != $"{present.Version}") ? null
+            : StoppedGroups.Refuse(DocumentCompiler.Compile(present.Document, nodes), request, state, known);
     }
 
-    private static ConfigurationDocument? Next(OperatorCommand command, ConfigurationDocument? request,
-        ConfigurationHistory known, ConfigurationVersion present)
-    {
-        if (command.Kind == CommandKind.RollBack)
-        {
-            return ConfigurationVersion.TryParse(command.ToVersion ?? "", out var wanted)
-                ? known.Find(wanted)?.Document : null;
-        }
-
-        return command.ExpectedVersion == present.ToString() ? request : null;
-    }
+    /// <summary>What a rollback restores; null for another command, or if this node lacks the version.</summary>
+    public ConfigurationDocument? TargetOf(OperatorCommand command) =>
+        command.Kind == CommandKind.RollBack && ConfigurationVersion.TryParse(command.ToVersion ?? "", out var wanted)
+            ? history().Find(wanted)?.Document : null;
 }

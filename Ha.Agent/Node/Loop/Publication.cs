@@ -25,6 +25,14 @@ internal sealed class Publication : IDisposable
     private int freshWanted;
     private int stateWanted;
 
+    public bool HasSubscribers
+    {
+        get
+        {
+            lock (gate) return subscribers.Count > 0;
+        }
+    }
+
     /// <summary>Starts the thread that wakes subscribers.</summary>
     public Publication(TimeSpan? freshLimit = null)
     {

@@ -41,6 +41,9 @@ internal sealed class AgentQueues(AgentClient agent) : IDisposable
     public Task<ControlReply> DryRunAsync(ControlRequest request, CancellationToken cancel) =>
         SendAsync(dryRuns, request, TimeSpan.FromMinutes(2), cancel);
 
+    public Task<ControlReply> UndoAsync(ControlRequest request, CancellationToken cancel) =>
+        SendAsync(changes, request, ApplyOptions.TimeLimit + TimeSpan.FromMinutes(1), cancel);
+
     public Task<ControlReply> FindRolloutAsync(string id, CancellationToken cancel) =>
         ReadAsync(Request(new FileRequest { Action = FileAction.Rollout, RolloutId = id }), cancel);
 

@@ -18,13 +18,14 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
     private readonly long to = query.To is { } end ? RequestLine.ToMicros(end) : long.MaxValue;
     private readonly long from = query.From is { } start ? RequestLine.ToMicros(start) : 0;
     private readonly List<LoggedRequest> found = [];
+    private readonly SiteCounts? counts = query.Counted is { } sites ? new(sites) : null;
     private byte[] lowerCase = [];
     private long skipped;
 
     public RequestLogPage Run(RequestFiles files, CancellationToken cancel)
     {
         files.ReadBackwards(to, Read, cancel);
-        return Cut(found, query.Limit) with { Skipped = skipped };
+        return Cut(found, query.Limit) with { Skipped = skipped, Counts = counts?.Result };
     }
 
     /// <summary>Combines the nodes' pages. It ends where the first of them does, so that the next misses nothing.
@@ -39,6 +40,10 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
         {
             HasMore = merged.HasMore || end is not null, Skipped = pages.Sum(static page => page.Skipped),
             Warnings = [.. pages.SelectMany(static page => page.Warnings)],
+            // A sum without one node's share could make a busy site look unused.
+            Counts = pages.All(static page => page.Counts is not null)
+                ? pages.Select(static page => page.Counts).Aggregate(static (sum, next) =>
+                    [.. sum!.Value.Zip(next!.Value, static (one, other) => one + other)]) : null,
         };
     }
 
@@ -79,7 +84,9 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
             if (micros == 0 || micros >= to) continue;
             if (micros < from) return false;
             skipped += line.Skipped;
-            if (mayMatch && Matches(line) && line.Read(node, query.MasksQueries) is { } request) found.Add(request);
+            if (!mayMatch || !Matches(line)) continue;
+            if (counts is not null) counts.Add(line);
+            else if (line.Read(node, query.MasksQueries) is { } request) found.Add(request);
             // One more shows that the page is not the last.
             if (found.Count > query.Limit) return false;
         }

@@ -108,6 +108,14 @@ internal static class CertificateEndpoints
         };
         if (request.Action != CertificateAction.Preview) return await SendAsync(request, query, changes, context);
         AuditNote.Of(context).IsDryRun = true;
+        if (context.Request.Headers.IfNoneMatch.Count > 0 && (await agent.ReadAsync(
+                AgentQueues.Request(new CertificateRequestMessage { Action = CertificateAction.List }),
+                context.RequestAborted)).Certificates?.Any(known => known.Name == name) == true)
+        {
+            var taken = $"The certificate {name} already exists. Replace it, or use another name.";
+            return new ProblemResult(ProblemType.Conflict, taken) { Errors = [new("/name", taken)] };
+        }
+
         var reply = await agent.DryRunAsync(AgentQueues.Request(request), context.RequestAborted);
         return reply.CertificatePreview is { } result ? TypedResults.Ok(result) : AgentQueues.ProblemOf(reply);
     }

@@ -137,7 +137,10 @@ internal static class FileEndpoints
         var request = new FileRequest { Action = FileAction.Validate, Set = set, Path = path, Content = content };
         var reply = await agent.DryRunAsync(AgentQueues.Request(request), context.RequestAborted);
         return reply.Files is not { } result ? AgentQueues.ProblemOf(reply)
-            : TypedResults.Ok(new FileValidation { Errors = result.Errors, Differences = result.Differences });
+            : TypedResults.Ok(new FileValidation
+            {
+                Errors = result.Errors, Warnings = result.Warnings, Differences = result.Differences,
+            });
     }
 
     private static async Task<IResult> PutAsync(string? path, string? set, [AsParameters] ChangeQuery query,

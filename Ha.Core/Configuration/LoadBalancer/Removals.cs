@@ -4,7 +4,22 @@ namespace Ha.Core.Configuration.LoadBalancer;
 /// <param name="Host">Empty for any name, and a wildcard as it was configured.</param>
 /// <param name="Path">The prefix, with a final slash.</param>
 /// <param name="Sites">The URLs or ports, as clients write them.</param>
-public sealed record Removal(string Service, string Host, string Path, ImmutableArray<string> Sites);
+public sealed record Removal(string Service, string Host, string Path, ImmutableArray<string> Sites)
+{
+    /// <param name="requests">Those of the last day; null if they are unknown.</param>
+    public ChangeRisk ToRisk(long? requests)
+    {
+        var (sites, name) = (NameList.Of(Sites).Text, Host + Path.TrimEnd('/'));
+        var traffic = requests is not { } count ? "Its recent traffic is not recorded"
+            : $"The log has {count.ToString("N0", CultureInfo.InvariantCulture)} request{(count == 1 ? "" : "s")} "
+                + $"for {(name.Length > 0 ? name : "the service")} from the last day";
+        return new(RiskKind.Removal, $"services/{Service}", "all clients", sites,
+            $"Service {Service} will no longer serve {sites}. {traffic}.")
+        {
+            NeedsConfirmation = false, RecentRequests = requests,
+        };
+    }
+}
 
 /// <summary>
 /// Finds what a change stops serving on purpose: the host names, ports and paths that its definitions no longer have.
@@ -48,7 +63,8 @@ public sealed class Removals(AccessReview before, AccessReview after)
         .GroupBy(static port => port.Item.Port - port.Index, static port => port.Item)
         .Select(static run => (run.First(), run.Last().Port));
 
-    private string Show(ServiceListener listener, (HostPort First, int Last) ports, bool isUdp, string host, string path)
+    private string Show(
+        ServiceListener listener, (HostPort First, int Last) ports, bool isUdp, string host, string path)
     {
         var first = ports.First;
         var range = $"{first}{(ports.Last > first.Port ? $"-{ports.Last}" : "")}";

@@ -53,6 +53,31 @@ public sealed class RequestLogTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Counts_AddUpBothNodes_ByServiceHostAndPath()
+    {
+        var earlier = DateTimeOffset.UtcNow.AddMinutes(-1);
+        foreach (var (node, request) in ((LoggingNode, string)[])
+            [
+                (s1, "GET A.test:8080 /api?q=1"), (s1, "GET a.test /apis"), (s2, "GET a.test /api/v1"),
+                (s2, "GET b.test /api"), (s2, "GET:test a.test /api"),
+            ])
+        {
+            node.Api.Parts.GetRequiredService<RequestStore>().Append(null, System.Text.Encoding.ASCII.GetBytes(
+                $"{RequestLine.ToMicros(earlier)} shop 200 -- 1 0 0 0 a 10.0.0.1 {request}\n"));
+        }
+
+        var query = new RequestLogQuery
+        {
+            Service = RequestLogQuery.AnyService, Limit = 1,
+            Counted = [new("shop", "a.test", "/api/"), new("shop", "*.test", "/"), new("quiet", "", "/")],
+        };
+        var page = await s1.Api.Parts.GetRequiredService<ClusterRequests>().SearchAsync(
+            query, s1.Api.Parts.GetRequiredService<AgentClient>().State.Snapshot!, CancellationToken.None);
+
+        Assert.Equal([2, 4, 0], page.Counts!.Value.AsEnumerable());
+    }
+
+    [Fact]
     public async Task Flood_IsSampled_AndEveryRequestIsEitherRecordedOrCounted()
     {
         const int Sent = 60_000;

@@ -69,6 +69,14 @@ internal static class SampleLoadBalancer
         var reply = new ControlReply { Id = request.Id };
         return Task.FromResult(request switch
         {
+            { Method: ControlMethod.Changes } => reply with
+            {
+                Changes =
+                [
+                    new("3.0", default, "ben", "", "ben changed service shop", ["service shop: changed"]),
+                    new("haproxy@2", default, "undoer", "", "undoer added certificate shop", []),
+                ],
+            },
             { Files.Action: FileAction.Rollout } => reply with { Rollout = Rejected },
             { Files: { Action: FileAction.Get, Path: KeyFile } } =>
                 reply with { Files = Files with { File = Main with { IsSecret = true } } },
