@@ -71,6 +71,12 @@ public static class HaproxyMessages
         Message.Of($"add a service in the dashboard or with `ha-agent service add`, or add a frontend to {path} and "
             + $"{HaproxyReloadAdvice(resource, node)}");
 
+    public static Message HaproxyFull(string node, long maxconn) =>
+        Message.Of($"HAProxy on {node} has reached its global maxconn of {maxconn}, so new clients of all sites wait");
+
+    public static Message HaproxyFullRemedy(string path) =>
+        Message.Of($"raise or remove maxconn in the global section of {path}, or limit the busiest site");
+
     public static Message HaproxyOutdatedBinary(string node) =>
         Message.Of($"HAProxy on {node} was upgraded but is still running the old binary");
 

@@ -12,7 +12,7 @@ namespace Ha.Core.Contracts;
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
 /// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>heartbeatInterface</c>,
-/// <c>proxiesUnnamed</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
+/// <c>proxiesUnnamed</c>, <c>connectionLimit</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
 /// Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
@@ -27,6 +27,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>HAProxy runs without a frontend.</summary>
     public const string NoFrontend = "noFrontend";
+
+    /// <summary>HAProxy has as many connections as its global <c>maxconn</c> allows.</summary>
+    public const string ConnectionLimit = "connectionLimit";
 
     /// <summary>The program was replaced after HAProxy started.</summary>
     public const string OutdatedProgram = "outdatedProgram";

@@ -24,6 +24,12 @@ internal static class HaproxyFindings
                 HaproxyMessages.HaproxyNoFrontendRemedy(id, node, status.Configuration.Path.Split(' ')[0]).Text);
         }
 
+        if (status.Process is { MaxConnections: > 0 and var limit } worker && worker.Connections >= limit)
+        {
+            yield return new(node, id, ServiceFinding.ConnectionLimit, HaproxyMessages.HaproxyFull(node, limit).Text,
+                HaproxyMessages.HaproxyFullRemedy(status.Configuration.Path.Split(' ')[0]).Text);
+        }
+
         if (status.IsProgramReplaced)
         {
             yield return new(node, id, ServiceFinding.OutdatedProgram,

@@ -32,21 +32,22 @@ internal static class RetiredSecrets
     }
 
     /// <summary>
-    /// Those that a node erases. The predecessor of each certificate stays while its version does, so that a
-    /// replacement can be undone.
+    /// Those that a node erases. For an undo, the recent versions keep the predecessor of each certificate, and those
+    /// that an <c>apply</c> has pruned: unlike a removed one, they may have been in use until then.
     /// </summary>
     public static IEnumerable<string> ToErase(Revision head, RevisionStore store)
     {
-        var versions = head.History.Where(static entry => entry.Kind != VersionKind.Superseded)
-            .Take(Revision.RecentVersions).Select(entry => store.FindContent(entry.Manifest)?.Files ?? []).ToList();
-        var current = versions[0].Where(static file => file.Origin == FileOrigin.Certificates)
-            .ToDictionary(static file => file.Path, static file => file.Hash);
-        // An upload over an ordered certificate replaces its PEM file, and deletes its record.
-        var names = current.Keys.Select(Path.GetFileNameWithoutExtension).ToHashSet();
-        return Of(head, store).Except(versions.SelectMany(static files => files)
-            .Where(file => file.Origin == FileOrigin.Certificates && file.Hash != current.GetValueOrDefault(file.Path)
-                && names.Contains(Path.GetFileNameWithoutExtension(file.Path)))
-            .DistinctBy(static file => file.Path).Select(static file => file.Hash));
+        var entries = head.History.Where(static entry => entry.Kind != VersionKind.Superseded)
+            .Take(Revision.RecentVersions).ToList();
+        var versions = entries.ConvertAll(entry => (store.FindContent(entry.Manifest)?.Files ?? [])
+            .Where(static file => file.Origin == FileOrigin.Certificates).ToList());
+        // By name, because an upload over an ordered certificate deletes its record.
+        var names = versions[0].Select(static file => Path.GetFileNameWithoutExtension(file.Path)).ToHashSet();
+        var needed = entries.Zip(versions, versions.Skip(1))
+            .SelectMany(static step => step.Third.Except(step.Second), static (step, file) => (step.First, File: file))
+            .DistinctBy(static left => left.File.Path).Where(left =>
+                left.First.PartOf is not null || names.Contains(Path.GetFileNameWithoutExtension(left.File.Path)));
+        return Of(head, store).Except(needed.Select(static left => left.File.Hash));
     }
 
     /// <summary>The certificates that services name, but no set has.</summary>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Ha.Agent.LoadBalancing.Appliance;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
@@ -89,6 +90,18 @@ public sealed class ChangeReviewTests : IDisposable
             return new FileReview(cluster.Host)
                 .Of(new(Set, "anna", "", [new(file.Path, file)]), new() { Services = [.. services] });
         }
+    }
+
+    [Theory]
+    [InlineData(99, false)]
+    [InlineData(100, true)]
+    public void GlobalLimit_IsAProblem_WhileItIsReached(int connections, bool isProblem)
+    {
+        var status = StatusText.Read($"Pid: 7\nMaxconn: 100\nCurrConns: {connections}\n", 1,
+            Service.HaproxySamples.WithServers("UP"));
+
+        Assert.Equal(isProblem,
+            HaproxyFindings.Of(status).Any(static finding => finding.Kind == ServiceFinding.ConnectionLimit));
     }
 
     [Fact]

@@ -58,6 +58,14 @@ public sealed class DeletedCertificateTests : IClassFixture<IssuedCertificates>
     }
 
     [Fact]
+    public void KeyThatAnApplyHasPruned_StaysForItsUndo()
+    {
+        Submit(null, partOf: "apply");
+
+        Assert.All(cluster.Hosts, host => Assert.True(host.Machine.HasBlob(key) && !host.Machine.Exists(Pem)));
+    }
+
+    [Fact]
     public void Rollback_WorksWhileTheCertificateExists() => Assert.Equal(CommandState.Succeeded, RollBack());
 
     private CommandState RollBack()
@@ -70,9 +78,9 @@ public sealed class DeletedCertificateTests : IClassFixture<IssuedCertificates>
         return Agent.Engine.Snapshot!.Operations.Single(operation => operation.Id == id).State;
     }
 
-    private void Submit(ManagedFile? file)
+    private void Submit(ManagedFile? file, string? partOf = null)
     {
-        var id = Agent.Submit(new FileChange(FakeService.Set, "anna", "", [new(Pem, file)]))!;
+        var id = Agent.Submit(new FileChange(FakeService.Set, "anna", "", [new(Pem, file)]) { PartOf = partOf })!;
         cluster.Run(5000);
         Assert.Equal(RolloutState.Succeeded, Agent.StateOf(id));
     }
