@@ -24,9 +24,10 @@ public sealed record Silence
     /// <summary>When it ends, UTC.</summary>
     public required DateTimeOffset Until { get; init; }
 
-    /// <summary>Whether it is the acknowledgement of an incident, under any of its ids.</summary>
+    /// <summary>Whether it acknowledges an incident, under any of its ids. A later problem or outage ends it.</summary>
     public bool Acknowledges(Incident incident) =>
-        Kind == SilenceKind.Incident && (Target == incident.Id || incident.MergedIds.Contains(Target));
+        Kind == SilenceKind.Incident && (Target == incident.Id || incident.MergedIds.Contains(Target))
+        && incident.Problems.All(entry => entry.StartedAt <= At) && incident.Outages.All(outage => outage.From <= At);
 }
 
 /// <summary>What a silence applies to.</summary>
@@ -39,7 +40,7 @@ public enum SilenceKind
     /// <summary>The incidents that concern only silenced nodes, unless they are critical.</summary>
     Node = 1,
 
-    /// <summary>An acknowledged incident, unless it is critical.</summary>
+    /// <summary>An acknowledged incident, unless it is critical or has a new problem.</summary>
     Incident = 2,
 }
 

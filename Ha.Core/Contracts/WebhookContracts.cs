@@ -145,7 +145,7 @@ public sealed record WebhookDelivery
 
     /// <summary>
     /// The header <c>webhook-id</c>: the event id, or the incident id and the stage. It is identical on every node and
-    /// in every attempt.
+    /// in every attempt. A message with several alerts has the id of the first, and a suffix.
     /// </summary>
     public required string MessageId { get; init; }
 
@@ -215,6 +215,9 @@ public sealed record WebhookStatus
     /// <summary>The state across all nodes.</summary>
     public required WebhookState State { get; init; }
 
+    /// <summary>Why the last test failed; null if it did not, or if a message has been delivered since.</summary>
+    public string? TestError { get; init; }
+
     /// <summary>The number of queued messages on the nodes that reported.</summary>
     public required int Pending { get; init; }
 
@@ -256,7 +259,7 @@ public enum WebhookState
     /// <summary>The webhook is disabled.</summary>
     Disabled = 0,
 
-    /// <summary>A node is retrying a message that has failed.</summary>
+    /// <summary>A node is retrying a message that has failed, or the last test has failed.</summary>
     Failing = 1,
 
     /// <summary>A node has dead letters.</summary>
@@ -267,6 +270,9 @@ public enum WebhookState
 
     /// <summary>Messages are queued, and none of them has failed.</summary>
     Pending = 4,
+
+    /// <summary>No message or test is known to have been delivered with the current URL and secret.</summary>
+    Untested = 6,
 
     /// <summary>All nodes reported, and none has undelivered messages.</summary>
     Ok = 5,

@@ -55,7 +55,7 @@ internal sealed class ApiEndpoint : IDisposable
 
     public HttpClient Http { get; }
 
-    /// <summary>For a response that the agent needs minutes to prepare.</summary>
+    /// <summary>For a response that can take minutes, such as a backup or the test of a receiver.</summary>
     public HttpClient Downloads { get; }
 
     public HttpMessageInvoker WebSockets { get; }

@@ -39,8 +39,8 @@ internal sealed partial record ApiSession(string Token)
         {
             try
             {
-                using var response = await SendAsync(
-                    api, command.Method, command.Path, command.Body, key, cancellationToken, command.For);
+                using var response = await SendAsync(api, command.Method, command.Path, command.Body, key,
+                    cancellationToken, command.For, command.IsSlow);
                 if (response.IsSuccessStatusCode && response.StatusCode != HttpStatusCode.Accepted)
                 {
                     var reported = await response.Content.ReadAsByteArrayAsync(cancellationToken);
@@ -111,7 +111,7 @@ internal sealed partial record ApiSession(string Token)
 
     private async Task<HttpResponseMessage> SendAsync(
         ApiEndpoint api, HttpMethod method, string path, object? body, string? key, CancellationToken cancellationToken,
-        string? requested = null)
+        string? requested = null, bool isSlow = false)
     {
         using var request = new HttpRequestMessage(method, path);
         request.Headers.Authorization = Token.Length == 0 ? null : new AuthenticationHeaderValue("Bearer", Token);
@@ -130,7 +130,7 @@ internal sealed partial record ApiSession(string Token)
             request.Content = JsonContent.Create(body, body.GetType(), options: Json);
         }
 
-        return await api.Http.SendAsync(request, cancellationToken);
+        return await (isSlow ? api.Downloads : api.Http).SendAsync(request, cancellationToken);
     }
 
     private static async Task<ApiFault> FaultOfAsync(

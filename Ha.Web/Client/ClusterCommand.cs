@@ -12,6 +12,9 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
     /// <summary>An API that cannot run the command.</summary>
     public string? ExceptApi { get; init; }
 
+    /// <summary>Whether the API waits for an outside system, which can take longer than a usual request.</summary>
+    public bool IsSlow { get; init; }
+
     /// <summary>The browser's address, if known.</summary>
     public string? For { get; init; }
 
@@ -78,7 +81,7 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
         new(HttpMethod.Delete, $"api/v1/webhooks/{Uri.EscapeDataString(id)}", null);
 
     public static ClusterCommand TestWebhook(string id) =>
-        new(HttpMethod.Post, $"api/v1/webhooks/{Uri.EscapeDataString(id)}/test", null);
+        new(HttpMethod.Post, $"api/v1/webhooks/{Uri.EscapeDataString(id)}/test", null) { IsSlow = true };
 
     /// <param name="api">The API that stores the delivery.</param>
     public static ClusterCommand Redeliver(string webhook, long delivery, string api) => new(
@@ -107,7 +110,7 @@ public sealed record ClusterCommand(HttpMethod Method, string Path, object? Body
         new(HttpMethod.Delete, "api/v1/alert-settings/dead-mans-switch", null);
 
     public static ClusterCommand TestDeadMansSwitch() =>
-        new(HttpMethod.Post, "api/v1/alert-settings/dead-mans-switch/test", null);
+        new(HttpMethod.Post, "api/v1/alert-settings/dead-mans-switch/test", null) { IsSlow = true };
 
     public static ClusterCommand AddUser(PersonSettings user) => new(HttpMethod.Post, "api/v1/users", user);
 

@@ -22,7 +22,7 @@ public static class AlertPlan
             "page no one."),
         (WebhookFormat.Mail, "Email", "Requires a mail server; see Settings below."),
         (WebhookFormat.Signed, "Webhook",
-            "Receives events or incidents as signed JSON. The signing key is shown once."),
+            "Receives incidents or events as signed JSON. The signing key is shown once."),
     ];
 
     public static readonly ImmutableArray<(EventSeverity Least, string Name)> Severities =
@@ -136,7 +136,8 @@ public static class AlertPlan
     public static string NameOf(WebhookContent content) => content == WebhookContent.Events ? "events" : "incidents";
 
     private static string Subscription(WebhookContent content, EventSeverity min) => content == WebhookContent.Events
-        ? $"The receiver gets one message for each event ({NameOf(min)}), and one when a problem is resolved."
+        ? $"The receiver gets one message for each event ({NameOf(min)}), and one when a problem is resolved. "
+            + "Silences and acknowledgements do not apply to events."
         : $"The receiver gets one alert when an incident ({NameOf(min)}) opens, gets worse or is resolved.";
 
     private static string? Failed(JsonElement response) =>

@@ -11,11 +11,15 @@ public static class ReceiverAppearance
         {
             WebhookState.Disabled when webhook.DisabledReason is { } why => new(Tone.Bad, Shape.Cross, "Disabled", why),
             WebhookState.Disabled => new(Tone.Neutral, Shape.Ring, "Disabled", "No alerts are sent."),
+            WebhookState.Failing when status?.TestError is not null =>
+                new(Tone.Bad, Shape.Square, "Failing", "The last test failed."),
             WebhookState.Failing =>
                 new(Tone.Bad, Shape.Square, "Failing", "Messages are queued until the receiver accepts them."),
             WebhookState.DeadLetters =>
                 new(Tone.Warning, Shape.Triangle, "Failures", "Some messages could not be delivered."),
             WebhookState.Pending => new(Tone.Busy, Shape.Half, "Sending", "Messages are being delivered."),
+            WebhookState.Untested =>
+                new(Tone.Neutral, Shape.Ring, "Untested", "No delivery to this address is known. Send a test."),
             WebhookState.Ok => new(Tone.Good, Shape.Check, "OK", "No node has undelivered messages."),
             _ => new(Tone.Unknown, Shape.Diamond, "Unknown", "Not every node reported its deliveries."),
         };

@@ -63,7 +63,7 @@ public sealed class ReceiverDraft
     public void ApplyFormat()
     {
         Token = ""; // a token that was typed for one service must not be sent to another
-        Content = WebhookDefaults.ContentOf(Format, []);
+        Content = WebhookContent.Incidents;
         if (Format == WebhookFormat.Pagerduty) Address = PagerdutyRegions[0].Url;
         else if (PagerdutyRegions.Any(region => region.Url == Address)) Address = "";
     }

@@ -6,7 +6,10 @@ public static class SilencePlan
 
     public static CommandPlan Begin(SilenceKind kind, string target) => kind == SilenceKind.Incident
         ? new CommandPlan("Acknowledge this incident?", "Acknowledge",
-            ["Other users see that you are working on it.", "It alerts again if it becomes critical or is resolved."],
+            [
+                "Other users see that you are working on it.",
+                "It alerts again if it becomes critical, has a new problem or is resolved.",
+            ],
             "Incident acknowledged.",
             (reason, _) => new(HttpMethod.Put, PathOf(kind, target), new AcknowledgementRequest { Reason = reason }))
         : new CommandPlan($"Silence the alerts of {FormText.Word(kind)} {target}?", "Silence",

@@ -13,7 +13,7 @@ internal sealed class AlertPair(ApiApplication s1, ApiApplication s2, ServiceMoc
     private static readonly string[] Settings =
     [
         "--Webhooks:AllowLoopback=true", "--Webhooks:FirstRetryMs=20", "--Webhooks:LongestRetrySeconds=1",
-        "--Webhooks:SyncWaitMs=0",
+        "--Webhooks:SyncWaitMs=0", "--Webhooks:GroupWaitMs=0",
     ];
 
     public ApiApplication S1 => s1;

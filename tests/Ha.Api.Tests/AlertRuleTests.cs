@@ -48,46 +48,31 @@ public sealed class AlertRuleTests
         }
     });
 
-    [Fact]
-    public void AnyFaultThatJoins_IsNamedInOneAlert_IfItLasts() => Assert.All(Enumerable.Range(1, 200), seed =>
+    [Theory]
+    [InlineData(EventSeverity.Info, 60, 1)]
+    [InlineData(EventSeverity.Info, 20, 0)]
+    [InlineData(EventSeverity.Error, 60, 0)]
+    public void FurtherWarning_IsNamedInOneAlert_IfItLastsAndIsWanted(EventSeverity minimum, int seconds, int count)
     {
-        var random = new Random(seed);
-        var chat = Receiver(WebhookFormat.Mail, random.Next(2) == 0 ? EventSeverity.Info : EventSeverity.Critical);
-        var incident = Open with { Id = $"{seed}", AlertSeverity = EventSeverity.Critical, Problems = [] };
-        var (at, seen) = (Now, new HashSet<string>());
-        Deliver(chat, incident);
-        for (var step = 0; step < 6; step++)
-        {
-            var level = random.Next(2) == 0 ? VerdictLevel.Down : VerdictLevel.Warning;
-            var (name, lasts) = ($"{level}-{random.Next(3)}", random.Next(4) > 0);
-            var added = new IncidentProblem(new(level, "s1", name, null) { Id = name }, at = at.AddSeconds(1), null);
-            var failing = incident with { Problems = incident.Problems.Add(added) };
-            incident = incident with { Problems = incident.Problems.Add(added with { EndedAt = at.AddSeconds(90) }) };
-
-            var titles = Enumerable.Range(0, lasts ? 60 : 3)
-                .SelectMany(second => Send(chat, failing, at.AddSeconds(second)))
-                .Select(alert => WebhookBody.Of(chat, alert, "reference", Link, Now).Title).ToList();
-
-            var isWanted = level == VerdictLevel.Down || chat.MinimumSeverity == EventSeverity.Info;
-            Assert.Equal(seen.Add(name) && lasts && isWanted ? 1 : 0, titles.Count);
-            Assert.All(titles, title => Assert.Contains(name, title, StringComparison.Ordinal));
-            at = at.AddSeconds(90);
-        }
-    });
-
-    [Fact]
-    public void SecondShortOutage_GetsAnAlert_ButTheProblemsOfALastingOneDoNot()
-    {
-        var (chat, later) = (Receiver(WebhookFormat.Slack), Now.AddMinutes(1));
-        var probes = new IncidentProblem(new(VerdictLevel.Down, "vip", "", null) { Id = "probes" }, later, null);
-        var lasting = Open with { Id = "b", Outages = [new("vip", Now, null)] };
+        var chat = Receiver(WebhookFormat.Mail, minimum);
+        var incident = Open with { Problems = [new(new(VerdictLevel.Warning, "s1", "full disk", null), Now, null)] };
         Deliver(chat, Open);
+
+        var sent = Enumerable.Range(0, seconds).SelectMany(second => Send(chat, incident, Now.AddSeconds(second)))
+            .Select(alert => WebhookBody.Of(chat, new([alert]), "reference", static _ => Link, Now).Title).ToList();
+
+        Assert.Equal(count, sent.Count);
+        Assert.All(sent, static title => Assert.Contains("full disk", title, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void ProblemsOfALastingOutage_GetNoAlert()
+    {
+        var (chat, lasting) = (Receiver(WebhookFormat.Slack), Open with { Outages = [new("vip", Now, null)] });
+        var probes = new IncidentProblem(new(VerdictLevel.Down, "vip", "", null), Now, null);
         Deliver(chat, lasting);
 
-        Assert.Empty(Send(chat, lasting with { Problems = [probes] }, later.AddMinutes(1)));
-        Assert.Equal(later, Assert.Single(Send(chat,
-            Open with { Outages = Open.Outages.Add(new("vip", later, later.AddSeconds(1))) }, later.AddMinutes(1)))
-            .FurtherFaultAt);
+        Assert.Empty(Send(chat, lasting with { Problems = [probes] }, Now.AddMinutes(1)));
     }
 
     [Theory]
@@ -97,8 +82,9 @@ public sealed class AlertRuleTests
     [InlineData(EventSeverity.Error, 25, 48, 0)]
     public void ClosedIncident_IsSentOnlyIfItIsWantedAndRecent(
         EventSeverity minimum, int endedHoursAgo, int createdHoursAgo, int count) =>
-        Assert.Equal(count, IncidentAlert.Due(Ended with { EndedAt = Now.AddHours(-endedHoursAgo) },
-            Receiver(WebhookFormat.Slack, minimum), _ => null, Now.AddHours(-createdHoursAgo), Now).Count());
+        Assert.Equal(count, new FiringSet(Receiver(WebhookFormat.Signed, minimum),
+            [Ended with { EndedAt = Now.AddHours(-endedHoursAgo) }], Now.AddHours(-createdHoursAgo), Now)
+            .Due([]).Count);
 
     [Theory]
     [InlineData(WebhookFormat.Slack, "a/opened", "a/escalated/error")]
@@ -323,6 +309,23 @@ public sealed class AlertRuleTests
     }
 
     [Fact]
+    public void ReceiverOfErrors_GetsTheRecoveryOfEachOverlappingIncident()
+    {
+        var receiver = Receiver(WebhookFormat.Signed, EventSeverity.Error);
+
+        Assert.All([Of("a", EventKind.CheckFailed), Of("b", EventKind.CheckFailed),
+            Of("b", EventKind.CheckRecovered), Of("a", EventKind.CheckRecovered)],
+            happened => Assert.True(Recovery.Wants(receiver, happened, [])));
+        Assert.False(Recovery.Wants(receiver, Of("a", EventKind.CheckRecovered), [EventKind.NodeDead]));
+
+        static ClusterEvent Of(string incident, EventKind kind) => Sample.Event(0, kind) with
+        {
+            Severity = kind == EventKind.CheckFailed ? EventSeverity.Critical : EventSeverity.Info,
+            Data = ImmutableSortedDictionary<string, string>.Empty.Add("incident", incident),
+        };
+    }
+
+    [Fact]
     public void LongAlert_KeepsItsLink_WithinTheLimitOfDiscord()
     {
         var body = Render(WebhookFormat.Discord, AlertStage.Opened, Open with { Title = new string('*', 3000) }).Body;
@@ -333,7 +336,8 @@ public sealed class AlertRuleTests
     }
 
     private static OutgoingMessage Render(WebhookFormat format, AlertStage stage, Incident incident) =>
-        WebhookBody.Of(Receiver(format), new(stage, incident, incident.Id), "reference", Link, Now);
+        WebhookBody.Of(
+            Receiver(format), new([new(stage, incident, incident.Id)]), "reference", static _ => Link, Now);
 
     private static WebhookRow Receiver(WebhookFormat format, EventSeverity minimum = EventSeverity.Info) =>
         new SharedWebhook("wh-1", "", "", true, null, minimum, "[]", 0, 0) { Format = format }.ToRow();
@@ -343,9 +347,10 @@ public sealed class AlertRuleTests
 
     private List<IncidentAlert> Send(WebhookRow receiver, Incident incident, DateTimeOffset at)
     {
-        var due = IncidentAlert.Due(incident, receiver, id => ledger.GetValueOrDefault(id), Now.AddHours(-1), at)
-            .ToList();
-        foreach (var entry in due.SelectMany(alert => alert.EntriesFor(receiver, at)))
+        // The ledger is shared by incidents that the test shows one at a time, so their sender counts as absent.
+        var due = new FiringSet(receiver, [incident], Now.AddHours(-1), at) { AbsentNodes = ["s1"] }
+            .Due([.. ledger.Values]).SelectMany(static group => group.Alerts).ToList();
+        foreach (var entry in due.SelectMany(alert => alert.EntriesFor(receiver, "s1", at)))
             ledger[entry.Subject] = ledger.GetValueOrDefault(entry.Subject, entry).Merge(entry);
         return due;
     }

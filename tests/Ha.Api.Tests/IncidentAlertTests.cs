@@ -17,10 +17,10 @@ namespace Ha.Api.Tests;
 public sealed class IncidentAlertTests
 {
     [Fact]
-    public async Task ApiWithoutItsAgent_AlertsByItself_UntilTheAgentReturns()
+    public async Task ApiWithoutItsAgent_AlertsByItself_AndResolvesThatAfterAReboot()
     {
         await using var pair = await StartAsync("--Webhooks:AgentAbsenceSeconds=1");
-        await pair.AddAsync(WebhookFormat.Signed, WebhookContent.Incidents);
+        var id = await pair.AddAsync(WebhookFormat.Signed, WebhookContent.Incidents);
 
         await pair.S1.Agent.DisposeAsync();
         await pair.ReceivesAsync(1);
@@ -28,9 +28,51 @@ public sealed class IncidentAlertTests
         var body = pair.Bodies[0];
         Assert.Equal(("ha.incident.opened", "s1"), ((string)body["type"]!, (string)body["data"]!["nodes"]![0]!));
 
-        pair.S1.StartAgent();
+        await KnowsAsync(pair.S1, id, (string)body["data"]!["id"]!);
+        await pair.S1.RestartProgramAsync(between: () => pair.S1.StartAgent());
         await pair.ReceivesAsync(2);
         Assert.Equal($"{body["data"]!["id"]}/resolved", pair.Ids.Last());
+    }
+
+    [Fact]
+    public async Task ChatReceiver_GetsChangesInOneMessage_WhichACriticalOneSendsEarly()
+    {
+        await using var pair = await StartAsync("--Webhooks:GroupWaitMs=600000");
+        var id = await pair.AddAsync(WebhookFormat.Slack);
+        var first = Incident("a");
+        pair.ShowIncidents(first);
+        await Until.TrueAsync(async () => await DeliveriesAsync(pair.S1, id) is [{ Attempts: 0 }], "the alert waits");
+
+        pair.ShowIncidents(Incident("b", EventSeverity.Critical) with { Title = "shop is down" }, first);
+        await KnowsAsync(pair.S2, id, "b");
+
+        var text = (string)Assert.Single(pair.Bodies)["text"]!;
+        Assert.All([first.Title, "shop is down"], title => Assert.Contains(title, text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Receiver_IsUntestedUntilADelivery_AndFailingAfterAFailedTest_OnEveryNode()
+    {
+        await using var pair = await StartAsync();
+        var id = await pair.AddAsync(WebhookFormat.Slack);
+        await BecomesAsync(WebhookState.Untested);
+
+        pair.Mock.Respond = _ => new(404);
+        using var tested = await pair.S1.Client.PostAsync($"{Route}/{id}/test", null);
+        await BecomesAsync(WebhookState.Failing);
+        Assert.Contains("404", (await StatusAsync(pair.S2)).TestError, StringComparison.Ordinal);
+
+        pair.Mock.Respond = _ => new(200);
+        pair.ShowIncidents(Incident("a"));
+        await BecomesAsync(WebhookState.Ok);
+
+        using var changed = await pair.S1.Client.PutAsJsonAsync($"{Route}/{id}",
+            new WebhookSettings { Url = $"{pair.Mock.Origin}/other", Format = WebhookFormat.Slack },
+            ApiJson.Shared.WebhookSettings);
+        await BecomesAsync(WebhookState.Untested);
+
+        Task BecomesAsync(WebhookState state) =>
+            Until.TrueAsync(async () => (await StatusAsync(pair.S2)).State == state, $"the receiver is {state}");
     }
 
     [Fact]
@@ -216,7 +258,7 @@ public sealed class IncidentAlertTests
 
         var receiver = pair.S1.Parts.GetRequiredService<IncidentSender>().Receivers![0];
         pair.S2.Parts.GetRequiredService<DueAlerts>()
-            .NoteDelivered(receiver, id, new(AlertStage.Opened, Incident("a"), "a"));
+            .NoteDelivered(receiver, id, new([new(AlertStage.Opened, Incident("a"), "a")]));
 
         await Until.TrueAsync(async () => await DeliveriesAsync(pair.S1, id) is [], "s1 drops its alert");
         released.SetResult();
@@ -263,7 +305,7 @@ public sealed class IncidentAlertTests
     public async Task DiskThatTakesNoWrites_DoesNotHoldBackOrRepeatAlerts()
     {
         await using var pair = await StartAsync();
-        var id = await pair.AddAsync(WebhookFormat.Slack);
+        var id = await pair.AddAsync(WebhookFormat.Signed, WebhookContent.Incidents);
         Directory.CreateDirectory(pair.S1.StateFile("alert-ledger.json.new"));
         pair.S1.Parts.GetRequiredService<SqliteFile<WebhooksContext>>().Use(db => db.Database.ExecuteSqlRaw(
             "CREATE TRIGGER IsFull BEFORE INSERT ON Deliveries BEGIN SELECT RAISE(FAIL, 'disk is full'); END"));

@@ -208,8 +208,8 @@ public sealed class MailTests : IDisposable
     public async Task RefusedIncidentAlert_IsSentAsSoonAsTheServerIsCorrected()
     {
         await StartAsync("starttls");
-        await using var api = await ApiApplication.StartAsync(
-            ["--Webhooks:AllowLoopback=true", "--Webhooks:FirstRetryMs=1", "--Webhooks:SyncWaitMs=0"]);
+        await using var api = await ApiApplication.StartAsync(["--Webhooks:AllowLoopback=true",
+            "--Webhooks:FirstRetryMs=1", "--Webhooks:SyncWaitMs=0", "--Webhooks:GroupWaitMs=0"]);
         var correct = await ClusterServerAsync();
         await SetServerAsync(api, correct with { Password = "wrong-password" });
         using var made = await api.Client.PostAsync(

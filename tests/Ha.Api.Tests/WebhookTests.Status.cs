@@ -74,7 +74,7 @@ public sealed partial class WebhookTests
     private static WebhookStatus Combine(
         AgentState agent, bool enabled, Dictionary<string, ImmutableArray<OutboxSummary>> reports) =>
         StatusEndpoint.Combine(new SharedWebhook("wh-1", "", "", enabled, null, EventSeverity.Info, "[]", 0, 0).ToRow(),
-            StatusEndpoint.NodesOf(agent), reports, agent.Snapshot?.View?.Coordinator);
+            StatusEndpoint.NodesOf(agent), reports, agent.Snapshot?.View?.Coordinator, new("wh-1", "", Sample.Noon));
 
     private static async Task<WebhookStatus?> StatusAsync(ApiApplication api) =>
         (await api.GetAsync($"{Path}/status", ApiJson.Shared.PageWebhookStatus)).Items.SingleOrDefault();

@@ -9,6 +9,7 @@ public sealed class ReceiverAppearanceTests
     [InlineData(WebhookState.Unknown, Tone.Unknown)]
     [InlineData(WebhookState.Failing, Tone.Bad)]
     [InlineData(WebhookState.DeadLetters, Tone.Warning)]
+    [InlineData(WebhookState.Untested, Tone.Neutral)]
     [InlineData(WebhookState.Ok, Tone.Good)]
     public void ReceiverWithAnEmptyLocalOutbox_HasTheToneOfTheClusterState(WebhookState? state, Tone tone)
     {

@@ -58,7 +58,8 @@ public sealed class ReceiverDraftTests
 
         draft.Format = WebhookFormat.Signed;
         draft.ApplyFormat();
-        Assert.True(draft is { Address: "", Token: "", Content: WebhookContent.Events });
+        Assert.True(draft is { Address: "", Token: "" });
+        Assert.Equal(WebhookContent.Incidents, draft.ToSettings().Content);
     }
 
     [Fact]

@@ -32,7 +32,8 @@ internal static class SilenceEndpoints
             .WithProblems(ProblemType.UnknownNode);
         sets.MapPut("/incidents/{id}/acknowledgement", AcknowledgeAsync).WithName("acknowledgeIncident")
             .WithSummary("Acknowledge an incident")
-            .WithDescription("Shows who is working on it. It alerts again only if it becomes critical." + Scope)
+            .WithDescription(
+                "Shows who is working on it. It alerts again if it becomes critical or has a new problem." + Scope)
             .WithProblems(ProblemType.Conflict, ProblemType.AgentNotRunning, ProblemType.AgentNoAnswer,
                 ProblemType.AgentRefused);
 

@@ -8,15 +8,17 @@ namespace Ha.Api.Alerts.Webhooks;
 
 /// <summary>
 /// Alerts that the local agent does not run. Incidents and the election of their sender come from the agents, so a
-/// cluster without one would be silent.
+/// cluster without one would be silent. No agent has this incident, so <see cref="FiringSet"/> resolves its entry in
+/// the ledger when the agent returns.
 /// </summary>
 internal sealed class AgentAbsenceAlerts(AgentClient agent, IncidentSender incidents, DeliveryAttempts attempts,
-    IncidentLinks links, WebhookOptions options, TimeProvider clock) : BackgroundService
+    DeliveryLedger ledger, IncidentLinks links, WebhookOptions options, TimeProvider clock) : BackgroundService
 {
     private const int PollsPerLimit = 4;
 
-    // The receivers that have the opening of an absence, and not yet its end.
-    private readonly Dictionary<string, Incident> opened = [];
+    private string Node => agent.State.Snapshot?.Node ?? Environment.MachineName;
+
+    private string IdPrefix => $"{Node}-agent-";
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -30,36 +32,37 @@ internal sealed class AgentAbsenceAlerts(AgentClient agent, IncidentSender incid
                 node is { IsLocal: true, State: NodeState.Leaving or NodeState.Left } or { IsRejected: true }) == true)
                 (absence, seenAt) = (null, clock.GetTimestamp());
             else if (clock.GetElapsedTime(seenAt) is var absent && absent >= limit) absence ??= Describe(absent);
+            if (absence is null) continue;
             foreach (var receiver in incidents.Receivers ?? [])
             {
-                if (receiver is { Enabled: true, Content: WebhookContent.Incidents })
-                    await UpdateAsync(receiver, absence, stoppingToken);
+                if (receiver is { Enabled: true, Content: WebhookContent.Incidents } && !HasAlert(receiver, absence))
+                    await SendAsync(receiver, new(AlertStage.Opened, absence, absence.Id), stoppingToken);
             }
         }
     }
 
-    private async Task UpdateAsync(WebhookRow receiver, Incident? absence, CancellationToken cancel)
+    // The alert may be from before a reboot.
+    private bool HasAlert(WebhookRow receiver, Incident absence) => ledger.Of(receiver.Id).Exists(entry =>
+        entry.Subject == absence.Id
+        || (!entry.IsResolved && entry.Subject.StartsWith(IdPrefix, StringComparison.Ordinal)));
+
+    private async Task SendAsync(WebhookRow receiver, IncidentAlert alert, CancellationToken cancel)
     {
-        var known = opened.GetValueOrDefault(receiver.Id);
-        if (ReferenceEquals(known, absence)) return;
-        var alert = known is null ? new IncidentAlert(AlertStage.Opened, absence!, absence!.Id)
-            : new(AlertStage.Resolved, known with { EndedAt = clock.GetUtcNow(), IsClosed = true }, known.Id);
-        var message = WebhookBody.Of(receiver, alert, agent.State.Snapshot?.Cluster ?? Environment.MachineName,
-            links.UrlOf(""), clock.GetUtcNow());
-        if (!(await attempts.SendAsync(receiver, message.Id, message.Body, cancel)).IsSuccess) return;
-        if (known is null) opened[receiver.Id] = alert.Incident;
-        else opened.Remove(receiver.Id);
+        var message = WebhookBody.Of(receiver, new([alert]), agent.State.Snapshot?.Cluster ?? Environment.MachineName,
+            _ => links.UrlOf(""), clock.GetUtcNow());
+        if ((await attempts.SendAsync(receiver, message.Id, message.Body, cancel)).IsSuccess)
+            ledger.Add([.. alert.EntriesFor(receiver, Node, clock.GetUtcNow())]);
     }
 
     private Incident Describe(TimeSpan absent)
     {
-        var (node, began) = (agent.State.Snapshot?.Node ?? Environment.MachineName, clock.GetUtcNow() - absent);
+        var (node, began) = (Node, clock.GetUtcNow() - absent);
         return new()
         {
-            Id = $"{node}-agent-{began.ToUnixTimeSeconds()}", Kind = IncidentKind.Failure, StartedAt = began,
-            Severity = EventSeverity.Critical, AlertSeverity = EventSeverity.Critical, Nodes = [node],
-            Title = HostMessages.HostWithoutAgent(node).Text, Effect = HostMessages.HostWithoutAgentEffect().Text,
-            Remedy = HostMessages.HostStartAgent(node).Text,
+            Id = $"{IdPrefix}{began.ToUnixTimeSeconds()}", Subject = $"node/{node}", Kind = IncidentKind.Failure,
+            StartedAt = began, Severity = EventSeverity.Critical, AlertSeverity = EventSeverity.Critical,
+            Nodes = [node], Title = HostMessages.HostWithoutAgent(node).Text,
+            Effect = HostMessages.HostWithoutAgentEffect().Text, Remedy = HostMessages.HostStartAgent(node).Text,
         };
     }
 }

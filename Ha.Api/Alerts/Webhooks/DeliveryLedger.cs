@@ -13,7 +13,9 @@ namespace Ha.Api.Alerts.Webhooks;
 /// </summary>
 internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
 {
-    public const int MaxEntries = 4096;
+    public const int MaxEntries = 16_384;
+
+    private static readonly TimeSpan ResultLifetime = TimeSpan.FromDays(400);
 
     private readonly Lock gate = new();
     private readonly string path;
@@ -39,6 +41,31 @@ internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
     public LedgerEntry? Find(string receiver, string subject) =>
         entries.GetValueOrDefault((receiver, subject)) is { } entry && entry.KeptUntil > Clock.GetUtcNow()
             ? entry : null;
+
+    public List<LedgerEntry> Of(string receiver)
+    {
+        var now = Clock.GetUtcNow();
+        return [.. entries.Values.Where(entry => entry.Receiver == receiver && entry.KeptUntil > now)];
+    }
+
+    /// <summary>A receiver's last delivery or failed test; null if its URL and secret have had neither.</summary>
+    public LedgerEntry? ResultOf(WebhookRow receiver) => Find(receiver.Id, ResultSubject(receiver));
+
+    /// <param name="error">Why a test has failed; null after any delivery.</param>
+    public void NoteResult(WebhookRow receiver, string? error = null)
+    {
+        // Most deliveries change nothing, and need no write.
+        if (error is null && ResultOf(receiver) is { Error: null } last
+            && last.KeptUntil - Clock.GetUtcNow() > ResultLifetime / 2) return;
+        Add([Successor(receiver.Id, ResultSubject(receiver), ResultLifetime) with { Error = error }]);
+    }
+
+    /// <summary>An entry that supersedes the last one, even if that came from a clock that is ahead.</summary>
+    public LedgerEntry Successor(string receiver, string subject, TimeSpan lifetime)
+    {
+        var (until, last) = (Clock.GetUtcNow() + lifetime, Find(receiver, subject)?.KeptUntil);
+        return new(receiver, subject, last >= until ? last.Value.AddMilliseconds(1) : until);
+    }
 
     /// <summary>Merges entries into the ledger and announces them to the other nodes.</summary>
     public void Add(ImmutableArray<LedgerEntry> added)
@@ -66,6 +93,8 @@ internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
         await base.ExecuteAsync(stoppingToken);
     }
 
+    private static string ResultSubject(WebhookRow receiver) => $"/result/{receiver.TargetAt}/{receiver.SecretAt}";
+
     private bool Update(ImmutableArray<LedgerEntry> more)
     {
         lock (gate)
@@ -83,7 +112,7 @@ internal sealed class DeliveryLedger : RecordReplicator<LedgerEntry>
         return entries.Values.Concat(more).Where(entry => entry.KeptUntil > now)
             .GroupBy(static entry => (entry.Receiver, entry.Subject),
                 static (_, copies) => copies.Aggregate(static (candidate, other) => candidate.Merge(other)))
-            .OrderByDescending(static entry => entry.KeptUntil)
+            .OrderByDescending(static entry => (entry.Opening is not null, entry.KeptUntil))
             .ThenBy(static entry => entry.Receiver, StringComparer.Ordinal)
             .ThenBy(static entry => entry.Subject, StringComparer.Ordinal)
             .Take(MaxEntries).ToDictionary(static entry => (entry.Receiver, entry.Subject));

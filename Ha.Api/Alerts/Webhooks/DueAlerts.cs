@@ -13,31 +13,33 @@ internal sealed class DueAlerts(
     IncidentFeed feed, DeliveryLedger ledger, AgentClient agent, KnownSecrets secrets, IncidentLinks links,
     SilenceStore silences, TimeProvider clock)
 {
-    /// <summary>The alerts that a receiver lacks, oldest first; null while the incidents are unknown.</summary>
-    public List<IncidentAlert>? For(WebhookRow receiver)
+    /// <summary>The messages that a receiver lacks, oldest first; null while the incidents are unknown.</summary>
+    public List<AlertGroup>? For(WebhookRow receiver)
     {
         if (!receiver.Enabled || receiver.Content != WebhookContent.Incidents) return [];
+        if (feed.Current is not { } current || agent.State.Snapshot is not { } cluster) return null;
         // A new or wider subscription does not apply to the past.
         var since = UnixTime.FromMicroseconds(new[]
         {
             receiver.CreatedAtMicroseconds, receiver.EnabledAt, receiver.FilterAt, receiver.ContentAt,
             ledger.KeptSince.ToMicroseconds(),
         }.Max());
-        var now = clock.GetUtcNow();
-        return feed.Current?.Incidents.OrderBy(static incident => incident.StartedAt).SelectMany(incident =>
-            IncidentAlert.Due(incident, receiver, id => ledger.Find(receiver.Id, id), since, now,
-                SilenceRules.Hold(silences.Known, incident, now))).ToList();
+        return new FiringSet(receiver, current.Incidents, since, clock.GetUtcNow())
+        {
+            Silences = [.. silences.Known],
+            AbsentNodes = [.. cluster.Nodes.Select(static node => node.Name).Except(cluster.View?.Members ?? [])],
+        }.Due(ledger.Of(receiver.Id));
     }
 
     /// <summary>Renews the ledger entries of open incidents, which may last longer than an entry.</summary>
     public void Renew(WebhookRow receiver)
     {
         var until = clock.GetUtcNow() + LedgerEntry.IncidentLifetime;
-        ImmutableArray<LedgerEntry> renewed = [.. (feed.Current?.Incidents ?? [])
-            .Where(static incident => !incident.IsClosed)
-            .SelectMany(static incident => incident.MergedIds.Add(incident.Id))
-            .Select(id => ledger.Find(receiver.Id, id)).OfType<LedgerEntry>()
-            .Where(entry => until - entry.KeptUntil > LedgerEntry.MaxAlertAge)
+        var open = (feed.Current?.Incidents ?? []).Where(static incident => !incident.IsClosed)
+            .SelectMany(FiringSet.IdsOf).ToHashSet();
+        if (open.Count == 0) return;
+        ImmutableArray<LedgerEntry> renewed = [.. ledger.Of(receiver.Id)
+            .Where(entry => until - entry.KeptUntil > LedgerEntry.MaxAlertAge && open.Contains(entry.IncidentId()))
             .Select(entry => entry with { KeptUntil = until })];
         if (!renewed.IsEmpty) ledger.Add(renewed);
     }
@@ -56,38 +58,39 @@ internal sealed class DueAlerts(
         && (sender == cluster.Node || FailingNodes(label).IsSupersetOf([sender, cluster.Node]));
 
     public async Task<List<OutgoingMessage>> RenderAsync(
-        WebhookRow receiver, List<IncidentAlert> alerts, CancellationToken cancel)
+        WebhookRow receiver, List<AlertGroup> groups, CancellationToken cancel)
     {
-        if (alerts.Count == 0) return [];
+        if (groups.Count == 0) return [];
         var mask = await secrets.MaskAsync(cancel);
         var cluster = agent.State.Snapshot?.Cluster ?? Environment.MachineName;
-        return [.. alerts.Select(alert => alert with { Incident = mask.ForAlert(alert.Incident) }).Select(
-            alert => WebhookBody.Of(receiver, alert, cluster, links.UrlOf(alert.Incident.Id), clock.GetUtcNow()))];
+        return groups.ConvertAll(group => WebhookBody.Of(receiver, group with
+        {
+            Alerts = [.. group.Alerts.Select(alert => alert with { Incident = mask.ForAlert(alert.Incident) })],
+            StillFiring = [.. group.StillFiring.Select(mask.ForAlert)],
+        }, cluster, links.UrlOf, clock.GetUtcNow()));
     }
 
-    public void NoteDelivered(WebhookRow receiver, string label, IncidentAlert alert)
+    public void NoteDelivered(WebhookRow receiver, string label, AlertGroup group)
     {
-        var local = agent.State.Snapshot?.Node;
+        var local = agent.State.Snapshot?.Node ?? Environment.MachineName;
         var isSubstitute = LastSuccess(receiver.Id)?.Substitute == local
             || FailingNodes(label).Any(node => node != local);
-        ledger.Add(
-            [Success(receiver.Id, isSubstitute ? local : null), .. alert.EntriesFor(receiver, clock.GetUtcNow())]);
+        ledger.Add([Success(receiver.Id, isSubstitute ? local : null),
+            .. group.Alerts.SelectMany(alert => alert.EntriesFor(receiver, local, clock.GetUtcNow()))]);
+        ledger.NoteResult(receiver);
     }
 
     /// <summary>A successful test ends the failing state on all nodes.</summary>
-    public void NoteTested(string receiverId) => ledger.Add([Success(receiverId, LastSuccess(receiverId)?.Substitute)]);
+    public void NoteTested(WebhookRow receiver, string? error)
+    {
+        if (error is null) ledger.Add([Success(receiver.Id, LastSuccess(receiver.Id)?.Substitute)]);
+        ledger.NoteResult(receiver, error);
+    }
 
     private HashSet<string> FailingNodes(string label) => agent.State.Snapshot is not { } cluster ? []
         : [.. SenderElection.Running(cluster).Where(sender => sender.Failing.Contains(label))
             .Select(static sender => sender.Node)];
 
-    private LedgerEntry Success(string receiverId, string? substitute)
-    {
-        // It must supersede the last entry, even if that came from a clock that is ahead.
-        var (until, last) = (clock.GetUtcNow() + LedgerEntry.MaxAlertAge, LastSuccess(receiverId)?.KeptUntil);
-        return new(receiverId, LedgerEntry.LastSuccess, last >= until ? last.Value.AddMilliseconds(1) : until)
-        {
-            Substitute = substitute,
-        };
-    }
+    private LedgerEntry Success(string receiverId, string? substitute) =>
+        ledger.Successor(receiverId, LedgerEntry.LastSuccess, LedgerEntry.MaxAlertAge) with { Substitute = substitute };
 }

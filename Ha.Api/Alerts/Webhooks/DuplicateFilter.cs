@@ -18,6 +18,7 @@ internal sealed class DuplicateFilter(DeliveryLedger ledger, SyncWait wait, Time
 
     public void NoteDelivered(WebhookRow webhook, DeliveryRow delivery)
     {
+        ledger.NoteResult(webhook);
         if (Applies(webhook, delivery))
             ledger.Add([new(webhook.Id, delivery.MessageId, clock.GetUtcNow() + LedgerEntry.MaxAlertAge)]);
     }

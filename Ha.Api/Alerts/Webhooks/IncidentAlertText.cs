@@ -5,46 +5,72 @@ using Ha.Core.Primitives;
 
 namespace Ha.Api.Alerts.Webhooks;
 
+/// <summary>Words a message: its worst change in detail, and one line for each other one.</summary>
 internal static class IncidentAlertText
 {
-    private const int MaxServices = 10, MaxFaults = 5;
+    private const int MaxServices = 10, MaxLines = 5;
 
     private static readonly string ResetCode = Message.CodeOf(nameof(IncidentMessages.IncidentClientsReset));
 
-    public static AlertText Of(IncidentAlert alert, string cluster, string link)
+    public static AlertText Of(AlertGroup group, string cluster, Func<string, string> linkOf)
     {
-        var incident = alert.Incident;
-        var isResolved = alert.Stage == AlertStage.Resolved;
-        var further = FurtherFault.In(incident).Where(fault => fault.StartedAt >= alert.FurtherFaultAt).ToList();
-        var (title, remedy) = further is [var first, ..]
-            ? (first.Text, first.Remedy ?? incident.Remedy) : (incident.Title, incident.Remedy);
+        // Services with the same title, such as the loss of a shared server, are one change.
+        var changes = group.Alerts.GroupBy(static alert => alert.Incident.Id)
+            .Select(static same => new Change(same.First(), same.Last().Stage == AlertStage.Resolved))
+            .OrderByDescending(static change => (change.Severity, change.IsNews, !change.IsResolved))
+            .GroupBy(static change => (change.Label, change.Title), static (_, same) => same.ToList()).ToList();
+        var (worst, others) = (changes[0][0], changes[1..]);
+        var incident = worst.Alert.Incident;
+        var problems = incident.Problems.Where(static entry => entry.EndedAt is null && entry.Problem.Code != ResetCode)
+            .Select(static entry => entry.Problem.Brief()).Except([worst.Title, incident.Title]);
+        var stillFiring = changes.Exists(static same => same[0].IsResolved) ? group.StillFiring : [];
         (string Label, string? Value)[] details =
         [
-            ("Also", string.Join("; ", further.Skip(1).Take(MaxFaults).Select(static fault => fault.Text))),
-            ("Incident", further.Count > 0 ? incident.Title : null),
+            ("Incident", worst.Title == incident.Title ? null : incident.Title),
             ("Effect", incident.Effect),
             ("Details", DetailOf(incident)),
-            ("Connections", incident.Problems.Select(static entry => entry.Problem).LastOrDefault(problem =>
-                problem.Code == ResetCode && problem.Sentence != incident.Title)?.Sentence),
+            .. Lines("Problem", [.. problems]),
+            .. Lines("Connections", [.. group.Alerts.DistinctBy(static alert => alert.Incident.Id)
+                .SelectMany(static alert => alert.Incident.Problems).Select(static entry => entry.Problem)
+                .Where(problem => problem.Code == ResetCode && problem.Sentence != incident.Title)
+                .Select(static problem => problem.Sentence)]),
             ("Flapping", incident.IsFlapping ? "the service has failed and recovered repeatedly" : null),
-            (incident.Services.Length == 1 ? "Service" : "Services",
-                string.Join(", ", incident.Services.Take(MaxServices))
-                + (incident.Services.Length > MaxServices ? " and more" : "")),
-            (incident.Nodes.Length == 1 ? "Node" : "Nodes", string.Join(", ", incident.Nodes)),
-            (incident.Addresses.Length == 1 ? "Address" : "Addresses", string.Join(", ", incident.Addresses)),
-            ("Remedy", isResolved ? null : remedy ?? DefaultRemedy(incident)),
+            Names("Service", "Services", ServicesOf(changes[0])),
+            Names("Node", "Nodes", incident.Nodes),
+            Names("Address", "Addresses", incident.Addresses),
+            ("Remedy", worst.IsResolved ? null : worst.Problem?.Remedy ?? incident.Remedy ?? DefaultRemedy(incident)),
             ("Started", $"{incident.StartedAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC"),
             ("Duration", incident.EndedAt is { } end && end > incident.StartedAt
                 ? ElapsedText.Of(end - incident.StartedAt) : null),
+            .. Lines("Also", others.ConvertAll(Summary)),
+            .. Lines("Still open", [.. stillFiring.OrderByDescending(static open => open.Severity)
+                .Select(static open => open.Title).Distinct()]),
         ];
-        var severity = isResolved ? EventSeverity.Info : alert.Severity;
-        return new($"{AlertText.SignOf(severity, isResolved)} {cluster}: [{Label(alert)}] {title}", severity)
+        return new($"{AlertText.SignOf(worst.Severity, worst.IsResolved)} {cluster}: [{worst.Label}] {worst.Title}"
+            + (others.Count > 0 ? $" (and {others.Count} more)" : ""), worst.Severity)
         {
             Details = [.. details.Where(static detail => !string.IsNullOrEmpty(detail.Value))
                 .Select(static detail => $"{detail.Label}: {detail.Value}")],
-            Link = link,
+            Link = linkOf(incident.Id),
         };
     }
+
+    private static string Summary(List<Change> same) => $"[{same[0].Label}] {same[0].Title}"
+        + (same.Count > 1 && ServicesOf(same) is { IsEmpty: false } services ? $"; {Listed(services)}"
+            : same[0].Alert.Incident.Effect is { Length: > 0 } effect ? $"; {effect}" : "");
+
+    private static ImmutableArray<string> ServicesOf(List<Change> same) =>
+        [.. same.SelectMany(static change => change.Alert.Incident.Services).Distinct()];
+
+    private static (string, string?) Names(string one, string several, ImmutableArray<string> names) =>
+        (names.Length == 1 ? one : several, Listed(names));
+
+    private static string Listed(ImmutableArray<string> names) => string.Join(", ", names.Take(MaxServices))
+        + (names.Length > MaxServices ? $" and {names.Length - MaxServices} more" : "");
+
+    private static IEnumerable<(string, string?)> Lines(string label, List<string> values) => values.Take(MaxLines)
+        .Concat(values.Count > MaxLines ? [$"{values.Count - MaxLines} more; run 'ha-agent incidents'"] : [])
+        .Select(value => (label, (string?)value));
 
     // The title omits the output of a tool, and what has changed since the incident began.
     private static string? DetailOf(Incident incident) =>
@@ -55,16 +81,27 @@ internal static class IncidentAlertText
     private static string DefaultRemedy(Incident incident) => incident is { Kind: IncidentKind.Failure, EndedAt: null }
         ? "run 'ha-agent status'" : "No action is needed.";
 
-    private static string Label(IncidentAlert alert) => (alert.Stage, alert.Incident.Kind) switch
+    /// <summary>What a message reports about one incident, which may have opened and closed since the last.</summary>
+    private sealed record Change(IncidentAlert Alert, bool IsResolved)
     {
-        (AlertStage.Resolved, IncidentKind.Failure) => "Resolved",
-        (AlertStage.Resolved, IncidentKind.Drill) => "Drill ended",
-        (AlertStage.Resolved, _) => "Planned work ended",
-        (AlertStage.Escalated, _) when alert.IsRelapse => "Failed again",
-        (AlertStage.Escalated, _) when alert.FurtherFaultAt is not null => "Further fault",
-        (AlertStage.Escalated, IncidentKind.Failure) => $"Escalated to {alert.SeverityName}",
-        (_, IncidentKind.Failure) => alert.Severity.ToString(),
-        (_, IncidentKind.Drill) => "Drill",
-        _ => "Planned work",
-    };
+        public bool IsNews => Alert.Stage != AlertStage.Resolved;
+
+        public EventSeverity Severity => IsNews ? Alert.Severity : EventSeverity.Info;
+
+        public VerdictProblem? Problem => Alert.NewProblem is { } index ? Alert.Incident.Problems[index].Problem : null;
+
+        public string Title => Problem?.Brief() ?? Alert.Incident.Title;
+
+        public string Label => (Alert.Stage, Alert.Incident.Kind) switch
+        {
+            (AlertStage.Resolved, IncidentKind.Failure) => "Resolved",
+            (_, IncidentKind.Failure) when IsResolved => $"{Alert.Severity}, resolved",
+            (_, IncidentKind.Drill) => IsResolved ? "Drill ended" : "Drill",
+            (_, not IncidentKind.Failure) => IsResolved ? "Planned work ended" : "Planned work",
+            _ when Alert.IsRelapse => "Failed again",
+            _ when Problem is not null => "Further fault",
+            (AlertStage.Escalated, _) => $"Escalated to {Alert.SeverityName}",
+            _ => Alert.Severity.ToString(),
+        };
+    }
 }

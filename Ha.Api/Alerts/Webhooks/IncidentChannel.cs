@@ -24,6 +24,7 @@ internal sealed class IncidentChannel(
     private CancellationTokenSource? doubtfulAttempt;
     private CancellationTokenSource? backoff;
     private long? sentAt;
+    private long? dueSince;
     private SharedWebhook? settings;
     private DateTimeOffset lastSuccess;
     private string? listed;
@@ -104,7 +105,7 @@ internal sealed class IncidentChannel(
         }
     }
 
-    /// <summary>Lists what is due, and returns the alert that this node may send now, if any.</summary>
+    /// <summary>Lists what is due, and returns the message that this node may send now, if any.</summary>
     private async Task<NextAlert?> NextAsync(LabelledReceiver? current, CancellationToken cancel)
     {
         if (current is not var (receiver, label))
@@ -118,10 +119,13 @@ internal sealed class IncidentChannel(
         var due = alerts.For(receiver);
         if (due is not null) UpdateRetries(receiver, due);
         alerts.Renew(receiver);
+        // Every node counts the group wait, so that a new sender does not begin it again.
+        dueSince = due is [_, ..] ? dueSince ?? clock.GetTimestamp() : null;
 
         var queued = due is not null && alerts.IsLocalSender(receiver, label) ? WithoutDeadLetters(due) : [];
         await ListAsync(receiver, queued, cancel);
         return settled is not null && queued is [var next, ..]
+            && clock.GetElapsedTime(dueSince!.Value) >= next.Wait(options)
             && sync.HasTurn(SenderElection.PlaceOf(settled, alerts.SenderOf(receiver, label)))
                 ? new(current, next, SyncWait.MayBeIsolated(settled)) : null;
     }
@@ -129,19 +133,24 @@ internal sealed class IncidentChannel(
     private async Task<FailedAttempt?> DeliverAsync(NextAlert next, CancellationToken cancel)
     {
         var (receiver, label) = next.Receiver;
-        var message = (await alerts.RenderAsync(receiver, [next.Alert], cancel))[0];
+        var message = (await alerts.RenderAsync(receiver, [next.Group], cancel))[0];
         var startedAt = clock.GetTimestamp();
         hasGainedContact = false;
         if (await AttemptAsync(receiver, message, next.IsIsolated, cancel) is not { } result) return null;
 
-        if (result.IsSuccess) alerts.NoteDelivered(receiver, label, next.Alert);
+        if (result.IsSuccess)
+        {
+            alerts.NoteDelivered(receiver, label, next.Group);
+            dueSince = null;
+        }
+
         retries = retries.After(message.Id, result);
         TryStore(() => deliveries.Record(receiver.Id, message.Id, result, retries.StateOf(message.Id, result)));
         return result.IsSuccess ? null : new(result, DeliveryOrigin.Incident, retries.Failures,
             result.Response is null ? clock.GetElapsedTime(startedAt) : TimeSpan.Zero); // a timeout counts as backoff
     }
 
-    private void UpdateRetries(WebhookRow receiver, List<IncidentAlert> due)
+    private void UpdateRetries(WebhookRow receiver, List<AlertGroup> due)
     {
         var (current, success) = (SharedWebhook.Of(receiver), alerts.LastSuccess(receiver.Id)?.KeptUntil);
         var endsBackoff = true;
@@ -149,7 +158,7 @@ internal sealed class IncidentChannel(
         else if (success > lastSuccess) retries = retries.Recovered();
         else if (hasGainedContact) hasGainedContact = false;
         else endsBackoff = false;
-        retries = retries.Keeping(due.Select(static alert => alert.MessageId));
+        retries = retries.Keeping(due.Select(static group => group.MessageId));
         (settings, lastSuccess) = (current, success ?? lastSuccess);
         if (endsBackoff) EndBackoff();
     }
@@ -160,16 +169,16 @@ internal sealed class IncidentChannel(
     }
 
     // Without its opening, the rest of an incident is not sent either.
-    private List<IncidentAlert> WithoutDeadLetters(List<IncidentAlert> due) =>
+    private List<AlertGroup> WithoutDeadLetters(List<AlertGroup> due) =>
     [
-        .. due.Where(alert => !retries.IsDeadLetter(alert.MessageId)
-            && !retries.IsDeadLetter((alert with { Stage = AlertStage.Opened }).MessageId)),
+        .. due.Where(group => !retries.IsDeadLetter(group.MessageId)
+            && !retries.IsDeadLetter((group.Alerts[0] with { Stage = AlertStage.Opened }).MessageId)),
     ];
 
-    private async Task ListAsync(WebhookRow receiver, List<IncidentAlert> queued, CancellationToken cancel)
+    private async Task ListAsync(WebhookRow receiver, List<AlertGroup> queued, CancellationToken cancel)
     {
         string[] rejected = [.. retries.Rejections.Keys.Where(retries.IsDeadLetter)];
-        var ids = $"{string.Join(' ', queued.Select(static alert => alert.MessageId))}|{string.Join(' ', rejected)}";
+        var ids = $"{string.Join(' ', queued.Select(static group => group.MessageId))}|{string.Join(' ', rejected)}";
         if (ids == listed) return;
         var messages = await alerts.RenderAsync(receiver, queued, cancel);
         if (TryStore(() => deliveries.ListIncidentAlerts(receiver.Id, messages, rejected))) listed = ids;
@@ -239,7 +248,7 @@ internal sealed class IncidentChannel(
         return !hasStorageFault;
     }
 
-    private sealed record NextAlert(LabelledReceiver Receiver, IncidentAlert Alert, bool IsIsolated);
+    private sealed record NextAlert(LabelledReceiver Receiver, AlertGroup Group, bool IsIsolated);
 }
 
 /// <param name="Label">The receiver's name in the reports of the nodes.</param>

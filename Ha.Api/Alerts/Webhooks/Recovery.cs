@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Alerts.Webhooks;
@@ -30,6 +31,9 @@ internal static class Recovery
         if (IsEnd(happened.Kind))
         {
             isWanted |= open.Remove(happened.Subject);
+            // Incidents share one subject, and the failure of each is critical, which every severity filter passes.
+            isWanted |= happened.Kind == EventKind.CheckRecovered && happened.Fact("incident") is not null
+                && (kinds.IsEmpty || kinds.Contains(EventKind.CheckFailed));
             // Some subjects have no ending event. The next transition that starts groups ends them; later ones do not.
             if (happened.Kind == EventKind.GroupActive && open.Count > 0)
             {

@@ -17,8 +17,9 @@ internal static class StatusEndpoint
     /// <param name="nodes">The nodes, without counts.</param>
     /// <param name="reports">The summaries of the nodes that reported.</param>
     /// <param name="sender">The node that is elected to send; null if that is unknown.</param>
+    /// <param name="result">The last delivery or failed test; null if there was none.</param>
     internal static WebhookStatus Combine(WebhookRow webhook, IEnumerable<WebhookNodeStatus> nodes,
-        Dictionary<string, ImmutableArray<OutboxSummary>> reports, string? sender)
+        Dictionary<string, ImmutableArray<OutboxSummary>> reports, string? sender, LedgerEntry? result)
     {
         ImmutableArray<WebhookNodeStatus> counted = [.. nodes.Select(node =>
         {
@@ -38,10 +39,12 @@ internal static class StatusEndpoint
         {
             Id = webhook.Id,
             State = !webhook.Enabled ? WebhookState.Disabled
-                : counted.Any(static node => node.Error is not null) ? WebhookState.Failing
+                : result?.Error is not null || counted.Any(static node => node.Error is not null) ? WebhookState.Failing
                 : deadLetters > 0 ? WebhookState.DeadLetters
                 : !isComplete ? WebhookState.Unknown
-                : pending > 0 ? WebhookState.Pending : WebhookState.Ok,
+                : pending > 0 ? WebhookState.Pending
+                : result is null ? WebhookState.Untested : WebhookState.Ok,
+            TestError = result?.Error,
             Pending = pending,
             DeadLetters = deadLetters,
             Nodes = counted,
@@ -65,7 +68,7 @@ internal static class StatusEndpoint
 
     private static async Task<Ok<Page<WebhookStatus>>> ListAsync(
         SqliteFile<WebhooksContext> file, AgentClient agent, PeerOutboxes peers, DueAlerts alerts,
-        CancellationToken cancel)
+        DeliveryLedger ledger, CancellationToken cancel)
     {
         var webhooks = file.Use(static outbox =>
             outbox.Webhooks.AsNoTracking().OrderBy(static row => row.CreatedAtMicroseconds).ToList());
@@ -76,8 +79,8 @@ internal static class StatusEndpoint
             .Where(node => node.Reach == OutboxReach.NoResponse && node.Node != local)
             .Select(static node => node.Node)], cancel);
         reports[local] = file.Use(OutboxSummary.Read);
-        return TypedResults.Ok(new Page<WebhookStatus>([.. webhooks.Select(webhook => Combine(
-            webhook, nodes, reports, alerts.SenderOf(webhook, SenderElection.LabelOf(webhook, webhooks))))], null));
+        return TypedResults.Ok(new Page<WebhookStatus>([.. webhooks.Select(webhook => Combine(webhook, nodes, reports,
+            alerts.SenderOf(webhook, SenderElection.LabelOf(webhook, webhooks)), ledger.ResultOf(webhook)))], null));
     }
 
     private static string LocalName(AgentState agent) => agent.Snapshot?.Node ?? Environment.MachineName;

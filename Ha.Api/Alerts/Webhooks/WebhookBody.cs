@@ -11,20 +11,21 @@ internal static class WebhookBody
         format == WebhookFormat.Signed ? JsonSerializer.Serialize(message, ApiJson.Shared.WebhookMessage)
             : Of(format, TextOf(message.Data, cluster));
 
-    /// <summary>The message of an incident alert. The incident must already be masked.</summary>
+    /// <summary>The message of incident alerts. The incidents must already be masked.</summary>
     public static OutgoingMessage Of(
-        WebhookRow receiver, IncidentAlert alert, string cluster, string link, DateTimeOffset now)
+        WebhookRow receiver, AlertGroup group, string cluster, Func<string, string> linkOf, DateTimeOffset now)
     {
-        var (incident, text) = (alert.Incident, IncidentAlertText.Of(alert, cluster, link));
+        var (alert, text) = (group.Alerts[0], IncidentAlertText.Of(group, cluster, linkOf));
+        var (incident, link) = (alert.Incident, linkOf(alert.Incident.Id));
         // Two clusters with the same node names can have the same incident id, but not the same webhook id.
-        var key = $"{receiver.Id}/{alert.KnownAs}";
+        var key = $"{receiver.Id}/{alert.PagerKey}";
         var timestamp = alert.Stage switch
         {
             AlertStage.Opened => incident.StartedAt,
             AlertStage.Escalated => now,
             AlertStage.Resolved => incident.EndedAt ?? now,
         };
-        return new(alert.MessageId, text.Headline, receiver.Format switch
+        return new(group.MessageId, text.Headline, receiver.Format switch
         {
             WebhookFormat.Signed => JsonSerializer.Serialize(
                 new IncidentMessage($"ha.incident.{alert.StageName}", timestamp, cluster, link, incident),

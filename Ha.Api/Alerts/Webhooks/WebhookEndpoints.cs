@@ -49,7 +49,8 @@ internal static class WebhookEndpoints
         webhooks.MapPost("/{id}/test", TestAsync).WithName("testWebhook").WithSummary("Send a test message")
             .WithDescription(
                 "Sends one message of type 'ha.test' from the local node, bypassing the outbox and without retries. " +
-                "PagerDuty gets a change event, which pages no one.")
+                "PagerDuty gets a change event, which pages no one. After a failed test, the webhook's status is " +
+                "'failing' until a delivery succeeds or its URL or secret changes.")
             .WithProblems(ProblemType.NotFound);
     }
 
@@ -122,7 +123,7 @@ internal static class WebhookEndpoints
         var result = await attempts.SendAsync(webhook, $"test/{node}/{Guid.NewGuid():N}",
             WebhookBody.Of(webhook.Format, message, agent.State.Snapshot?.Cluster ?? node), cancel);
         var duration = clock.GetElapsedTime(began);
-        if (result.IsSuccess) alerts.NoteTested(webhook.Id);
+        alerts.NoteTested(webhook, result.Error);
         return TypedResults.Ok(new WebhookTestResult
         {
             Delivered = result.IsSuccess,

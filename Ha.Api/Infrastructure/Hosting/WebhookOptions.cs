@@ -37,6 +37,12 @@ internal sealed class WebhookOptions
     /// <summary>How long alerts wait for the other nodes' deliveries after a start or a partition, in ms.</summary>
     public int SyncWaitMs { get; set; } = 5000;
 
+    /// <summary>
+    /// How long an alert for chat, push or mail waits for others that can share its message, in ms. The default covers
+    /// the time from a failover until its node counts as failed. A critical alert waits 1.5 s at most.
+    /// </summary>
+    public int GroupWaitMs { get; set; } = 10_000;
+
     /// <summary>The mail server, <c>mail.example.com:25</c>. A cluster setting overrides the mail options.</summary>
     public string? MailServer { get; set; }
 
@@ -90,6 +96,7 @@ internal sealed class WebhookOptions
         if (AttemptSeconds is < 1 or > 120) yield return "Webhooks:AttemptSeconds must be 1 to 120.";
         if (AgentAbsenceSeconds is < 1 or > 86_400) yield return "Webhooks:AgentAbsenceSeconds must be 1 to 86,400.";
         if (SyncWaitMs is < 0 or > 60_000) yield return "Webhooks:SyncWaitMs must be 0 to 60,000.";
+        if (GroupWaitMs is < 0 or > 600_000) yield return "Webhooks:GroupWaitMs must be 0 to 600,000.";
         if (OverlapSeconds is < 0 or > 3600) yield return "Webhooks:OverlapSeconds must be 0 to 3,600.";
     }
 }

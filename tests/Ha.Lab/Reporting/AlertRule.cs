@@ -12,8 +12,9 @@ internal static class AlertRule
     private const double DetectionSeconds = 3;
 
     /// <summary>The ended incident of a service stays open for minutes, in case the service is flapping.</summary>
-    internal static bool AwaitsRelapse(Incident incident) =>
-        incident is { IsClosed: false, EndedAt: not null, Problems: [{ Problem.Service: not null }, ..] };
+    internal static bool AwaitsRelapse(Incident incident) => incident is { IsClosed: false, EndedAt: not null }
+        && (incident is { IsFlapping: true } or { Problems: [{ Problem.Service: not null }, ..] }
+            || incident.Subject?.StartsWith("service/", StringComparison.Ordinal) == true);
 
     /// <summary>Returns the violations for an incident that is closed, or awaits a relapse.</summary>
     internal static IEnumerable<string> Check(
