@@ -62,9 +62,9 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(new RoleHooks(agent));
         features.Add(Director.Of(agent, checks.Kinds));
         features.Add(new ForwardingFeature(agent, addresses, haproxy.Instances, checks.Kinds));
-        features.Add(new ProbeFeature(agent, features, haproxy, addresses.Keeper));
+        var probes = features.Add(new ProbeFeature(agent, features, haproxy, addresses.Keeper));
         features.Add(new ConnectivityFeature(agent, addresses.Keeper));
-        features.Add(new IncidentFeature(agent, haproxy.Instances));
+        features.Add(new IncidentFeature(agent, haproxy.Instances, probes.Readings));
         features.Add(new NodeDrills(agent, haproxy));
         features.Add(new MoveFeature(agent.View, addresses.Keeper));
         features.Add(BackupFeature.Of(agent));

@@ -12,18 +12,17 @@ internal sealed class IncidentFeature : Feature
     private readonly IncidentWatch watch;
     private readonly HostFindings host;
 
-    public IncidentFeature(AgentContext agent, HaproxyInstances haproxies)
+    public IncidentFeature(AgentContext agent, HaproxyInstances haproxies, SightReadings readings)
     {
         var file = new IncidentFile(agent.Paths.StateDirectory, agent.Paths.RuntimeDirectory);
-        watch = new(new(agent.Node, agent.Settings.Deadping), file, agent.Publication, agent.Inputs.TryPost,
-            agent.Reports.Warn);
+        watch = new(new(agent.Node), file, readings.Take, agent.Publication, agent.Inputs.TryPost, agent.Reports.Warn);
         host = new(agent.Node, () => haproxies.All.Select(static haproxy => haproxy.Settings.MainPath)
             .Select(Path.GetDirectoryName).OfType<string>().Prepend(agent.Paths.StateDirectory), file);
     }
 
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnMessage(PeerTopics.Incidents, watch.Receive);
+        routes.OnMessage(PeerTopics.Observations, watch.Receive);
         routes.OnRequest(ControlMethod.Incidents, call => call.Reply with { Incidents = watch.Recent });
     }
 

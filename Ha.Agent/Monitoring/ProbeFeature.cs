@@ -29,7 +29,7 @@ internal sealed class ProbeFeature : Feature
         });
         var stoppedUnits = new StoppedUnits(haproxy.Systemd);
         var firstFrontend = new FirstFrontend(agent.Paths.StateDirectory);
-        var listeners = new MissingListeners();
+        var (listeners, requests) = (new MissingListeners(), new FailingRequestSearch());
         var installation = new InstallationFindings(agent.Paths, TimeProvider.System);
         var ports = new PortSearch(haproxy.NewClientRequests(), new ResourceProcesses(agent.Environment).Owns);
         var sources = new ServiceSources(() => haproxy.Instances.PeriodicStatus(LoopClocks.Monotonic),
@@ -38,11 +38,14 @@ internal sealed class ProbeFeature : Feature
             [
                 .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),
                 .. listeners.Find(cluster, haproxies), .. installation.Find(cluster), .. features.FindProblems(),
+                .. requests.Find(haproxies, DateTimeOffset.UtcNow),
             ],
             new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost)) { Prober = prober };
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);
         observations = new(agent.Publication, keeper.Duplicates, agent.Inputs.TryPost, agent.Reports.Warn);
     }
+
+    public SightReadings Readings => prober.Readings;
 
     public override void Register(FeatureRoutes routes)
     {

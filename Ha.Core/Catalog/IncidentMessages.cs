@@ -4,8 +4,6 @@ public static class IncidentMessages
 {
     public static Message OutageNodeUnreachable(string node) => Message.Of($"node {node} became unreachable");
 
-    public static Message OutageNodeStalled(string node) => Message.Of($"node {node} stalled or was cut off");
-
     public static Message OutageNodeRestarted(string node) => Message.Of($"node {node} restarted");
 
     public static Message OutageClusterDown() => Message.Of($"no node of the cluster was serving");
@@ -43,14 +41,14 @@ public static class IncidentMessages
         Message.Of($"clients {(isActive ? "are" : "were")} not affected");
 
     public static Message IncidentCritical(string incident, string title, string effect) =>
-        Message.Of($"Cluster health is critical (incident {incident}): {effect:text}. Cause: {title:text}.");
+        Message.Of($"Incident {incident} is critical: {effect:text}. Cause: {title:text}.");
 
     /// <summary>An incident is no longer critical. It stays open while it has warnings.</summary>
-    public static Message IncidentRecovered(string incident, string effect) =>
-        Message.Of($"Cluster health is no longer critical (incident {incident}): {effect:text}.");
+    public static Message IncidentRecovered(string incident, string effect, int others) =>
+        Message.Of($"Incident {incident} is no longer critical: {effect:text}."
+            + $"{(others == 0 ? "" : $" Critical incidents that remain: {others}.")}");
 
-    public static Message OutageOwnerUnreachable(string node) =>
-        Message.Of($"Clients could not reach {node} after a switchover, which was undone");
+    public static Message OutageOwnerUnreachable(string node) => Message.Of($"clients could not reach {node}");
 
     public static Message IncidentDrainInterrupted(string node) =>
         Message.Of($"A firewall reload on {node} reset the draining connections that sent data during it");

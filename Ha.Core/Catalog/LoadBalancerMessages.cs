@@ -11,6 +11,12 @@ public static class LoadBalancerMessages
     public static Message ServicesWithoutListener(string node, Message services) =>
         Message.Of($"HAProxy on {node} has no listener for these services: {services}");
 
+    public static Message RequestsFailOnServers(string service, Message servers) => Message.Of(
+        $"service {service} fails a notable share of its requests on {servers}, although the health check passes");
+
+    public static Message RequestsFailOnServersRemedy(string service) => Message.Of(
+        $"find the errors with 'ha-agent service log {service} --status 5xx', and repair or drain the server");
+
     public static Message ServicesWithoutListenerRemedy() =>
         Message.Of($"Run 'ha-agent files list' for the cause, and correct it or run 'ha-agent config rollback'");
 

@@ -123,6 +123,9 @@ public sealed record ClusterSnapshot
     /// <summary>Changes whenever an incident changes, within one <see cref="Generation"/>.</summary>
     public long IncidentsVersion { get; init; }
 
+    /// <summary>The virtual IPs that this node sees served by a node from which it gets no heartbeats.</summary>
+    public ImmutableArray<ServedAddress> ServedElsewhere { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>How many operations a snapshot carries at most.</summary>
     public const int MaxOperations = 16;
 }

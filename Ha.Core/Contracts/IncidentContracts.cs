@@ -149,3 +149,8 @@ public sealed record ProblemStart(string Id, DateTimeOffset Since, string? Incid
 /// <param name="Incidents">The incidents, newest first.</param>
 /// <param name="ObservedFrom">When the cluster first had a service to observe; null if it never had one.</param>
 public sealed record RecentIncidents(ImmutableArray<Incident> Incidents, DateTimeOffset? ObservedFrom);
+
+/// <summary>A virtual IP that accepts connections.</summary>
+/// <param name="Address">The virtual IP.</param>
+/// <param name="Node">The node that accepts them.</param>
+public sealed record ServedAddress(string Address, string Node);

@@ -50,9 +50,9 @@ public static class PeerTopics
         "archiveChunk", Agent, "ChunkReply", Secret,
         "That chunk"));
 
-    public static PeerTopic Incidents { get; } = Declare(new(
-        "incidents", Agent, "IncidentState", Secret,
-        "The sender's timeline of outages, and the leader's incidents"));
+    public static PeerTopic Observations { get; } = Declare(new(
+        "observations", Agent, "IncidentState", Secret,
+        "The sender's observations of addresses and services, and the incidents"));
 
     public static PeerTopic ServicePorts { get; } = Declare(new(
         "service-ports", Agent, "ServicePorts[]", State,

@@ -49,6 +49,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>A certificate in use has expired, lacks a host name, or is the placeholder of a failed order.</summary>
     public const string CertificateRejected = "certificateRejected";
 
+    /// <summary>Many requests of a service fail although its checks pass. The resource is the service.</summary>
+    public const string RequestsFailing = "requestsFailing";
+
     /// <summary>Managed files were edited on disk.</summary>
     public const string FileDrift = "fileDrift";
 

@@ -30,7 +30,7 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.TablePeers] = LoadBalancerJson.Default.PeerAnnouncement,
             [PeerTopics.ArchiveRequest] = BackupJson.Default.ChunkRequest,
             [PeerTopics.ArchiveChunk] = BackupJson.Default.ChunkReply,
-            [PeerTopics.Incidents] = IncidentJson.Default.IncidentState,
+            [PeerTopics.Observations] = IncidentJson.Default.IncidentState,
             [PeerTopics.ServicePorts] = ServiceJson.Default.ImmutableArrayServicePorts,
             [PeerTopics.WildcardPorts] = ServiceJson.Default.ImmutableArrayWildcardPort,
             [PeerTopics.ServiceProbes] = ServiceJson.Default.ProbeMessage,

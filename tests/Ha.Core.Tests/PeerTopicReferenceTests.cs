@@ -27,7 +27,8 @@ public sealed class PeerTopicReferenceTests
         var released = Repository.Files("tests/releases")
             .Where(static file => file.Contains("/peer-topics/", StringComparison.Ordinal))
             .Select(Path.GetFileNameWithoutExtension)
-            .Except(["people", "webhooks", "client-looks"]).ToList(); // only for nodes before 0.4.0
+            .Except(["people", "webhooks", "client-looks"]) // only for nodes before 0.4.0
+            .Except(["incidents"]).ToList(); // during an upgrade, each release records its own
 
         Assert.NotEmpty(released);
         Assert.All(released, static name => Assert.NotNull(PeerTopics.Find(name!)));
@@ -35,7 +36,7 @@ public sealed class PeerTopicReferenceTests
 
     [Theory]
     [InlineData("clients", 960)]
-    [InlineData("incidents", PeerTopic.DefaultMaxLength)]
+    [InlineData("observations", PeerTopic.DefaultMaxLength)]
     [InlineData("of-a-later-version", PeerTopic.DefaultMaxLength)]
     public void Message_IsLimitedByItsTopic(string topic, int limit)
     {

@@ -66,7 +66,7 @@ public sealed class DashboardTests
             .GetByText("Unreachable", new() { Exact = true }).First)
             .ToBeVisibleAsync();
         await page.GetByRole(AriaRole.Region, new() { Name = "Recent incidents" }).GetByRole(AriaRole.Listitem)
-            .GetByRole(AriaRole.Link).First.ClickAsync();
+            .GetByRole(AriaRole.Link, new() { Name = "node s1" }).First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Region, new() { Name = "Outages" })).ToContainTextAsync("s2");
         LabClock.WaitUntil(() => scene.Cluster.S2.Saw(EventKind.NodeDead, one => one.Subject == "s1"), Limit,
             () => scene.Cluster.Transcript);

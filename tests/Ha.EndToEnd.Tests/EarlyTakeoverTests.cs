@@ -41,10 +41,15 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : EarlyTakeover
         Assert.Equal([EventKind.EarlyTakeover, EventKind.NodeDead], S2.Events.Select(static one => one.Kind)
             .Where(static kind => kind is EventKind.EarlyTakeover or EventKind.NodeDead));
         Assert.DoesNotContain("ha_pass_", S2.Node.Run("nft", "list", "tables"), StringComparison.Ordinal);
-        var outages = JsonSerializer.Deserialize(S2.Cli("incidents", "--json").Output,
-            HaJson.Default.ImmutableArrayIncident).SelectMany(static incident => incident.Outages);
-        var recorded = Assert.Single(outages, static outage => !outage.IsPlanned);
+        WaitUntil(() => Failures() is not [], "s2 has not recorded the outage");
+        var recorded = Assert.Single(Failures());
         Assert.Equal(OutageMs(from), (recorded.To!.Value - recorded.From).TotalMilliseconds, tolerance: 2000);
+
+        List<ServiceOutage> Failures() =>
+        [
+            .. JsonSerializer.Deserialize(S2.Cli("incidents", "--json").Output, HaJson.Default.ImmutableArrayIncident)
+                .SelectMany(static incident => incident.Outages).Where(static outage => !outage.IsPlanned),
+        ];
     }
 
     [Fact]

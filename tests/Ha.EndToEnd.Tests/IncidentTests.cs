@@ -11,7 +11,7 @@ namespace Ha.EndToEnd.Tests;
 
 /// <summary>
 /// Health, incidents and alerts of a real cluster, compared with the client's record. A cluster takes long to start,
-/// so each test runs several scenarios in turn, each of which waits until its incident is closed.
+/// so each test runs several scenarios in turn, each of which waits until its incidents are closed.
 /// </summary>
 public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(output)
 {
@@ -25,9 +25,9 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
             OneServerDown_IsAWarning_AndAllServersDown_IsCritical);
 
     [Fact]
-    public void NodeFailure_SendsTwoMessages_AndADrillPagesNoOne() =>
+    public void NodeFailure_PagesUntilTheNodeIsBack_AndADrillPagesNoOne() =>
         Run(ReferenceHaproxy.Warm,
-            NodeDiesAndReturns_IsOneIncident_WithTheClientsDuration,
+            NodeDiesAndReturns_TheAddressHasTheOutage_AndTheNodeItsIncident,
             CutDrill_SendsOnlyMarkedInfoMessages);
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
         on.Await(() => LabClock.Milliseconds(Probe.LastAnswer, LabClock.Now) > 7000, "the client is still served");
         on.SetStoppedServers();
 
-        var incident = AwaitClosed(on, from);
+        var incident = AwaitClosed(on, from, "group/");
         on.AwaitMessages(on.Errors, incident, 2);
         var client = on.Client(from);
         Assert.Equal(EventSeverity.Critical, incident.Severity);
@@ -109,29 +109,30 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
         Assert.Equal(2, MessagesAbout(on.Errors, incident).Count);
     }
 
-    private void NodeDiesAndReturns_IsOneIncident_WithTheClientsDuration(AlertingCluster on)
+    private void NodeDiesAndReturns_TheAddressHasTheOutage_AndTheNodeItsIncident(AlertingCluster on)
     {
         var from = S1.Node.Die();
         var open = on.AwaitIncident(from, S2, one => one.Outages is [{ To: not null }], "has one ended outage");
-        on.AwaitMessages(on.Everything, open, 1);
+        on.Await(() => on.Errors.Messages.Count > 0, "the failover has paged no one");
         var client = on.Client(from);
         var (experienced, reported) = (client.Outages.MaxBy(one => one.Seconds), open.Outages[0]);
         Assert.Equal(experienced.Seconds, (reported.To!.Value - reported.From).TotalSeconds,
             0.25 + client.Tolerance(experienced));
         Assert.Equal(("s1", "s2", false), (reported.Before, reported.After, reported.IsPlanned));
-        Assert.Null(open.EndedAt);
+        var node = on.AwaitIncident(from, S2, one => one is { Subject: "node/s1", AlertSeverity: not null }, "is s1's");
+        Assert.Equal((EventSeverity.Error, null), (node.AlertSeverity, node.EndedAt));
 
         S1.Node.Boot();
         S1.StartAgent();
         S1.StartApi(S1.InstallApiToken());
 
-        var incident = AwaitClosed(on, from);
-        on.AwaitMessages(on.Everything, incident, 2);
-        on.AwaitMessages(on.Errors, incident, 2);
-        Assert.Equal((2, 2), (on.Everything.Messages.Count, on.Errors.Messages.Count));
-        string[] facts = [S2.Snapshot!.Cluster, "s1", Laboratory.VirtualAddress, "/incidents/" + incident.Id];
-        Assert.All(on.Everything.Messages, message =>
-            Assert.All(facts, fact => Assert.Contains(fact, TextOf(message), StringComparison.Ordinal)));
+        AwaitClosed(on, from, "group/");
+        var incident = AwaitClosed(on, from, "node/s1");
+        on.Await(() => MessagesAbout(on.Errors, incident).Exists(last => last != on.Errors.Messages[0]),
+            "no resolution");
+        Assert.InRange(on.Errors.Messages.Count, 2, 3);
+        string[] facts = [S2.Snapshot!.Cluster, "s1", Laboratory.VirtualAddress, "/incidents/"];
+        Assert.All(facts, fact => Assert.Contains(fact, TextOf(on.Errors.Messages[0]), StringComparison.Ordinal));
         Assert.Contains("nodeDead", on.EventKinds);
     }
 
@@ -143,8 +144,8 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
 
         Succeeds(S2, "drill", "cut", "--force");
 
-        var incident = AwaitClosed(on, from);
-        on.AwaitMessages(on.Everything, incident, 2);
+        var incident = AwaitClosed(on, from, "group/");
+        on.Await(() => on.Everything.Messages.Count > everything, "the drill has sent no message");
         Assert.Equal(errors, on.Errors.Messages.Count);
         Assert.All(on.Everything.Messages.Skip(everything),
             message => Assert.Contains("drill", TextOf(message), StringComparison.OrdinalIgnoreCase));
@@ -161,13 +162,14 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
             on.AwaitIncident(from, node, one => one.AlertSeverity == EventSeverity.Critical, "is critical");
         heal();
 
-        var incident = AwaitClosed(on, from);
-        var types = on.Reports.Alerts.CountBy(alert => alert.Type).ToDictionary();
+        var incident = AwaitClosed(on, from, "group/");
+        var types = on.Reports.Alerts.Where(alert => alert.Incident.Subject == incident.Subject)
+            .CountBy(alert => alert.Type).ToDictionary();
         Assert.Equal(EventSeverity.Critical, incident.Severity);
         Assert.InRange(types.GetValueOrDefault(ReceivedAlert.Opened), 1, 2);
         Assert.Equal(1, types[ReceivedAlert.Resolved]);
         on.AwaitMessages(on.Everything, incident, 2);
-        Assert.InRange(on.Everything.Messages.Count, 2, 3);
+        Assert.InRange(MessagesAbout(on.Everything, incident).Count, 2, 4);
         Assert.All(incident.MergedIds,
             id => Assert.Equal(incident.Id, on.Get(S2, "/api/v1/incidents/" + id, HaJson.Default.Incident)?.Id));
     }
@@ -180,7 +182,7 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
         on.AwaitHealth(VerdictLevel.Warning, "healthAlertsFailing");
 
         on.Everything.IsUnavailable = false;
-        var incident = on.AwaitIncident(from, S2, one => one.EndedAt is null, "is open");
+        var incident = on.AwaitIncident(from, S2, one => one.Subject == "topic/haproxy", "is of the server");
         on.AwaitMessages(on.Everything, incident, 1);
         on.Await(() => on.Reports.Health.AllReport(health => !health.Codes.Contains("healthAlertsFailing")),
             "health still reports failing alerts after the delivery");
@@ -251,12 +253,16 @@ public sealed class IncidentTests(ITestOutputHelper output) : ClusterScenario(ou
     }
 
     /// <summary>Waits for the resolution, after which all nodes must list the same single incident.</summary>
-    private Incident AwaitClosed(AlertingCluster on, long from)
+    /// <param name="subject">The beginning of its subject.</param>
+    private Incident AwaitClosed(AlertingCluster on, long from, string subject = "")
     {
         on.AwaitHealth(VerdictLevel.Well);
-        foreach (var node in Cluster.Nodes) on.AwaitIncident(from, node, one => one.IsClosed, "is closed");
-        var incident = Assert.Single(on.IncidentsSince(from, S1));
-        Assert.Equal(incident.Id, Assert.Single(on.IncidentsSince(from, S2)).Id);
+        on.Await(() => Cluster.Nodes.All(node => on.IncidentsSince(from, node) is [_, ..] all
+            && all.TrueForAll(static one => one.IsClosed)), "an incident is open");
+        bool IsWanted(Incident one) =>
+            one.Kind != IncidentKind.Switchover && one.Subject!.StartsWith(subject, StringComparison.Ordinal);
+        var incident = Assert.Single(on.IncidentsSince(from, S1), IsWanted);
+        Assert.Equal(incident.Id, Assert.Single(on.IncidentsSince(from, S2), IsWanted).Id);
         on.AwaitResolution(incident);
         return incident;
     }

@@ -48,9 +48,11 @@ public sealed class StallToleranceTests(ITestOutputHelper output) : ClusterScena
         Assert.Equal("nodeStallEndedByHost", Evidence());
         AssertNeverTwoOwners(from);
         var seen = OutageMs(from);
-        WaitUntil(() => Incidents(S2) is [{ Outages: [{ To: not null }] }], "s2 has not recorded the outage");
-        var outage = Incidents(S2)[0].Outages[0];
+        WaitUntil(() => Outages() is [{ To: not null }], "s2 has not recorded the outage");
+        var outage = Outages()[0];
         Assert.Equal(seen, (outage.To!.Value - outage.From).TotalMilliseconds, tolerance: 3000);
+
+        List<ServiceOutage> Outages() => [.. Incidents(S2).SelectMany(static incident => incident.Outages)];
     }
 
     [Fact]

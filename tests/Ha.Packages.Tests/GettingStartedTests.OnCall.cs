@@ -40,7 +40,7 @@ public sealed partial class GettingStartedTests
         await SilenceAsync(page, "nodes", "[data-host=s2]");
         await SaveWideAndNarrowAsync(page, "nodes");
         S2.Host.Die();
-        Eventually(() => Request(S1, token, "incidents?state=open").Split("\"alertSeverity\"").Length > 3,
+        Eventually(() => Request(S1, token, "incidents?state=open").Split("\"alertSeverity\"").Length > 5,
             S1.Diagnostics);
         Request(S1, token, "services/shop/silence", "-X", "DELETE");
         Eventually(() => receiver.Messages.Count > 1, S1.Diagnostics);

@@ -7,7 +7,7 @@ namespace Ha.Agent.Monitoring.Incidents;
 
 /// <summary>
 /// Stores the incidents on a thread of its own, so that a hung disk does not stop their tracking. The file's
-/// modification time shows when the agent last ran, which dates an outage of the whole cluster.
+/// modification time shows when the agent last ran, which is the end of its open observations.
 /// </summary>
 internal sealed class IncidentFile : IDisposable
 {

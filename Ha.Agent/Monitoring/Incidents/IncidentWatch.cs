@@ -3,6 +3,7 @@ using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Monitoring.Incidents;
+using Ha.Core.Monitoring.Observations;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Incidents;
@@ -21,35 +22,42 @@ internal sealed class IncidentWatch : IDisposable
     private readonly IncidentOutbox outbox = new();
     private readonly Publication publication;
     private readonly IncidentFile file;
+    private readonly Func<Reading?> readings;
     private readonly Func<ClusterInput, bool> post;
     private readonly DefectGuard guard;
     private readonly ConcurrentQueue<object> inputs = new();
     private readonly Queue<IncidentState> unsent = new();
     private readonly ManualResetEvent closed = new(initialState: false);
     private readonly Thread thread;
-    private volatile Published published = new(new([], null), [], Version: 1);
+    private volatile Published published = new(new([], null), [], [], Version: 1);
     private ClusterSnapshot? observed;
+    private (DateTimeOffset Wall, long Timestamp) roundAt = (DateTimeOffset.UtcNow, Stopwatch.GetTimestamp());
     private int sendingDebt;
 
     /// <param name="file">The stored incidents. The watch disposes of it.</param>
+    /// <param name="readings">Takes the next result of the prober.</param>
     /// <param name="post">Hands events and messages to the engine.</param>
-    public IncidentWatch(IncidentTracker tracker, IncidentFile file, Publication publication,
+    public IncidentWatch(IncidentTracker tracker, IncidentFile file, Func<Reading?> readings, Publication publication,
         Func<ClusterInput, bool> post, Action<string> warn)
     {
         (this.tracker, this.file, this.publication, this.post) = (tracker, file, publication, post);
+        this.readings = readings;
         guard = new DefectGuard("Incident tracking failed, so incidents and alerts may be incomplete", warn);
         if (file.Read() is var (stored, lastAlive))
-            guard.Run(() => tracker.Restore(stored, lastAlive, file.HasRebooted));
+            guard.Run(() => tracker.Restore(stored, lastAlive, file.HasRebooted, DateTimeOffset.UtcNow));
         thread = BackgroundThread.Start("incidents", Work);
     }
 
     public RecentIncidents Recent => published.Recent;
 
-    /// <summary>Loop: adds the problems' start times to a snapshot.</summary>
+    /// <summary>Loop: adds the problems' start times and the served addresses to a snapshot.</summary>
     public ClusterSnapshot Complete(ClusterSnapshot snapshot)
     {
         var current = published;
-        return snapshot with { ProblemStarts = current.Starts, IncidentsVersion = current.Version };
+        return snapshot with
+        {
+            ProblemStarts = current.Starts, ServedElsewhere = current.Served, IncidentsVersion = current.Version,
+        };
     }
 
     /// <summary>Loop: takes a published snapshot.</summary>
@@ -92,7 +100,11 @@ internal sealed class IncidentWatch : IDisposable
         var latest = publication.Current?.Snapshot;
         while (inputs.TryDequeue(out var input)) Take(input);
         if (latest is not null && !(latest.TakenAt <= observed?.TakenAt)) Take(latest);
+        while (readings() is { } reading) tracker.Observe(reading);
         var now = DateTimeOffset.UtcNow;
+        if ((now - roundAt.Wall - Stopwatch.GetElapsedTime(roundAt.Timestamp)).Duration() > IncidentTracker.Stall)
+            tracker.NoteClockStep();
+        roundAt = (now, Stopwatch.GetTimestamp());
         foreach (var report in tracker.Update(now)) post(report);
         var messages = unsent.Count == 0 ? outbox.Take(tracker, now) : [];
         foreach (var message in messages) unsent.Enqueue(message);
@@ -123,9 +135,11 @@ internal sealed class IncidentWatch : IDisposable
     private bool Publish()
     {
         var (before, starts) = (published, tracker.ProblemStarts);
-        if (tracker.Version == before.Version && starts.SequenceEqual(before.Starts)) return false;
-        var state = tracker.State;
-        published = new(new([.. state.Incidents.Reverse()], state.ObservedFrom), starts, tracker.Version);
+        if (tracker.Version == before.Version && starts.SequenceEqual(before.Starts)
+            && tracker.ServedElsewhere.SequenceEqual(before.Served)) return false;
+        var state = tracker.Own;
+        published = new(
+            new([.. state.Incidents.Reverse()], state.ObservedFrom), starts, tracker.ServedElsewhere, tracker.Version);
         publication.Renew();
         return true;
     }
@@ -137,7 +151,7 @@ internal sealed class IncidentWatch : IDisposable
         while (sendingDebt < MaxCharactersPerRound && unsent.TryPeek(out var next))
         {
             var text = JsonSerializer.Serialize(next, IncidentJson.Default.IncidentState);
-            var message = new SendSideMessage(peer: null, PeerTopics.Incidents, text);
+            var message = new SendSideMessage(peer: null, PeerTopics.Observations, text);
             if (!message.IsTooLong && !post(message)) return;
             sendingDebt += text.Length;
             unsent.Dequeue();
@@ -146,5 +160,6 @@ internal sealed class IncidentWatch : IDisposable
 
     private sealed record Arrival(ClusterEvent Event, DateTimeOffset At);
 
-    private sealed record Published(RecentIncidents Recent, ImmutableArray<ProblemStart> Starts, long Version);
+    private sealed record Published(RecentIncidents Recent, ImmutableArray<ProblemStart> Starts,
+        ImmutableArray<ServedAddress> Served, long Version);
 }

@@ -17,6 +17,8 @@ internal sealed class OwnSighting
     /// <summary>Whether the peers' probes prove nothing at present, so that all handshakes must be captured.</summary>
     public bool NeedsCapture { get; private set; }
 
+    public MonotonicTime ServedAt => servedAt;
+
     public bool HasServed => servedAt != MonotonicTime.LongAgo;
 
     /// <summary>A SYN has arrived from another host.</summary>

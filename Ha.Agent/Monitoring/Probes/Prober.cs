@@ -60,6 +60,8 @@ internal sealed class Prober : IDisposable
         });
     }
 
+    public SightReadings Readings { get; } = new(TimeProvider.System);
+
     /// <summary>One other thread: these are the ports of the virtual IPs from now on.</summary>
     public void Expect(ImmutableArray<ProbeTarget> targets)
     {
@@ -149,6 +151,7 @@ internal sealed class Prober : IDisposable
 
         handshakes.Receive(rounds.NeedsHandshakes ? CaptureScope.Handshakes : CaptureScope.Nothing);
         sightings.Publish(map.Addresses);
+        Readings.Record(map.Addresses, now);
         // Counted from here, so that a stall of this thread shortens no probe's time.
         roundAt = LoopClocks.Monotonic + (map.Addresses.Count > 0 ? ProbeSeries.Round : IdleInterval);
     }

@@ -20,9 +20,10 @@ internal sealed class BackendProblems(ClusterSnapshot cluster)
     public IEnumerable<VerdictProblem> Empty() => cluster.EmptyBackends.Select(Of).OfType<VerdictProblem>();
 
     /// <summary>A backend without a server; null on a node that receives none of its clients.</summary>
-    public VerdictProblem? Of(EmptyBackend empty)
+    public VerdictProblem? Of(EmptyBackend empty) => HasClients(KeyOf(empty), empty.IsPartial) ? Describe(empty) : null;
+
+    public VerdictProblem Describe(EmptyBackend empty)
     {
-        if (!HasClients(KeyOf(empty), empty.IsPartial)) return null;
         var takenOut = cluster.Groups.SelectMany(static group => group.Resources)
             .Where(resource => resource.Id == empty.Resource)
             .SelectMany(static resource => resource.ServerIntents ?? [])

@@ -43,6 +43,7 @@ internal static class FindingProblems
                 or ServiceFinding.NoListener or ServiceFinding.NotForwarded
                 ? VerdictLevel.Down : VerdictLevel.Warning,
         };
-        return finding.Services is [var first, ..] ? problem.OfService(first) : problem;
+        return finding.Kind == ServiceFinding.RequestsFailing ? problem.OfService(finding.Resource)
+            : finding.Services is [var first, ..] ? problem.OfService(first) : problem;
     }
 }

@@ -4,9 +4,7 @@ using static Ha.Core.Catalog.ClusterHealthMessages;
 namespace Ha.Core.Monitoring.Health;
 
 /// <summary>Why the clients of one service fail although its virtual IP is available.</summary>
-/// <param name="Group">The group of that virtual IP.</param>
-/// <param name="Node">The node that holds it.</param>
-internal sealed record ServiceFault(string Group, string Node, string Cause)
+internal sealed record ServiceFault(string Cause)
 {
     /// <summary>For a failing port, the last success of its probe; otherwise null.</summary>
     public DateTimeOffset? LastSuccess { get; init; }
@@ -23,6 +21,7 @@ public sealed class ServiceStates
     private readonly ILookup<(string Node, string Resource, string? Service), EmptyBackend> backends;
     private readonly ILookup<(string Node, string Resource, string? Service), DownServer> servers;
     private readonly ILookup<string, ServiceFinding> findings;
+    private readonly ILookup<string, ServiceFinding> failing;
     private readonly BackendProblems problems;
 
     internal ServiceStates(ClusterSnapshot cluster)
@@ -40,6 +39,8 @@ public sealed class ServiceStates
             static down => (down.Node, down.Resource, ProxyNames.ServiceOf(down.Backend)));
         findings = (from finding in cluster.ServiceFindings from id in finding.Services select (id, finding))
             .ToLookup(static entry => entry.id, static entry => entry.finding);
+        failing = cluster.ServiceFindings.Where(static found => found.Kind == ServiceFinding.RequestsFailing)
+            .ToLookup(static found => found.Resource);
         problems = new(cluster);
     }
 
@@ -49,13 +50,25 @@ public sealed class ServiceStates
             ? [.. cluster.Services.Select(static service => new ServiceHealth(service.Id, ServiceState.Unknown))]
             : [.. cluster.Services.Select(new ServiceStates(cluster).Of)];
 
-    /// <summary>Whether all virtual IPs of a service are available, so that its own faults show.</summary>
-    internal bool IsReachable(ServiceSnapshot service) => service.Listen.All(port => HolderOf(port) is not null);
+    /// <summary>Why a node fails the clients of a service, or would if it had them; null if it does not.</summary>
+    internal ServiceFault? FaultOf(ServiceSnapshot service, string node)
+    {
+        if (service.IsInMaintenance) return null;
+        foreach (var address in service.Listen.Where(port => HolderOf(port) == node))
+        {
+            if (groups[address.Resource].Condition.Value.Failures.Of(service) is { } port)
+                return new(ClientProblems.OfPorts([service.Id], port, [node]).Sentence) { LastSuccess = port.Since };
+        }
 
-    /// <summary>The fault of a service on one of its available virtual IPs; null if there is none.</summary>
-    internal ServiceFault? FaultOf(ServiceSnapshot service) => service.IsInMaintenance ? null : service.Listen
-        .Select(port => HolderOf(port) is { } node ? FaultOf(service, groups[port.Resource], node) : null)
-        .FirstOrDefault(static fault => fault is not null);
+        if (backends[(node, service.Resource, service.Id)].FirstOrDefault() is { } empty)
+            return new(problems.Describe(empty).Sentence) { Age = TimeSpan.FromSeconds(empty.DetectionSeconds) };
+        return findings[service.Id].FirstOrDefault() switch
+        {
+            null => null,
+            { Kind: ServiceFinding.NotForwarded or ServiceFinding.NoListener } found => new(found.Sentence),
+            _ => new(HealthCertificateRejected(service.Id).Text),
+        };
+    }
 
     private ServiceHealth Of(ServiceSnapshot service)
     {
@@ -65,10 +78,12 @@ public sealed class ServiceStates
         if (node is null) return new(service.Id, ServiceState.Unknown);
         List<DownServer> down = [.. servers[(node, service.Resource, service.Id)]];
         var (state, cause) = service.IsInMaintenance ? (ServiceState.Maintenance, null)
-            : FaultOf(service) is { } fault ? (ServiceState.Down, fault.Cause)
+            : service.Listen.Select(HolderOf).Distinct().Select(on => FaultOf(service, on!))
+                .FirstOrDefault(static found => found is not null) is { } fault ? (ServiceState.Down, fault.Cause)
             : down.Count(static server => ProxyNames.WholeServiceOf(server.Backend) is not null)
                 >= Math.Max(1, service.Servers)
                 ? (ServiceState.Down, HealthBackendEmpty(down[0].Backend, service.Id).Text)
+            : failing[service.Id].FirstOrDefault() is { } share ? (ServiceState.Degraded, share.Sentence)
             : down.Count > 0 ? (ServiceState.Degraded, BackendProblems.Of(down).Sentence)
             : cluster.IncompleteReports.Contains(node) ? (ServiceState.Unknown, HealthTooManyFailures(node).Text)
             : (ServiceState.Online, (string?)null);
@@ -91,7 +106,8 @@ public sealed class ServiceStates
         var address = port.Address;
         if (!groups.TryGetValue(port.Resource, out var known) || (known.Condition.Value.Fault is null
             && (known.Group.State is GroupState.Unknown or GroupState.Moving
-                || Deliberate.MayRunUnmanaged(cluster, known.Group))))
+                || Deliberate.MayRunUnmanaged(cluster, known.Group)
+                || cluster.ServedElsewhere.Any(served => served.Address == address))))
             return new(service.Id, ServiceState.Unknown) { Cause = HealthGroupUnknown(address).Text };
         return new(service.Id, ServiceState.Down)
         {
@@ -103,24 +119,4 @@ public sealed class ServiceStates
         groups.TryGetValue(port.Resource, out var known) && known.Condition.Value is var condition
         && !condition.Unavailable.Contains(port.Address) && (condition.Fault is null || condition.IsSymptom)
             ? condition.Node : null;
-
-    private ServiceFault? FaultOf(
-        ServiceSnapshot service, (GroupSnapshot Group, Lazy<ServiceCondition> Condition) address, string node)
-    {
-        var (group, condition) = (address.Group.Id, address.Condition.Value);
-        if (condition.Failures.Of(service) is { } port)
-        {
-            var problem = ClientProblems.OfPorts([service.Id], port, [node]);
-            return new(group, node, problem.Sentence) { LastSuccess = port.Since };
-        }
-
-        if (findings[service.Id].FirstOrDefault(static found => found.Kind == ServiceFinding.NotForwarded) is { } lost)
-            return new(group, node, lost.Sentence);
-        if (backends[(node, service.Resource, service.Id)].FirstOrDefault() is { } empty
-            && problems.Of(empty) is { } backend)
-            return new(group, node, backend.Sentence) { Age = TimeSpan.FromSeconds(empty.DetectionSeconds) };
-        if (findings[service.Id].FirstOrDefault(static found => found.Kind == ServiceFinding.NoListener) is { } absent)
-            return new(group, node, absent.Sentence);
-        return findings.Contains(service.Id) ? new(group, node, HealthCertificateRejected(service.Id).Text) : null;
-    }
 }

@@ -36,6 +36,10 @@ public static class Standstill
             && cluster.Nodes.FirstOrDefault(static node => node.MayStillServe) is { } lost
             ? RemedyConfirmOff(lost.Name) : null;
 
+    internal static VerdictProblem PeerServes(ClusterSnapshot cluster, List<string> peers) => Problems.Warning(
+        cluster.Node, HealthPeerServesWithoutHeartbeats(cluster.Node, peers),
+        RemedyAdmitHeartbeats(cluster.Node, peers)).On(cluster.Node);
+
     /// <summary>Replaces a minority's outages by its isolation, and warns of suspended protection.</summary>
     internal static void Revise(List<VerdictProblem> problems, ClusterSnapshot cluster)
     {
@@ -52,8 +56,8 @@ public static class Standstill
             && !problem.Is(nameof(ClusterHealthMessages.HealthGroupBlocked)));
         if (authority.Obstacle == AuthorityObstacle.PeerHoldsAddress)
         {
-            problems.Insert(0, Problems.Warning(
-                node, HealthPeerServesWithoutHeartbeats(node, absent), RemedyAdmitHeartbeats(node, absent)).On(node));
+            problems.RemoveAll(static problem => problem.Is(nameof(HealthPeerServesWithoutHeartbeats)));
+            problems.Insert(0, PeerServes(cluster, absent));
             return;
         }
 

@@ -61,7 +61,7 @@ public static class VerdictRules
         var starts = cluster.ProblemStarts.ToLookup(static start => start.Id);
         ImmutableArray<VerdictProblem> sorted =
         [
-            .. problems.OrderByDescending(Rank).Select(problem =>
+            .. problems.Distinct().OrderByDescending(Rank).Select(problem =>
                 starts[problem.Id!].FirstOrDefault() is not { } start ? problem : problem with
                 {
                     Since = start.Since, Incident = start.Incident, IsPlanned = problem.IsPlanned || start.IsPlanned,
@@ -148,6 +148,9 @@ public static class VerdictRules
                 with { Group = group.Id, IsPlanned = true };
         }
 
+        if (group.ActiveOn.IsEmpty && cluster.ServedElsewhere.FirstOrDefault(served =>
+            ServiceName.AddressesOf(group).Contains(served.Address)) is { Node: var server })
+            return Standstill.PeerServes(cluster, [server]);
         var problem = group.State switch
         {
             GroupState.Active => null,

@@ -1,10 +1,13 @@
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Monitoring.Observations;
+using static Ha.Core.Catalog.ClusterHealthMessages;
 
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>A problem of cluster health with its age.</summary>
+/// <param name="Subject">The subject of its incident.</param>
 /// <param name="HasLasted">Whether it has lasted long enough to open an incident.</param>
-internal sealed record ActiveProblem(VerdictProblem Problem, DateTimeOffset Since, bool HasLasted);
+internal sealed record ActiveProblem(VerdictProblem Problem, string Subject, DateTimeOffset Since, bool HasLasted);
 
 /// <summary>Remembers when each active problem of cluster health appeared.</summary>
 internal sealed class ActiveProblems
@@ -12,58 +15,56 @@ internal sealed class ActiveProblems
     /// <summary>A shorter warning, such as a restart on the standby, opens no incident.</summary>
     private static readonly TimeSpan LastingWarning = TimeSpan.FromSeconds(5);
 
-    private Dictionary<(string Id, bool IsPlanned, VerdictLevel Level), DateTimeOffset> starts = [];
+    private Dictionary<(string Id, string Subject, bool IsPlanned, VerdictLevel Level), DateTimeOffset> starts = [];
     private ClusterSnapshot? evaluated;
     private ClusterVerdict? health;
 
     /// <summary>The problems of a snapshot that can be a part of an incident.</summary>
-    /// <param name="gaps">The local node's gaps.</param>
-    public List<ActiveProblem> Update(ClusterSnapshot cluster, ImmutableArray<ServiceOutage> gaps, DateTimeOffset now)
+    /// <param name="isOrdered">Whether planned work is interrupting a group.</param>
+    public List<ActiveProblem> Update(ClusterSnapshot cluster, Predicate<string> isOrdered, DateTimeOffset now)
     {
-        var open = gaps.Where(static gap => gap is { To: null, Service: null }).ToDictionary(static gap => gap.Group);
-        foreach (var group in cluster.Groups)
-        {
-            if (!open.TryGetValue(group.Id, out var gap)) continue;
-            foreach (var clone in group.Needs) open.TryAdd(clone, gap);
-        }
-
         // Only the problem of a moving group depends on the time.
         if (!ReferenceEquals(cluster, evaluated)
             || cluster.Groups.Any(static group => group.State == GroupState.Moving))
             (evaluated, health) = (cluster, VerdictRules.Of(cluster with { TakenAt = now, ProblemStarts = [] }, now));
-        var isIsolated = ClientProblems.Isolation(cluster) is not null;
-        var problems = health!.Problems.Where(problem => IsRecorded(problem, isIsolated))
-            .DistinctBy(static problem => problem.Id)
-            .Select(problem => problem with { IsPlanned = IsPlanned(problem, cluster, open) }).ToList();
-        starts = problems.Select(KeyOf)
-            .ToDictionary(static key => key, key => Period.Earlier(starts.GetValueOrDefault(key, now), now));
-        return problems.ConvertAll(problem =>
+        var (isCutOff, before, active) = (AddressRecorder.IsCutOff(cluster), starts, new List<ActiveProblem>());
+        starts = [];
+        foreach (var found in health!.Problems.Where(IsRecorded).DistinctBy(static problem => problem.Id))
         {
-            var since = starts[KeyOf(problem)];
+            var group = cluster.Groups.FirstOrDefault(one => one.Needs.Contains(found.Group!))?.Id ?? found.Group;
+            var (subject, isDuplicate) = (SubjectOf(found, group, cluster), found.Is(nameof(HealthAddressDuplicate)));
+            // A node that is cut off knows only its own state, and its standing defects.
+            if (isCutOff && !isDuplicate && found.IsFailure() && subject != Subjects.Node(cluster.Node)) continue;
+            var problem = found with
+            {
+                IsPlanned = !isDuplicate && (found.IsPlanned || (cluster.Maintenance && found.IsFailure())
+                    || (group is not null && subject == Subjects.Group(group) && isOrdered(group))),
+            };
+            // A warning that becomes critical begins again, because clients are affected only from then on.
+            var key = (problem.Id!, subject, problem.IsPlanned, problem.Level);
+            var since = starts[key] = Period.Earlier(before.GetValueOrDefault(key, now), now);
             var lasting = problem.Level == VerdictLevel.Down ? IncidentSummary.Lasting : LastingWarning;
-            return new ActiveProblem(problem, since, HasLasted: now - since >= lasting);
-        });
+            active.Add(new(problem, subject, since, HasLasted: now - since >= lasting));
+        }
+
+        return active;
     }
 
-    // A warning that becomes critical begins again, because clients are affected only from then on.
-    private static (string, bool, VerdictLevel) KeyOf(VerdictProblem problem) =>
-        (problem.Id!, problem.IsPlanned, problem.Level);
-
-    // Two holders of an address are never planned. The first start of a group has no gap, as it has had no clients.
-    private static bool IsPlanned(
-        VerdictProblem problem, ClusterSnapshot cluster, Dictionary<string, ServiceOutage> openGaps) =>
-        !problem.Is(nameof(ClusterHealthMessages.HealthAddressDuplicate))
-        && (problem.IsPlanned || (cluster.Maintenance && problem.IsFailure())
-            || (openGaps.GetValueOrDefault(problem.Group ?? "")?.IsPlanned
-                ?? problem.Is(nameof(ClusterHealthMessages.HealthGroupInterrupted))));
-
-    // A move is progress, and an isolated node cannot know whether its groups run elsewhere.
-    private static bool IsRecorded(VerdictProblem problem, bool isIsolated) => problem.Level switch
+    private static string SubjectOf(VerdictProblem problem, string? group, ClusterSnapshot cluster)
     {
-        VerdictLevel.Warning => !problem.Is(nameof(ClusterHealthMessages.HealthGroupMoving))
-            && !problem.Is(nameof(ClusterHealthMessages.HealthGroupStopping)),
-        VerdictLevel.Down => !isIsolated || problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated))
-            || problem.Is(nameof(StandstillMessages.HealthNodeInMinority)),
-        VerdictLevel.Well or VerdictLevel.Unknown => false,
-    };
+        if (problem.Service is { } service) return Subjects.Service(service);
+        // The backends of the user's own files belong to no service.
+        if (problem.Is(nameof(HealthServersDown)) || (group is null && Problems.IsServiceTopic(problem.Topic)))
+            return Subjects.Topic(problem.Subject);
+        if (problem.Topic is { } topic) return Subjects.Topic(topic);
+        var node = problem.Node ?? cluster.Nodes.FirstOrDefault(one => one.Name == problem.Subject)?.Name;
+        // The lack of a standby names the group that needs one.
+        var isOfStandby = problem.Is(nameof(HealthNoFailover)) || problem.Is(nameof(HealthNoFailoverOf));
+        return group is not null && (node is null || !isOfStandby) ? Subjects.Group(group)
+            : node is not null ? Subjects.Node(node) : Subjects.Topic(problem.Subject);
+    }
+
+    // A move is progress.
+    private static bool IsRecorded(VerdictProblem problem) => problem.Level is VerdictLevel.Warning or VerdictLevel.Down
+        && !problem.Is(nameof(HealthGroupMoving)) && !problem.Is(nameof(HealthGroupStopping));
 }

@@ -2,7 +2,7 @@ using Ha.Core.Monitoring.Health;
 
 namespace Ha.Core.Monitoring.Incidents;
 
-/// <summary>Keeps the resets of clients that any node has reported, until a leader has recorded them.</summary>
+/// <summary>Keeps the resets of clients that any node has reported, until the writer has recorded them.</summary>
 internal sealed class ClientResets
 {
     private const int MaxKept = 16;
@@ -45,11 +45,12 @@ internal sealed class ClientResets
         Keep(node, IncidentMessages.IncidentClientsReset(count, node), isPlanned, now);
     }
 
-    /// <summary>Every node keeps them for a while, because the leader may change.</summary>
-    public List<IncidentProblem> Recent(DateTimeOffset now)
+    /// <summary>Those whose outage has its incident by now. Every node keeps them, because the writer may change.
+    /// </summary>
+    public List<IncidentProblem> Due(DateTimeOffset now)
     {
         recent.RemoveAll(reset => (now - reset.StartedAt).Duration() > Retention);
-        return recent;
+        return recent.FindAll(reset => now - reset.StartedAt > IncidentRevision.Unconfirmed);
     }
 
     private void Keep(string node, Message message, bool isPlanned, DateTimeOffset now)

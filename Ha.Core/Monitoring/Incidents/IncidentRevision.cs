@@ -1,23 +1,23 @@
 using Ha.Core.Monitoring.Health;
-using static Ha.Core.Monitoring.Incidents.IncidentGrouping;
+using Ha.Core.Monitoring.Observations;
+using static Ha.Core.Monitoring.Incidents.IncidentSummary;
 
 namespace Ha.Core.Monitoring.Incidents;
 
-/// <summary>One pass of the leader over the incidents: applies the current problems and outages to them.</summary>
+/// <summary>One pass of the writer over the incidents: puts each problem and outage into that of its subject.</summary>
 /// <param name="before">The incidents, oldest first.</param>
 internal sealed class IncidentRevision(
     ImmutableArray<Incident> before, ClusterSnapshot cluster, List<Period> drills, DateTimeOffset now)
 {
-    private const int MaxOpen = 64;
+    /// <summary>The observations of all members arrive within this time, and may refute an outage.</summary>
+    public static readonly TimeSpan Unconfirmed = TimeSpan.FromSeconds(1.5);
+
     private const int MaxProblemsOfOneCode = 16;
     private const int MaxEndedProblems = 24;
-    private const int MaxOutages = 2 * TimelineRecorder.MaxGroups;
+    private const int MaxOutages = 256;
 
-    /// <summary>A probe can refute a gap for this long, so an open one gets no incident of its own before.</summary>
-    private static readonly TimeSpan Unconfirmed = TimeSpan.FromSeconds(2);
-
-    /// <summary>The services of one server notice its failure within this time, with the default checks.</summary>
-    private static readonly TimeSpan Spread = TimeSpan.FromSeconds(4);
+    /// <summary>An older outage that no incident has was made by a loss of observations, as after a restore.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(5);
 
     /// <summary>The nodes' checks of a flapping server can disagree for this long.</summary>
     private static readonly TimeSpan CheckSkew = TimeSpan.FromSeconds(30);
@@ -27,46 +27,66 @@ internal sealed class IncidentRevision(
     /// <summary>Whether an agent has just restarted, and may not have found its lasting problems again.</summary>
     public bool IsAfterRestart { get; init; }
 
-    /// <summary>Merges the incidents that the sides of a partition have opened for one cause.</summary>
-    public void MergeDuplicates()
+    /// <summary>Makes one incident of those that the sides of a partition have recorded for the same thing.</summary>
+    public void RemoveDuplicates()
     {
-        for (var first = 0; first < incidents.Count; first++)
+        foreach (var same in before.Where(static incident => incident.Subject is not null)
+            .GroupBy(static incident => (incident.Subject, incident.Kind)))
         {
-            for (var second = incidents.Count - 1; second > first; second--)
+            var kept = same.First();
+            foreach (var other in same.Skip(1))
             {
-                var (earlier, later) = (incidents[first], incidents[second]);
-                if (Period.IsFuture(later.StartedAt, now) || !AreDuplicates(earlier, later)) continue;
-                var added = later.Problems.Where(entry => !earlier.Problems.Any(known =>
-                    known.Problem.Id == entry.Problem.Id && PeriodOf(known).Meets(PeriodOf(entry))));
-                incidents[first] = earlier with
+                var at = incidents.FindIndex(incident => incident.Id == kept.Id);
+                if (!Period.Of(kept.StartedAt, kept.EndedAt).Contains(other.StartedAt)
+                    || Period.IsFuture(other.StartedAt, now))
                 {
-                    Problems = Bounded([.. earlier.Problems, .. added]),
-                    Outages = [.. earlier.Outages, .. later.Outages],
-                    MergedIds = [.. earlier.MergedIds, later.Id, .. later.MergedIds],
-                    EndedAt = later.EndedAt is null ? null : earlier.EndedAt,
-                    IsClosed = earlier.IsClosed && later.IsClosed,
-                    IsHarmless = earlier.IsHarmless && later.IsHarmless,
+                    kept = other;
+                    continue;
+                }
+
+                incidents[at] = kept = kept with
+                {
+                    Problems = Bounded([.. kept.Problems, .. other.Problems.Where(entry => !kept.Problems.Any(known =>
+                        known.Problem.Id == entry.Problem.Id && PeriodOf(known).Meets(PeriodOf(entry))))]),
+                    Outages = [.. kept.Outages, .. other.Outages],
+                    MergedIds = [.. kept.MergedIds, other.Id, .. other.MergedIds],
+                    EndedAt = other.EndedAt is null ? null : kept.EndedAt,
+                    IsClosed = kept.IsClosed && other.IsClosed,
+                    IsHarmless = kept.IsHarmless && other.IsHarmless,
                 };
-                incidents.RemoveAt(second);
+                incidents.RemoveAll(incident => incident.Id == other.Id);
             }
         }
     }
 
-    /// <summary>Replaces the outages that end after the horizon, which may still be corrected.</summary>
-    public void Apply(List<ServiceOutage> outages, DateTimeOffset horizon)
+    /// <summary>Replaces the recorded outages by the measured ones, as far as those reach back.</summary>
+    /// <param name="mayLast">Whether this node can know that an outage still lasts.</param>
+    public void Apply(Dictionary<string, MeasuredOutages> measured, bool mayLast)
     {
-        bool IsFinal(ServiceOutage outage) => outage.To <= horizon || Period.IsFuture(outage.To, now);
-        var byHost = outages.Where(outage => !IsFinal(outage)).ToLookup(outage => incidents.FindIndex(incident =>
-            Suits(incident, KindOf(outage)) && incident.Outages.Any(known => SubjectOf(known) == SubjectOf(outage)
-                && !Period.IsFuture(known.From, now) && PeriodOf(known).Meets(PeriodOf(outage)))));
+        var pending = measured.ToDictionary(static entry => entry.Key, entry => entry.Value.Outages
+            .FindAll(outage => outage.To is null ? mayLast : outage.To > entry.Value.From));
         for (var at = 0; at < incidents.Count; at++)
         {
-            ImmutableArray<ServiceOutage> current = [.. incidents[at].Outages.Where(IsFinal), .. byHost[at]];
-            if (!IncidentStore.AreEqual(current, incidents[at].Outages))
-                Change(at, incidents[at] with { Outages = current });
+            var revised = new List<ServiceOutage>();
+            foreach (var known in incidents[at].Outages)
+            {
+                var subject = Outages.SubjectOf(known);
+                var from = measured.GetValueOrDefault(subject)?.From ?? now;
+                if (known.To <= from || Period.IsFuture(known.To, now)) revised.Add(known);
+                else if (Take(pending.GetValueOrDefault(subject, []), known) is { } current)
+                    revised.Add(known.From < from ? known with { To = current.To, After = current.After } : current);
+                else if (known.From < from) revised.Add(known with { To = from });
+            }
+
+            if (!IncidentStore.AreEqual([.. revised], incidents[at].Outages))
+                Change(at, incidents[at] with { Outages = [.. revised] });
         }
 
-        foreach (var outage in byHost[-1]) Add(outage);
+        foreach (var (subject, outages) in pending)
+        {
+            foreach (var outage in outages.Where(outage => !(now - outage.To > MaxAge)))
+                Add(subject, outage with { From = Period.Later(outage.From, measured[subject].From) });
+        }
     }
 
     /// <summary>Ends the problems that have disappeared, and updates the others.</summary>
@@ -84,6 +104,7 @@ internal sealed class IncidentRevision(
                     entry.EndedAt is not null || IsUnobserved(entry) ? entry
                     : unassigned.TryGetValue(entry.Problem.Id!, out var current) && !HasOutlived(incident, current)
                         && current.Problem.Level == entry.Problem.Level
+                        && current.Subject == (incident.Subject ?? current.Subject)
                         && unassigned.Remove(entry.Problem.Id!)
                         ? entry with { Problem = KeepTitle(entry.Problem, current.Problem) }
                         : entry with { EndedAt = Period.Later(entry.StartedAt, now) })],
@@ -96,52 +117,46 @@ internal sealed class IncidentRevision(
             && entry.Problem is { Topic: not null, IsPlanned: false } && !unassigned.ContainsKey(entry.Problem.Id!);
     }
 
-    /// <summary>Adds a problem to the incident of its cause, or opens one if the problem has lasted.</summary>
+    /// <summary>Adds a problem to the incident of its subject, or opens one if the problem has lasted.</summary>
     public void Add(ActiveProblem active)
     {
         var (problem, since) = (active.Problem, active.Since);
         var kind = problem.IsFailure() && drills.Exists(drill => drill.Contains(since) && drill.Contains(now))
             ? IncidentKind.Drill : problem.IsPlanned ? IncidentKind.Maintenance : IncidentKind.Failure;
-        var host = FindHost(problem.Service, incident => !incident.IsClosed
-            && (incident.Kind == kind || (active.HasLasted && Suits(incident, kind)))
-            && (Overflows(incident, problem) || Escalates(incident, problem, since)
-                || Accepts(incident, problem.Topic, since, problem.Level == VerdictLevel.Down)));
-        if (host < 0 && active.HasLasted && !IsStandbyLagging(problem)) host = Open(kind, since);
-        if (host < 0 || Overflows(incidents[host], problem)) return;
-        Change(host, incidents[host] with
-        {
-            Kind = kind, Problems = Bounded([.. incidents[host].Problems, new(problem, since, null)]),
-        });
+        var host = FindOpen(active.Subject, other => other == kind || (active.HasLasted && Suits(other, kind)));
+        if (host < 0 && active.HasLasted && !IsStandbyLagging(problem)) host = Open(active.Subject, kind, since);
+        // One failure can affect thousands of backends. The first few stand for the others.
+        if (host < 0 || incidents[host].Problems.Count(entry =>
+            entry.EndedAt is null && entry.Problem.Code == problem.Code) >= MaxProblemsOfOneCode) return;
+        Append(host, kind, new(problem, since, EndedAt: null));
     }
 
-    /// <summary>Adds a problem that has become known only after its end to the incident of that time.</summary>
-    public void AddEnded(IncidentProblem ended)
+    /// <summary>Adds two holders of an address, who have become known only after their end.</summary>
+    public void AddSplit(IncidentProblem split)
     {
-        bool Meets(Period period) => period.Meets(PeriodOf(ended));
-        if (incidents.SelectMany(static incident => incident.Problems)
-            .Any(entry => entry.Problem.Code == ended.Problem.Code && Meets(PeriodOf(entry)))) return;
-        var host = incidents.FindIndex(incident => incident is { IsClosed: false, Kind: IncidentKind.Failure }
-            && TopicOf(incident) is null && Periods(incident).Any(Meets));
-        if (host >= 0) Change(host, incidents[host] with { Problems = Bounded([.. incidents[host].Problems, ended]) });
+        var subject = Subjects.Group(split.Problem.Group!);
+        if (now - split.EndedAt > MaxAge || incidents.SelectMany(static incident => incident.Problems)
+            .Any(entry => entry.Problem.Code == split.Problem.Code && PeriodOf(entry).Meets(PeriodOf(split)))) return;
+        var host = FindOpen(subject, static kind => kind == IncidentKind.Failure);
+        Append(host < 0 ? Open(subject, IncidentKind.Failure, split.StartedAt) : host, IncidentKind.Failure, split);
     }
 
-    /// <summary>Adds a reset of clients to the failure of that time, or else to an incident of its own.</summary>
+    /// <summary>Adds a reset of clients to the outage that has cost a node its address, or else to that node.</summary>
     public void AddReset(IncidentProblem reset)
     {
         if (incidents.SelectMany(static incident => incident.Problems)
             .Any(known => ClientResets.AreSame(known, reset))) return;
         var kind = drills.Exists(drill => drill.Contains(reset.StartedAt)) ? IncidentKind.Drill
             : reset.Problem.IsPlanned || cluster.Maintenance ? IncidentKind.Maintenance : IncidentKind.Failure;
+        var node = reset.Problem.Node!;
         var host = incidents.FindLastIndex(incident => !incident.IsClosed
-            && (incident.Kind == IncidentKind.Failure || Suits(incident, kind))
-            && Accepts(incident, topic: null, reset.StartedAt, isCritical: false));
-        if (host < 0) host = Open(kind, reset.StartedAt);
+            && (incident.Kind == IncidentKind.Failure || Suits(incident.Kind, kind))
+            && incident.Outages.Any(outage => outage.Service is null && outage.Before == node));
+        if (host < 0) host = FindOpen(Subjects.Node(node), other => other == IncidentKind.Failure || other == kind);
+        if (host < 0) host = Open(Subjects.Node(node), kind, reset.StartedAt);
         if (host < 0) return;
-        Change(host, incidents[host] with
-        {
-            Kind = incidents[host].Kind == IncidentKind.Switchover ? kind : incidents[host].Kind,
-            IsHarmless = false, Problems = Bounded([.. incidents[host].Problems, reset]),
-        });
+        incidents[host] = incidents[host] with { IsHarmless = false };
+        Append(host, incidents[host].Kind == IncidentKind.Switchover ? kind : incidents[host].Kind, reset);
     }
 
     /// <summary>Updates the derived fields of the incidents, and returns them.</summary>
@@ -155,10 +170,9 @@ internal sealed class IncidentRevision(
             if (incidents[at] is { EndedAt: null, IsHarmless: true } && !areServed)
                 incidents[at] = incidents[at] with { IsHarmless = false };
             if (incidents[at].IsClosed && before.Contains(incidents[at], ReferenceEqualityComparer.Instance)) continue;
-            var incident = IncidentSummary.Of(incidents[at], cluster, now);
+            var incident = Of(incidents[at], incidents, cluster, now);
             var isDue = mayAlert && incident.Kind != IncidentKind.Switchover && Periods(incident).Any()
-                && now - incident.StartedAt >= IncidentSummary.Lasting && !IncidentSummary.MayBecomeCritical(incident)
-                && !IsSpreading(incident);
+                && now - incident.StartedAt >= Lasting && !MayBecomeCritical(incident);
             incidents[at] = incident with
             {
                 IsFlapping = incident.IsFlapping || Flapping.IsShownBy(incident, incidents, now),
@@ -172,15 +186,46 @@ internal sealed class IncidentRevision(
         return incidents;
     }
 
-    private void Add(ServiceOutage outage)
+    // The measured outage that a recorded one has become.
+    private static ServiceOutage? Take(List<ServiceOutage> measured, ServiceOutage known)
     {
-        var kind = KindOf(outage);
-        var host = FindHost(outage.Service, incident => Suits(incident, kind)
-            && (!incident.IsClosed || HasCovered(incident, outage))
-            && ((incident.IsClosed && outage.Service is null && !Problems.IsServiceTopic(TopicOf(incident)))
-                || Accepts(incident, TopicOf(outage), outage.From, isCritical: true))
-            && incident.Outages.Length < MaxOutages);
-        if (host < 0 && (outage.To is not null || now - outage.From >= Unconfirmed)) host = Open(kind, outage.From);
+        var at = measured.FindIndex(
+            outage => outage.IsPlanned == known.IsPlanned && PeriodOf(outage).Meets(PeriodOf(known)));
+        if (at < 0) return null;
+        var taken = measured[at];
+        measured.RemoveAt(at);
+        return taken;
+    }
+
+    // A problem's later messages describe the recovery, such as a service that has not started yet. That step counts as
+    // planned, but the failure before it does not.
+    private static VerdictProblem KeepTitle(VerdictProblem first, VerdictProblem current) =>
+        current.IsPlanned && !first.IsPlanned ? first
+        : first.Title is null && BackendProblems.NamesSharedServer(current) ? current
+        : current with { Title = first.Brief() == current.Sentence ? null : first.Brief() };
+
+    // The interruption with which planned work begins is a part of that work.
+    private static bool Suits(IncidentKind recorded, IncidentKind kind) => recorded == kind || (recorded, kind)
+        is (IncidentKind.Maintenance, IncidentKind.Switchover) or (IncidentKind.Switchover, IncidentKind.Maintenance);
+
+    // The first problem gives the title, and critical ones give the severity, so others are dropped first.
+    private static ImmutableArray<IncidentProblem> Bounded(List<IncidentProblem> problems)
+    {
+        var sorted = problems.OrderBy(static entry => entry.StartedAt).ToList();
+        var dropped = sorted.Skip(1).Where(static entry => entry.EndedAt is not null)
+            .OrderBy(static entry => entry.Problem.Level == VerdictLevel.Down).SkipLast(MaxEndedProblems);
+        return [.. sorted.Except(dropped)];
+    }
+
+    private void Add(string subject, ServiceOutage outage)
+    {
+        var kind = !outage.IsPlanned ? IncidentKind.Failure
+            : drills.Exists(drill => drill.Contains(outage.From)) ? IncidentKind.Drill : IncidentKind.Switchover;
+        // Planned work that fails soon was a failure from its start.
+        var isConfirmed = now - (outage.To ?? outage.From)
+            >= (outage is { IsPlanned: true, To: null } ? Outages.StartAllowance + Unconfirmed : Unconfirmed);
+        var host = FindOpen(subject, other => Suits(other, kind));
+        if (host < 0 && isConfirmed) host = Open(subject, kind, outage.From);
         if (host < 0) return;
         Change(host, incidents[host] with
         {
@@ -188,14 +233,15 @@ internal sealed class IncidentRevision(
         });
     }
 
-    // A relapse returns to the incident of its service, even if a newer one would take it too.
-    private int FindHost(string? service, Predicate<Incident> accepts) => service is not null
-        && incidents.FindLastIndex(incident => incident.Services.Contains(service) && accepts(incident))
-            is >= 0 and var own ? own : incidents.FindLastIndex(accepts);
+    private void Append(int host, IncidentKind kind, IncidentProblem entry)
+    {
+        if (host < 0) return;
+        Change(host, incidents[host] with { Kind = kind, Problems = Bounded([.. incidents[host].Problems, entry]) });
+    }
 
-    // An end that a wrong clock has put into the future would cover every outage until then.
-    private bool HasCovered(Incident incident, ServiceOutage outage) => incident.StartedAt <= outage.From
-        && outage.To <= incident.EndedAt && !Period.IsFuture(incident.EndedAt, now);
+    private int FindOpen(string subject, Predicate<IncidentKind> suits) => incidents.FindLastIndex(incident =>
+        !incident.IsClosed && incident.Subject == subject && suits(incident.Kind)
+        && incident.Outages.Length < MaxOutages);
 
     // A standby that has not yet noticed the recovery of a service needs no second alert.
     private bool IsStandbyLagging(VerdictProblem problem) =>
@@ -206,30 +252,24 @@ internal sealed class IncidentRevision(
             .Any(standby => standby.Service is { } id && incidents.SelectMany(static incident => incident.Outages)
                 .Any(outage => outage.Service == id && (now - (outage.To ?? now)).Duration() < CheckSkew));
 
-    private bool IsSpreading(Incident incident) => incident is { AlertSeverity: null, Problems: [var first, ..] }
-        && BackendProblems.NamesSharedServer(first.Problem) && (now - first.StartedAt).Duration() < Spread;
+    private void Change(int at, Incident incident) => incidents[at] = Of(incident, incidents, cluster, now);
 
-    private void Change(int at, Incident incident) => incidents[at] = IncidentSummary.Of(incident, cluster, now);
-
-    private int Open(IncidentKind kind, DateTimeOffset at)
+    // Many failing services must not keep a node or an address from its incident.
+    private int Open(string subject, IncidentKind kind, DateTimeOffset at)
     {
-        if (incidents.Count(static incident => !incident.IsClosed) >= MaxOpen) return -1;
+        var isService = Subjects.IsService(subject);
+        if (incidents.Count(other => !other.IsClosed && Subjects.IsService(other.Subject) == isService)
+            >= ServiceRecorder.MaxBroken) return -1;
         var stem = $"{now.UtcDateTime:yyyyMMdd-HHmmss}-{cluster.Node}";
-        var id = Enumerable.Range(1, incidents.Count + 1).Select(number => number == 1 ? stem : $"{stem}-{number}")
-            .First(id => !incidents.Exists(incident => incident.Id == id));
-        incidents.Add(new() { Id = id, Kind = kind, Severity = EventSeverity.Info, StartedAt = at, IsHarmless = true });
+        var taken = incidents.SelectMany(static incident => incident.MergedIds.Add(incident.Id)).ToHashSet();
+        var id = Enumerable.Range(1, taken.Count + 1).Select(number => number == 1 ? stem : $"{stem}-{number}")
+            .First(id => !taken.Contains(id));
+        incidents.Add(new()
+        {
+            Id = id, Subject = subject, Kind = kind, Severity = EventSeverity.Info, StartedAt = at, IsHarmless = true,
+        });
         return incidents.Count - 1;
     }
-
-    private IncidentKind KindOf(ServiceOutage outage) => Outages.IsDrill(outage, drills, now) ? IncidentKind.Drill
-        : outage.IsPlanned ? IncidentKind.Switchover : IncidentKind.Failure;
-
-    // A problem's later messages describe the recovery, such as a service that has not started yet. That step counts as
-    // planned, but the failure before it does not.
-    private static VerdictProblem KeepTitle(VerdictProblem first, VerdictProblem current) =>
-        current.IsPlanned && !first.IsPlanned ? first
-        : first.Title is null && BackendProblems.NamesSharedServer(current) ? current
-        : current with { Title = first.Brief() == current.Sentence ? null : first.Brief() };
 
     // Planned work that turns into a failure gets an incident of its own, which pages.
     private bool HasOutlived(Incident incident, ActiveProblem current) => incident.Kind switch
@@ -238,22 +278,4 @@ internal sealed class IncidentRevision(
         IncidentKind.Drill => !drills.Exists(drill => drill.Contains(now)),
         IncidentKind.Maintenance or IncidentKind.Switchover => current is { Problem.IsPlanned: false, HasLasted: true },
     };
-
-    // The interruption with which planned work begins is a part of that work.
-    private static bool Suits(Incident incident, IncidentKind kind) => incident.Kind == kind
-        || (incident.Kind, kind) is (IncidentKind.Maintenance, IncidentKind.Switchover)
-            or (IncidentKind.Switchover, IncidentKind.Maintenance);
-
-    // One failure can affect thousands of groups or backends. The first few stand for the others.
-    private static bool Overflows(Incident incident, VerdictProblem problem) => incident.Problems
-        .Count(entry => entry.EndedAt is null && entry.Problem.Code == problem.Code) >= MaxProblemsOfOneCode;
-
-    // The first problem gives the title, and critical ones give the severity, so others are dropped first.
-    private static ImmutableArray<IncidentProblem> Bounded(List<IncidentProblem> problems)
-    {
-        var sorted = problems.OrderBy(static entry => entry.StartedAt).ToList();
-        var dropped = sorted.Skip(1).Where(static entry => entry.EndedAt is not null)
-            .OrderBy(static entry => entry.Problem.Level == VerdictLevel.Down).SkipLast(MaxEndedProblems);
-        return [.. sorted.Except(dropped)];
-    }
 }

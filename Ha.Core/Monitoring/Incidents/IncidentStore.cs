@@ -1,9 +1,13 @@
+using Ha.Core.Monitoring.Observations;
+
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>Owns the incidents that a node retains, and their revisions.</summary>
 internal sealed class IncidentStore
 {
-    private const int MaxClosed = 64;
+    /// <summary>More than can close at once, so that the API and the peers see each of them closed.</summary>
+    private const int MaxClosed = ServiceRecorder.MaxBroken + 64;
+
     private const int MaxSwitchovers = 32;
 
     /// <summary>The incidents, oldest first.</summary>
@@ -17,7 +21,7 @@ internal sealed class IncidentStore
 
     /// <summary>Adopts the copies that are newer than the local ones.</summary>
     /// <param name="state">The state of another node, or the stored one.</param>
-    /// <param name="winsTies">Whether the sender leads the tracking.</param>
+    /// <param name="winsTies">Whether the sender writes the incidents.</param>
     public void Merge(IncidentState state, bool winsTies)
     {
         EvictedUntil = Period.Later(EvictedUntil, state.EvictedUntil);
@@ -28,7 +32,7 @@ internal sealed class IncidentStore
         Keep(newest.Where(incident => !absorbed.Contains(incident.Id)));
     }
 
-    /// <summary>Stores the leader's revision, and numbers the incidents that it has changed.</summary>
+    /// <summary>Stores the writer's revision, and numbers the incidents that it has changed.</summary>
     public void Commit(List<Incident> revised)
     {
         var previous = Incidents.ToDictionary(static incident => incident.Id);

@@ -1,6 +1,6 @@
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Monitoring.Observations;
 using static Ha.Core.Catalog.IncidentMessages;
-using static Ha.Core.Monitoring.Incidents.IncidentGrouping;
 
 namespace Ha.Core.Monitoring.Incidents;
 
@@ -11,24 +11,27 @@ internal static class IncidentSummary
     public static readonly TimeSpan Lasting = TimeSpan.FromSeconds(3);
 
     private const int MaxNamedServices = 3;
+    private const int MaxAddresses = 128;
 
     /// <summary>Updates the derived fields, except those that release alerts.</summary>
-    public static Incident Of(Incident incident, ClusterSnapshot cluster, DateTimeOffset now)
+    /// <param name="all">The incidents, among which a node's failure finds the outage that it has caused.</param>
+    public static Incident Of(Incident incident, List<Incident> all, ClusterSnapshot cluster, DateTimeOffset now)
     {
+        var caused = CausedBy(incident, all);
         var periods = Periods(incident).ToList();
         // Nothing is left if another side of a partition has refuted the only outage.
         if (periods.Count == 0) periods.Add(new(incident.StartedAt, incident.StartedAt));
         var end = periods.Max(static period => period.To);
         var active = incident.Problems.Where(static entry => entry.EndedAt is null)
             .Select(static entry => entry.Problem).OrderByDescending(static problem => problem.Level);
-        incident = incident with { IsHarmless = incident.IsHarmless && !Affected(incident).Any() };
+        incident = incident with { IsHarmless = incident.IsHarmless && caused is [] && !Affected(incident).Any() };
         return incident with
         {
             StartedAt = periods.Min(static period => period.From),
             EndedAt = end == Period.Open ? null : end,
-            Severity = SeverityOf(incident, now),
+            Severity = SeverityOf(incident, hasCausedOutage: caused is not [], now),
             Title = TitleOf(incident) ?? incident.Title,
-            Effect = EffectOf(incident, cluster, isActive: end == Period.Open).Text,
+            Effect = EffectOf(incident, [.. incident.Outages, .. caused], isActive: end == Period.Open).Text,
             Remedy = active.Select(static problem => problem.Remedy).OfType<string>().FirstOrDefault(),
             Nodes = Sorted(incident.Problems.Select(static entry => entry.Problem.Node)
                 .Concat(incident.Outages.SelectMany(static outage => new[] { outage.Before, outage.After }))),
@@ -36,6 +39,13 @@ internal static class IncidentSummary
             Services = Sorted(ServicesOf(incident, cluster).Distinct().Take(Incident.MaxServices)),
         };
     }
+
+    public static IEnumerable<Period> Periods(Incident incident) =>
+        incident.Problems.Select(PeriodOf).Concat(incident.Outages.Select(PeriodOf));
+
+    public static Period PeriodOf(IncidentProblem entry) => Period.Of(entry.StartedAt, entry.EndedAt);
+
+    public static Period PeriodOf(ServiceOutage outage) => Period.Of(outage.From, outage.To);
 
     public static bool IsCritical(Incident incident) =>
         incident.Severity == EventSeverity.Critical && IsAffecting(incident);
@@ -47,65 +57,70 @@ internal static class IncidentSummary
     private static bool IsAffecting(Incident incident) =>
         Affected(incident).Any(static period => period.To == Period.Open);
 
-    private static EventSeverity SeverityOf(Incident incident, DateTimeOffset now)
+    private static List<ServiceOutage> CausedBy(Incident incident, List<Incident> all) =>
+        !Subjects.IsNode(incident.Subject) || incident.Kind != IncidentKind.Failure ? [] :
+        [
+            .. all.SelectMany(static other => other.Outages).Where(outage =>
+                outage is { Service: null, IsPlanned: false, Before: { } node }
+                && Subjects.Node(node) == incident.Subject
+                && Period.Of(outage.From - GroupCauses.Delay, outage.To + Flapping.Quiet).Contains(incident.StartedAt)),
+        ];
+
+    private static EventSeverity SeverityOf(Incident incident, bool hasCausedOutage, DateTimeOffset now)
     {
         if (incident.Kind != IncidentKind.Failure) return EventSeverity.Info;
         var affected = Affected(incident).ToList();
         var isLasting = affected.Exists(period => Period.Earlier(period.To, now) - period.From >= Lasting);
         return isLasting ? EventSeverity.Critical
-            : affected.Count > 0 || incident.Problems.Any(static entry => entry.Problem.IsUrgent) ? EventSeverity.Error
-            : EventSeverity.Warning;
+            : hasCausedOutage || affected.Count > 0 || incident.Problems.Any(static entry => entry.Problem.IsUrgent)
+                ? EventSeverity.Error : EventSeverity.Warning;
     }
 
     private static IEnumerable<Period> Affected(Incident incident) =>
         Severe(incident).Select(PeriodOf).Concat(incident.Outages.Select(PeriodOf));
 
-    // An isolated node counts through its outage, which another node can refute.
+    // A node that is cut off does not know whether another one serves.
     private static IEnumerable<IncidentProblem> Severe(Incident incident) => incident.Problems.Where(static entry =>
         entry.Problem.Level == VerdictLevel.Down
         && !entry.Problem.Is(nameof(StandstillMessages.HealthNodeInMinority))
         && !entry.Problem.Is(nameof(ClusterHealthMessages.HealthNodeIsolated)));
 
-    private static string? TitleOf(Incident incident) => incident.Problems.Select(static entry => entry.Problem)
-        .Where(problem => problem.Is(nameof(ClusterHealthMessages.HealthAddressDuplicate))
-            || (problem.IsPlanned && incident.Kind == IncidentKind.Maintenance))
+    private static string? TitleOf(Incident incident) => incident.Problems
+        .Where(entry => entry.Problem.Is(nameof(ClusterHealthMessages.HealthAddressDuplicate))
+            ? PeriodOf(entry).Length >= Lasting : entry.Problem.IsPlanned && incident.Kind == IncidentKind.Maintenance)
+        .Select(static entry => entry.Problem)
         .Concat(Severe(incident).Select(static entry => entry.Problem)
             .Where(static problem => problem.Service is not null))
         .Select(static problem => problem.Brief())
-        .Concat(incident.Outages.Select(static outage => outage.Cause))
+        .Concat(incident.Outages.Reverse().Select(static outage => outage.Cause))
         .Concat(Severe(incident).Concat(incident.Problems
-                .OrderBy(static entry => !entry.Problem.Is(nameof(StandstillMessages.HealthNodeInMinority))))
+                .OrderBy(static entry =>
+                    (ClientResets.IsReset(entry), !entry.Problem.Is(nameof(StandstillMessages.HealthNodeInMinority)))))
             .Select(static entry => entry.Problem.Brief()))
         .Select(FailoverCandidates.OneLine).FirstOrDefault(static text => text.Length > 0);
 
-    private static Message EffectOf(Incident incident, ClusterSnapshot cluster, bool isActive)
+    private static Message EffectOf(Incident incident, List<ServiceOutage> outages, bool isActive)
     {
-        if (incident.Outages.Where(static outage => outage.To is null).ToList() is [var first, ..] lasting)
+        if (outages.Where(static outage => outage.To is null).ToList() is [var first, ..] lasting)
             return EffectUnavailable(NameOf(lasting), first.From, first.IsUpperBound);
         if (Severe(incident).Any(static entry => entry.EndedAt is null)) return EffectPossible(isActive: true);
-        if (incident.Outages is not [.., var last])
+        if (outages is not [.., var last])
         {
             return Severe(incident).Any() ? EffectPossible(isActive: false)
                 : incident.Problems.Any(ClientResets.IsReset) ? EffectReset()
                 : incident.IsHarmless ? EffectNone(isActive) : EffectUnverified(isActive);
         }
 
-        var totals = incident.Outages.GroupBy(SubjectOf)
-            .Select(static same => same.Sum(static outage => (outage.To!.Value - outage.From).Ticks)).ToList();
-        var isUpperBound = totals.Max() - totals.Min() > TimeSpan.TicksPerSecond
-            || incident.Outages.Any(static outage => outage.IsUpperBound);
-        var haveAllMoved = incident.Outages.Where(static outage => outage.Service is null).GroupBy(SubjectOf)
-            .Select(static same => same.Last()).All(final => final.After == last.After && final.After != final.Before);
-        // A later switchover without an interruption leaves no outage.
-        var hasMovedOn = incident is { IsClosed: false, Kind: IncidentKind.Maintenance } && cluster.Groups
-            .Any(group => group.Id == last.Group && group.ActiveOn is [var owner] && owner != last.After);
-        return EffectInterrupted(NameOf(incident.Outages), TimeSpan.FromTicks(totals.Max()),
-            haveAllMoved && !hasMovedOn ? last.After : null, isUpperBound);
+        // The addresses of a group can fail at different times.
+        var total = Period.Union(outages.Select(PeriodOf)).Sum(static period => period.Length.Ticks);
+        return EffectInterrupted(NameOf(outages), TimeSpan.FromTicks(total),
+            last.Service is null && last.After != last.Before ? last.After : null,
+            outages.Exists(static outage => outage.IsUpperBound));
     }
 
-    private static string NameOf(IReadOnlyList<ServiceOutage> outages)
+    private static string NameOf(List<ServiceOutage> outages)
     {
-        if (outages.All(static outage => outage.Service is not null))
+        if (outages.TrueForAll(static outage => outage.Service is not null))
             return ServiceName.Of([.. outages.Select(static outage => outage.Service!).Distinct()]);
         List<string> names = [.. outages
             .SelectMany(static outage => outage.Addresses.IsEmpty ? [outage.Group] : outage.Addresses).Distinct()];
@@ -131,13 +146,13 @@ internal static class IncidentSummary
         if (ServicesOf(incident, cluster).ToHashSet() is { Count: > 0 } services)
         {
             return cluster.Services.Where(service => services.Contains(service.Id))
-                .SelectMany(static service => service.Addresses()).Distinct().Take(TimelineRecorder.MaxGroups);
+                .SelectMany(static service => service.Addresses()).Distinct().Take(MaxAddresses);
         }
 
         var groups = incident.Problems.Select(static entry => entry.Problem.Group).ToHashSet();
         return cluster.Groups
             .Where(group => groups.Contains(null) || groups.Contains(group.Id) || group.Needs.Any(groups.Contains))
-            .SelectMany(ServiceName.AddressesOf).Take(TimelineRecorder.MaxGroups);
+            .SelectMany(ServiceName.AddressesOf).Take(MaxAddresses);
     }
 
     private static ImmutableArray<string> Sorted(IEnumerable<string?> names) =>

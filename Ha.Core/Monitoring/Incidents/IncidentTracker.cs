@@ -1,26 +1,22 @@
 using Ha.Core.Driver;
-using Ha.Core.Monitoring.Health;
+using Ha.Core.Monitoring.Observations;
 
 namespace Ha.Core.Monitoring.Incidents;
 
 /// <summary>
-/// Turns one node's snapshots into outages and incidents. Every node records what it observes; the leader combines the
-/// records and writes the incidents, and the others keep copies. The tracker affects no decision of the engine.
+/// Turns one node's observations into incidents. Every node appends what it sees to its log and sends that to the
+/// others. One of them writes the incidents, and the others keep copies. The tracker affects no decision of the engine.
 /// </summary>
-/// <param name="deadping">The silence after which a ping node is down.</param>
-public sealed class IncidentTracker(string localNode, TimeSpan deadping)
+public sealed class IncidentTracker
 {
     /// <summary>The subject of the events that report critical incidents.</summary>
     public const string EventSubject = "cluster-health";
 
-    /// <summary>A virtual IP outlasts a stall that is shorter than this or than the deadtime.</summary>
-    private static readonly TimeSpan MinStall = TimeSpan.FromSeconds(2);
+    /// <summary>After a longer time between two updates, this node knows nothing about that time.</summary>
+    public static readonly TimeSpan Stall = TimeSpan.FromSeconds(2);
 
     /// <summary>A drill ends after this time even if the event of its end is lost.</summary>
     private static readonly TimeSpan MaxDrill = TimeSpan.FromMinutes(5);
-
-    /// <summary>Within this time, a leader has seen every gap that a follower has seen.</summary>
-    private static readonly TimeSpan LeaderDelay = TimeSpan.FromSeconds(10);
 
     /// <summary>All delays of the tracker end within this time after an input. It then does no work.</summary>
     private static readonly TimeSpan Activity = TimeSpan.FromSeconds(25);
@@ -28,22 +24,32 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     /// <summary>A restarted agent finds failed servers and its other problems again within this time.</summary>
     private static readonly TimeSpan Rediscovery = TimeSpan.FromSeconds(15);
 
-    private readonly TimelineRecorder recorder = new(localNode, new OutageCauses(deadping));
-    private readonly Leadership leadership = new(localNode);
+    private readonly string localNode;
+    private readonly ObservationLog log;
+    private readonly AddressRecorder addresses;
+    private readonly ServiceRecorder services;
+    private readonly GroupCauses causes;
+    private readonly IncidentWriter writer;
     private readonly ActiveProblems problems = new();
     private readonly ClientResets resets = new();
     private readonly IncidentStore store = new();
-    private readonly PeerTimelines others = new();
+    private readonly Queue<Reading> readings = new();
     private List<ActiveProblem> active = [];
     private HashSet<string> critical = [];
     private ClusterSnapshot? latest;
     private DateTimeOffset? observedFrom;
-    private DateTimeOffset updatedAt;
+    private DateTimeOffset? aliveAt;
     private DateTimeOffset restartedAt;
     private DateTimeOffset activeUntil;
     private bool hasInput;
     private bool isClosing;
-    private bool mayHaveDuplicates;
+    private bool clocksDiffered;
+
+    public IncidentTracker(string localNode)
+    {
+        (this.localNode, log, writer) = (localNode, new(localNode), new(localNode));
+        (addresses, services, causes) = (new(log), new(log), new(log));
+    }
 
     /// <summary>Increases whenever an incident changes, and when a service is first observed.</summary>
     public long Version => store.Version + (observedFrom is null ? 0 : 1);
@@ -51,18 +57,18 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
     /// <summary>Whether the last update had nothing to do.</summary>
     public bool IsIdle { get; private set; }
 
-    /// <summary>Increases whenever members are added, who then need the whole <see cref="State"/>.</summary>
-    public int Joins => leadership.Joins;
+    /// <summary>Increases whenever the members need the whole of <see cref="Own"/>.</summary>
+    public int Joins => writer.Joins;
 
-    /// <summary>Whether this node writes the incidents.</summary>
-    public bool IsLeader => leadership.Leader == localNode;
+    public bool IsWriter => writer.Name == localNode;
 
-    /// <summary>Everything that other nodes may need. The local timeline comes first.</summary>
-    public IncidentState State =>
-        new([recorder.Timeline, .. others.All], store.Incidents, observedFrom, store.EvictedUntil);
+    /// <summary>The incidents, and this node's observations.</summary>
+    public IncidentState Own => new(store.Incidents, observedFrom, store.EvictedUntil) { Tracks = [.. log.Own] };
 
-    public StoredIncidents Stored => new(localNode, State, [.. recorder.Served],
-        HasLeft: latest?.Nodes.Any(static node => node is { IsLocal: true, State: NodeState.Leaving }) == true);
+    public StoredIncidents Stored => new(localNode, Own with { Tracks = [.. log.All] });
+
+    /// <summary>The virtual IPs that this node sees served by a node that is no member.</summary>
+    public ImmutableArray<ServedAddress> ServedElsewhere { get; private set; } = [];
 
     /// <summary>The start and the incident of each active problem.</summary>
     public ImmutableArray<ProblemStart> ProblemStarts
@@ -80,162 +86,177 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
         }
     }
 
+    public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
+        or EventKind.TransitionStarted or EventKind.ClientsTold or EventKind.ClientsDrained
+        or EventKind.NetworkChanged or EventKind.NodeRestarted;
+
     /// <summary>Continues from the state of the agent's previous run. Call it before anything else.</summary>
     /// <param name="lastAlive">When that run is last known to have observed the cluster.</param>
     /// <param name="hasRebooted">Whether the machine has restarted too.</param>
-    public void Restore(StoredIncidents stored, DateTimeOffset lastAlive, bool hasRebooted)
+    public void Restore(StoredIncidents stored, DateTimeOffset lastAlive, bool hasRebooted, DateTimeOffset now)
     {
-        Receive(stored.Node, stored.State);
-        restartedAt = lastAlive;
-        if (stored.State.Timelines.FirstOrDefault(timeline => timeline.Node == localNode) is not { } own) return;
-        var isOwn = stored.Node == localNode;
-        recorder.Restore(own, isOwn ? stored.Served : [], new Interruption(
-            isOwn ? Period.Later(own.ObservedUntil, lastAlive) : own.ObservedUntil, hasRebooted || stored.HasLeft));
+        Receive(stored.Node, stored.State with { Tracks = [] });
+        restartedAt = now;
+        if (stored.Node != localNode || Period.IsFuture(lastAlive, now)) return;
+        log.Restore(stored.State.Tracks, lastAlive, kind => kind is RunKind.Ordered or RunKind.Maintenance
+            || (!hasRebooted && kind is RunKind.Running or RunKind.Broken));
     }
 
     /// <summary>Merges the state that another node has sent.</summary>
     public void Receive(string node, IncidentState state)
     {
-        hasInput = true;
-        foreach (var timeline in state.Timelines.Where(timeline => timeline.Node != localNode))
+        var before = store.Version;
+        foreach (var track in state.Tracks.Where(track => track.Observer == node))
         {
-            if (others.Add(timeline, isFromOwner: timeline.Node == node)) leadership.Add(timeline);
+            hasInput |= log.Merge(track);
+            writer.NoteObserver(track);
         }
 
         if (!(observedFrom <= state.ObservedFrom)) observedFrom = state.ObservedFrom ?? observedFrom;
-        var before = store.Version;
-        store.Merge(state, winsTies: node == leadership.Leader);
-        mayHaveDuplicates |= store.Version != before;
+        store.Merge(state, winsTies: node == writer.Name);
+        hasInput |= store.Version != before;
     }
 
-    public static bool Uses(EventKind kind) => kind is EventKind.DrillBegan or EventKind.DrillEnded
-        or EventKind.LoopStalled or EventKind.TransitionStarted or EventKind.EarlyTakeoverEnded
-        or EventKind.ClientsTold or EventKind.ClientsDrained or EventKind.NetworkChanged
-        or EventKind.TransitionAborted or EventKind.ConditionAwaited or EventKind.NodeRestarted;
+    /// <summary>The clock has been set, so the times of this node's observations mean nothing.</summary>
+    public void NoteClockStep()
+    {
+        log.Clear();
+        writer.NoteStall();
+        (aliveAt, activeUntil, hasInput) = (null, default, true);
+    }
+
+    /// <summary>Takes a result of the prober. The next update records it.</summary>
+    public void Observe(Reading reading)
+    {
+        readings.Enqueue(reading);
+        hasInput |= reading.AnsweredAt is null;
+    }
 
     /// <summary>Takes an event of any node.</summary>
     /// <param name="now">When it arrived.</param>
     public void Observe(ClusterEvent happened, DateTimeOffset now)
     {
         hasInput = true;
-        if (happened.Kind == EventKind.NodeRestarted) restartedAt = now;
-        if (happened.Kind == EventKind.TransitionStarted)
+        if (happened.Kind == EventKind.NodeRestarted)
         {
-            recorder.Transition(happened, now);
+            restartedAt = now;
+        }
+        else if (happened.Kind == EventKind.TransitionStarted)
+        {
+            causes.NoteTransition(happened, now);
         }
         else if (happened.Kind is EventKind.ClientsTold or EventKind.ClientsDrained)
         {
+            // A returning node gets the events that it has missed.
+            if (now - happened.At > Flapping.Quiet) return;
             // The failure of a node that drains causes no transition.
             var hasFailed = latest?.Nodes.Any(node => node.Name == happened.Subject && node.State == NodeState.Dead);
-            resets.Observe(happened, recorder.IsTransitionPlanned && hasFailed != true, now);
-        }
-        else if (happened.Fact(Message.CodeKey) == Message.CodeOf(nameof(MoveMessages.MoveUndone)))
-        {
-            if (latest is not null && happened.Fact("target") is { } target)
-                recorder.UndoMove(latest, happened.Fact("groups")?.Split(','), target, now);
+            resets.Observe(happened, causes.IsTransitionPlanned && hasFailed != true, now);
         }
         else if (DrillReport.Of(happened) is { } drill)
         {
-            recorder.Drill(new(drill.StartedAt, drill.EndedAt + IncidentGrouping.Quiet ?? drill.StartedAt + MaxDrill));
+            log.Put(Subjects.Work, new(RunKind.Drill, On: null, drill.StartedAt - GroupCauses.Delay,
+                drill.EndedAt + Flapping.Quiet ?? drill.StartedAt + MaxDrill));
         }
-        else if (latest is not null && FindAbsence(happened, latest) is { } absence)
+        // The engine measures its isolation with the prober's search for neighbours.
+        else if (latest is not null && happened.Node == localNode
+            && long.TryParse(happened.Fact("isolationMs"), CultureInfo.InvariantCulture, out var isolation))
         {
-            recorder.Stall(latest, new(now - absence, now));
-            leadership.Stall();
+            addresses.NoteIsolation(latest, new(now.AddMilliseconds(-isolation), now));
         }
-
-        if (latest is null || Lapse.Of(happened, latest, now) is not { } lapse) return;
-        recorder.Note(latest, lapse);
-        // No snapshot need follow the end of an isolation.
-        if (lapse.IsIsolation) Observe(latest, now);
     }
 
     /// <summary>Takes a snapshot. Call it for each new one, so that short outages are measured.</summary>
     public void Observe(ClusterSnapshot cluster, DateTimeOffset now)
     {
         (latest, hasInput) = (cluster, true);
+        NoteAlive(now);
         if (cluster.View is { } view) Record(cluster, view, now);
+        else foreach (var track in log.Own) log.Doubt(track.Subject, RunKind.Running, now);
     }
 
     /// <summary>Updates the incidents from what was observed. Call it several times a second.</summary>
     /// <returns>The events to raise.</returns>
     public IReadOnlyList<ShellReported> Update(DateTimeOffset now)
     {
+        NoteAlive(now);
+        while (latest is not null && readings.TryDequeue(out var reading)) addresses.Observe(latest, reading);
         if (latest is not { View: { } view } cluster) return [];
-        // A step of the clock is an input too.
-        if (hasInput || recorder.IsDrill(now) || !new Period(updatedAt, updatedAt + Activity).Contains(now))
-            (activeUntil, hasInput) = (now + Activity, false);
-        updatedAt = now;
+        if (hasInput) (activeUntil, hasInput) = (now + Activity, false);
         IsIdle = now > activeUntil && !isClosing;
-        if (IsIdle)
-        {
-            recorder.Continue(now, leadership.VouchesFrom);
-            return [];
-        }
+        log.NoteContacts(cluster, now);
+        if (IsIdle) return [];
 
         Record(cluster, view, now);
-        recorder.Trim(now);
-        if (others.Update(cluster, now)) recorder.Freeze(now);
-        active = problems.Update(cluster, recorder.Timeline.Gaps, now);
-        if (IsLeader) Revise(cluster, now);
-        else if (others.Of(leadership.Leader ?? "")?.Term is { } term)
-            recorder.Yield(term with { To = now - LeaderDelay });
-        isClosing = store.Incidents.Any(static incident => incident is { EndedAt: not null, IsClosed: false });
+        log.Trim(cluster, now);
+        ServedElsewhere = [.. addresses.ServedElsewhere(cluster)];
+        active = problems.Update(
+            cluster, group => log.OpenRun(Subjects.Causes(group), RunKind.Ordered) is not null, now);
+        // A peer's observations cannot be compared while its clock differs.
+        var clocksDiffer = cluster.Nodes.Any(static node => node.ClockOffsetSeconds is not null);
+        if (clocksDiffered && !clocksDiffer) log.Freeze(now);
+        clocksDiffered = clocksDiffer;
+        if (IsWriter) Revise(cluster, now);
+        isClosing = store.Incidents.Any(incident => !incident.IsClosed
+            && (incident.EndedAt is not null || incident.Kind == IncidentKind.Drill));
         return CriticalChanges();
     }
 
-    // The time until now for which this node cannot vouch that its clients were served.
-    private TimeSpan? FindAbsence(ClusterEvent happened, ClusterSnapshot cluster) => happened.Kind switch
+    private static ShellReported Event(EventKind kind, EventSeverity severity, Message message) =>
+        new() { Kind = kind, Severity = severity, Subject = EventSubject, Message = message };
+
+    private void NoteAlive(DateTimeOffset now)
     {
-        EventKind.EarlyTakeoverEnded when happened.Subject == localNode => Lapse.DurationOf(happened, "silenceMs"),
-        EventKind.NetworkChanged when happened.Node == localNode => Lapse.DurationOf(happened, "isolationMs"),
-        EventKind.LoopStalled when happened.Node == localNode && Lapse.DurationOf(happened, "stallMs") is { } stall
-            && stall >= MinStall
-            && cluster.Nodes.Any(node => node.IsLocal && node.DeadtimeMs <= stall.TotalMilliseconds) => stall,
-        _ => null,
-    };
+        if (aliveAt is { } last && now - last > Stall)
+        {
+            foreach (var track in log.Own.ToList()) log.Set(track.Subject, RunKind.Running, next: null, last);
+            writer.NoteStall();
+            hasInput = true;
+        }
+
+        aliveAt = Period.Later(aliveAt ?? now, now);
+    }
 
     private void Record(ClusterSnapshot cluster, ViewSnapshot view, DateTimeOffset now)
     {
-        if (recorder.DropFuture(now)) leadership.Stall();
-        recorder.Observe(cluster, node => node == localNode || others.Of(node) is not null, now);
-        leadership.Observe(cluster, view, now);
-        recorder.Continue(now, leadership.VouchesFrom);
-        if (observedFrom is null && recorder.Served.Any()) observedFrom = now;
+        log.Set(Subjects.Work, RunKind.Maintenance,
+            cluster.Maintenance ? new(RunKind.Maintenance, On: null, now) : null, now);
+        addresses.Observe(cluster, causes, now);
+        services.Observe(cluster, now);
+        writer.Observe(cluster, view, now);
+        observedFrom ??= log.Own.Any(static track => track.Periods(RunKind.Running).Any()) ? now : null;
     }
 
     private void Revise(ClusterSnapshot cluster, DateTimeOffset now)
     {
-        List<NodeTimeline> timelines = [recorder.Timeline, .. others.Comparable(cluster)];
-        var revision = new IncidentRevision(store.Incidents, cluster, Outages.DrillsOf(timelines), now)
+        var skewed = cluster.Nodes.Where(static node => node.ClockOffsetSeconds is not null)
+            .Select(static node => node.Name).ToList();
+        var outages = new Outages(cluster, log.All.Where(track => !skewed.Contains(track.Observer)), now);
+        var revision = new IncidentRevision(store.Incidents, cluster, outages.Drills, now)
         {
             IsAfterRestart = (now - restartedAt).Duration() < Rediscovery,
         };
-        var isSettled = !leadership.IsSettling;
-        if (isSettled && mayHaveDuplicates) revision.MergeDuplicates();
-        mayHaveDuplicates &= !isSettled;
+        if (!writer.IsSettling) revision.RemoveDuplicates();
         var unassigned = revision.Update(active);
-        if (isSettled)
+        if (!writer.IsSettling)
         {
-            var horizon = Period.Later(store.EvictedUntil, timelines.Max(static timeline => timeline.CompleteFrom));
-            // A minority's open gap becomes an outage only once the other nodes could have refuted it.
-            var isMinority = Standstill.IsMinority(cluster);
-            revision.Apply(Outages.Of(timelines[0], timelines[1..]).FindAll(gap => !isMinority || gap.To is not null),
-                Period.IsFuture(horizon, now) ? now - TimelineRecorder.Revisable : horizon);
+            var horizon = Period.IsFuture(store.EvictedUntil, now) ? default : store.EvictedUntil;
+            revision.Apply(outages.BySubject(skewed is [] ? horizon : Period.Later(horizon, now - Activity)),
+                mayLast: !AddressRecorder.IsCutOff(cluster));
             foreach (var problem in unassigned) revision.Add(problem);
-            foreach (var split in SplitBrains.Of(timelines, cluster)) revision.AddEnded(split);
-            foreach (var reset in resets.Recent(now)) revision.AddReset(reset);
+            foreach (var split in SplitBrains.Of(outages, cluster, now)) revision.AddSplit(split);
+            foreach (var reset in resets.Due(now)) revision.AddReset(reset);
         }
 
-        store.Commit(revision.Finish(mayAlert: isSettled));
+        store.Commit(revision.Finish(mayAlert: !writer.IsSettling));
     }
 
-    // Followers keep the set too, so that a new leader reports the recovery and does not repeat the failure.
+    // The other nodes keep the set too, so that a new writer reports the recovery and does not repeat the failure.
     private List<ShellReported> CriticalChanges()
     {
         var before = critical;
         critical = [.. store.Incidents.Where(IncidentSummary.IsCritical).Select(static incident => incident.Id)];
-        if (!IsLeader) return [];
+        if (!IsWriter) return [];
         return
         [
             .. store.Incidents.Where(incident =>
@@ -244,10 +265,7 @@ public sealed class IncidentTracker(string localNode, TimeSpan deadping)
                     ? Event(EventKind.CheckFailed, EventSeverity.Critical,
                         IncidentMessages.IncidentCritical(incident.Id, incident.Title, incident.Effect))
                     : Event(EventKind.CheckRecovered, EventSeverity.Info,
-                        IncidentMessages.IncidentRecovered(incident.Id, incident.Effect))),
+                        IncidentMessages.IncidentRecovered(incident.Id, incident.Effect, critical.Count))),
         ];
     }
-
-    private static ShellReported Event(EventKind kind, EventSeverity severity, Message message) =>
-        new() { Kind = kind, Severity = severity, Subject = EventSubject, Message = message };
 }

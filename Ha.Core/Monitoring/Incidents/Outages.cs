@@ -1,89 +1,157 @@
+using Ha.Core.Monitoring.Observations;
+using static Ha.Core.Catalog.IncidentMessages;
+
 namespace Ha.Core.Monitoring.Incidents;
 
-/// <summary>
-/// Derives the cluster's outages from the nodes' timelines. An outage is a gap that some node has seen and for which no
-/// leader vouches, so an isolated or frozen node causes none if another node served meanwhile.
-/// </summary>
-internal static class Outages
-{
-    /// <summary>The last heartbeat, and thus the start of an outage, can precede the drill that causes it.</summary>
-    private static readonly TimeSpan BeforeDrill = TimeSpan.FromSeconds(5);
+/// <summary>The outages of one group or service, as far as the observations reach back.</summary>
+/// <param name="From">The start of that time. What was recorded for earlier times is final.</param>
+internal sealed record MeasuredOutages(DateTimeOffset From, List<ServiceOutage> Outages);
 
-    /// <summary>The outages, in the order of their starts.</summary>
-    /// <param name="own">The local timeline. Only its open gaps are known to last.</param>
-    /// <param name="others">The last known timelines of the other nodes.</param>
-    public static List<ServiceOutage> Of(NodeTimeline own, IEnumerable<NodeTimeline> others)
-    {
-        List<NodeTimeline> timelines = [own, .. others.Select(Ended)];
-        var drills = DrillsOf(timelines);
-        return
-        [
-            .. timelines.SelectMany(static timeline => timeline.Gaps).Select(IncidentGrouping.SubjectOf).Distinct()
-                .SelectMany(subject => OfSubject(subject, timelines))
-                .Select(outage => outage with
-                {
-                    IsUpperBound = outage.IsUpperBound && timelines.Exists(node => node.ObservedUntil <= outage.From),
-                    IsPlanned = outage.IsPlanned || IsDrill(outage, drills, own.ObservedUntil),
-                })
-                .OrderBy(static outage => outage.From).ThenBy(static outage => outage.Group, StringComparer.Ordinal),
-        ];
-    }
+/// <summary>Derives the outages from the tracks of all nodes, and gives each its cause.</summary>
+internal sealed class Outages(ClusterSnapshot cluster, IEnumerable<Track> all, DateTimeOffset now)
+{
+    /// <summary>A service may take this long to respond after a planned start.</summary>
+    public static readonly TimeSpan StartAllowance = TimeSpan.FromSeconds(5);
+
+    private readonly ILookup<string, Track> tracks = all.ToLookup(static track => track.Subject);
+    private readonly Dictionary<string, Timeline> timelines = [];
 
     /// <summary>The drills. A node that has missed the end of a drill knows only its time limit.</summary>
-    public static List<Period> DrillsOf(IEnumerable<NodeTimeline> timelines) =>
+    public List<Period> Drills => field ??=
     [
-        .. timelines.SelectMany(static timeline => timeline.Drills).GroupBy(static drill => drill.From)
-            .Select(static same => same.MinBy(static drill => drill.To)),
+        .. tracks[Subjects.Work].SelectMany(static track => track.Periods(RunKind.Drill))
+            .GroupBy(static drill => drill.From).Select(static same => same.MinBy(static drill => drill.To)),
     ];
 
-    public static bool IsDrill(ServiceOutage outage, List<Period> drills, DateTimeOffset now) =>
-        drills.Exists(drill => outage.From >= drill.From - BeforeDrill && drill.Contains(outage.To ?? now));
+    private List<Period> Work => field ??=
+        [.. Drills, .. tracks[Subjects.Work].SelectMany(static track => track.Periods(RunKind.Maintenance))];
 
-    private static List<ServiceOutage> OfSubject((string, string?) subject, List<NodeTimeline> timelines)
+    public static string SubjectOf(ServiceOutage outage) =>
+        outage.Service is { } id ? Subjects.Service(id) : Subjects.Group(outage.Group);
+
+    public Timeline TimelineOf(string subject) => timelines.TryGetValue(subject, out var known) ? known
+        : timelines[subject] = new([.. tracks[subject]]);
+
+    /// <summary>The outages of each subject that has observations.</summary>
+    /// <param name="horizon">No outage begins before this time.</param>
+    public Dictionary<string, MeasuredOutages> BySubject(DateTimeOffset horizon)
     {
-        IEnumerable<ServiceOutage> GapsOf(NodeTimeline timeline) =>
-            timeline.Gaps.Where(gap => IncidentGrouping.SubjectOf(gap) == subject);
-        List<Period> covered = [.. timelines.SelectMany(timeline => timeline.Led.SelectMany(period =>
-            period.Without(GapsOf(timeline).Select(PeriodOf))))];
-        List<ServiceOutage> all = [.. timelines.SelectMany(GapsOf)];
-        var pieces = new List<ServiceOutage>();
-        // A leader knows the cause best, because it has issued the transition.
-        foreach (var (gap, _) in timelines
-            .SelectMany(timeline => GapsOf(timeline).Select(gap => Dated(gap, timeline.Node, all)).Select(gap =>
-                (Gap: gap, IsLed: timeline.Led.Any(period => period.From <= gap.From && gap.From < period.To))))
-            .OrderBy(static seen => (!seen.IsLed, !seen.Gap.IsPlanned, seen.Gap.From)))
+        var (measured, addresses) =
+            (new Dictionary<string, MeasuredOutages>(), new Dictionary<string, (string Group, string Subject)>());
+        foreach (var group in Subjects.Groups(cluster))
         {
-            pieces.AddRange(PeriodOf(gap).Without(covered)
-                .Select(part => gap with { From = part.From, To = part.To == Period.Open ? null : part.To }));
-            covered.Add(PeriodOf(gap));
+            var targets = Subjects.Of(group).ToList();
+            var from = CompleteFrom(
+                targets.Select(static one => one.Subject).Append(Subjects.Causes(group.Id)), horizon);
+            measured[Subjects.Group(group.Id)] = new(from, Joined(targets.SelectMany(target =>
+                TimelineOf(target.Subject).Downtimes(now).SelectMany(down => Explain(group.Id, down))
+                    .Select(outage =>
+                        outage with { Addresses = target.Vip is null ? [] : [target.Vip.Vip!.Address] }))));
+            foreach (var resource in group.Resources)
+            {
+                var own = targets.FindIndex(target => target.Vip?.Id == resource.Id);
+                addresses[resource.Id] = (group.Id, targets[Math.Max(own, 0)].Subject);
+            }
         }
 
-        return Joined(pieces);
+        foreach (var service in cluster.Services.Where(service => tracks.Contains(Subjects.Service(service.Id))))
+        {
+            var used = service.Listen.Select(static port => port.Resource).Where(addresses.ContainsKey)
+                .Select(id => addresses[id]).Distinct().ToList();
+            var subject = Subjects.Service(service.Id);
+            if (used is []) continue;
+            measured[subject] = new(
+                CompleteFrom(used.Select(static one => one.Subject).Append(subject),
+                    Period.Later(horizon, now - ObservationLog.ServiceRetention)),
+                [.. OfService(service.Id, used[0].Group, [.. used.Select(one => TimelineOf(one.Subject))])]);
+        }
+
+        return measured;
     }
 
-    // A node that has restarted counts from its last write to disk. A peer has seen it serve for longer.
-    private static ServiceOutage Dated(ServiceOutage gap, string node, List<ServiceOutage> all) =>
-        gap is { IsUpperBound: true, Before: null } && all
-            .Where(other => other.Before == node && !other.IsUpperBound && PeriodOf(gap).Contains(other.From))
-            .MinBy(static other => other.From) is { } witnessed ? gap with { From = witnessed.From } : gap;
-
-    private static List<ServiceOutage> Joined(List<ServiceOutage> pieces)
+    // The addresses of a group mostly fail together.
+    private static List<ServiceOutage> Joined(IEnumerable<ServiceOutage> outages)
     {
-        var joined = new List<ServiceOutage>();
-        foreach (var piece in pieces.OrderBy(static piece => piece.From))
+        List<ServiceOutage> joined = [];
+        foreach (var next in outages.OrderBy(static outage => outage.From))
         {
-            if (joined is [.., var last] && last.To == piece.From && last.IsPlanned == piece.IsPlanned)
-                joined[^1] = last with { To = piece.To, After = piece.After };
-            else joined.Add(piece);
+            var at = joined.FindLastIndex(known => known.IsPlanned == next.IsPlanned
+                && !known.Addresses.Intersect(next.Addresses).Any() && !next.Addresses.IsEmpty
+                && next.From - known.From < Timeline.Blip
+                && ((next.To ?? Period.Open) - (known.To ?? Period.Open)).Duration() < Timeline.Blip);
+            if (at < 0) joined.Add(next);
+            else joined[at] = joined[at] with { Addresses = [.. joined[at].Addresses, .. next.Addresses] };
         }
 
         return joined;
     }
 
-    private static Period PeriodOf(ServiceOutage gap) => Period.Of(gap.From, gap.To);
+    private DateTimeOffset CompleteFrom(IEnumerable<string> subjects, DateTimeOffset horizon) => subjects
+        .Append(Subjects.Work).SelectMany(subject => tracks[subject]).Select(static track => track.CompleteFrom)
+        .Where(from => !Period.IsFuture(from, now)).Append(horizon).Max();
 
-    private static NodeTimeline Ended(NodeTimeline other) => other with
+    // A service is down by itself while the node that serves its address finds it broken.
+    private IEnumerable<ServiceOutage> OfService(string id, string group, List<Timeline> addresses)
     {
-        Gaps = [.. other.Gaps.Select(gap => gap with { To = gap.To ?? other.ObservedUntil })],
-    };
+        var parts = (from track in tracks[Subjects.Service(id)]
+                     from run in track.Runs
+                     from part in track.PeriodOf(run).Within(addresses.SelectMany(one => one.ServingOn(track.Observer)))
+                     orderby part.From
+                     select (Run: run, Period: part)).ToList();
+        return Period.Union(parts.Select(static part => part.Period)).Where(static down => down.Length >= Timeline.Blip)
+            .SelectMany(down =>
+            {
+                var first = parts.Find(part => part.Period.From == down.From).Run;
+                return Split(down, Work, [], planned: null,
+                    new(group, default, To: null) { Service = id, Before = first.On, Cause = first.Cause ?? "" });
+            });
+    }
+
+    private IEnumerable<ServiceOutage> Explain(string group, Downtime down)
+    {
+        var near = new Period(down.Period.From - GroupCauses.Delay, down.Period.To + GroupCauses.Delay);
+        var causes = tracks[Subjects.Causes(group)]
+            .SelectMany(static track => track.Runs, static (track, run) => (Run: run, Period: track.PeriodOf(run)))
+            .Where(cause => cause.Period.Meets(near)).OrderBy(static cause => cause.Period.From).ToList();
+        Run? First(RunKind kind) => causes.Find(cause => cause.Run.Kind == kind).Run;
+        // What the cluster does at the end of a long outage is not its cause.
+        var reaction = new[] { First(RunKind.Failover), First(RunKind.Remark) }
+            .FirstOrDefault(run => run?.From <= down.Period.From + StartAllowance);
+        var (text, detail) = First(RunKind.Fault) is { } fault ? (fault.Cause, fault.Detail)
+            : down.Unreachable is { } node ? (OutageOwnerUnreachable(node).Text, reaction?.Cause)
+            : (reaction?.Cause ?? OutageClusterDown().Text, null);
+        var outage = new ServiceOutage(group, default, To: null)
+        {
+            Before = down.Before, After = down.After, IsUpperBound = down.IsUpperBound, Cause = text ?? "",
+            Detail = detail,
+        };
+        return Split(down.Period,
+            [.. Work, .. causes.Where(static one => one.Run.Kind == RunKind.Ordered).Select(static one => one.Period)],
+            [.. causes.Where(static one => one.Run.Kind is RunKind.Fault or RunKind.Failover)
+                .Select(static one => one.Period.From).Where(at => !Work.Exists(work => work.Contains(at)))],
+            First(RunKind.Ordered)?.Cause, outage);
+    }
+
+    // An outage that begins with planned work is planned until the work ends or something fails.
+    private IEnumerable<ServiceOutage> Split(
+        Period down, List<Period> work, List<DateTimeOffset> failures, string? planned, ServiceOutage outage)
+    {
+        var end = down.From;
+        foreach (var period in work.OrderBy(static period => period.From))
+        {
+            if (period.From <= end + GroupCauses.Delay && period.To >= end - GroupCauses.Delay)
+                end = Period.Later(end.AddTicks(1), period.To);
+        }
+
+        var isWhollyPlanned = end > down.From && down.To <= end + StartAllowance
+            && !failures.Exists(at => at <= down.To);
+        end = isWhollyPlanned ? down.To : failures.Append(end).Min();
+        if (!isWhollyPlanned && end - down.From < GroupCauses.Delay) end = down.From;
+        if (end > down.From)
+            yield return Part(down.From, end) with { IsPlanned = true, Cause = planned ?? outage.Cause };
+        if (end < down.To) yield return Part(end, down.To);
+
+        ServiceOutage Part(DateTimeOffset from, DateTimeOffset to) =>
+            outage with { From = from, To = to < now ? to : null, After = to == down.To ? outage.After : null };
+    }
 }

@@ -1,6 +1,7 @@
 using Ha.Agent.Monitoring.Incidents;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Incidents;
+using Ha.Core.Monitoring.Observations;
 
 namespace Ha.Agent.Tests.Incidents;
 
@@ -16,8 +17,10 @@ public sealed class IncidentFileTests : IDisposable
         Outages = [Outage], Problems = [new(new(VerdictLevel.Down, "web", "down", null) { Id = "x/web" }, Start, null)],
     };
 
-    private static readonly StoredIncidents Stored = new("s1",
-        new([new("s1", 7, Start, [Outage], [new(Start, Start)], [], default)], [Open], null, default), ["web"], false);
+    private static readonly StoredIncidents Stored = new("s1", new([Open], null, default)
+    {
+        Tracks = [new("s1", 7, "group/web", Start, Start, [new(RunKind.Running, "s1", Start)])],
+    });
 
     private readonly DirectoryInfo state = Directory.CreateTempSubdirectory("ha-state");
     private readonly DirectoryInfo runtime = Directory.CreateTempSubdirectory("ha-run");

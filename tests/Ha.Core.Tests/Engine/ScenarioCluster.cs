@@ -135,6 +135,8 @@ internal sealed class ScenarioCluster
 
     public void Cut(string from, string to) => cuts.Add((from, to));
 
+    public bool IsCut(string from, string to) => cuts.Contains((from, to));
+
     public void CutBoth(string a, string b)
     {
         Cut(a, b);

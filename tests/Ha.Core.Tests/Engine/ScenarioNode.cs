@@ -18,6 +18,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     private readonly EffectList effects = new();
     private readonly PacketReceived packet = new();
     private readonly List<(byte[] Datagram, UInt128 Source)> waiting = [];
+    private readonly List<ClusterInput> completedMeanwhile = [];
     private ClusterEngine? engine;
     private bool seenFullView;
     private int incarnation;
@@ -148,6 +149,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     {
         engine = null;
         incarnation++;
+        completedMeanwhile.Clear();
     }
 
     /// <summary>The machine loses power.</summary>
@@ -192,6 +194,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
         if (cluster.Now > plannedWake) Step(new LoopStalled(cluster.Now - plannedWake));
         foreach (var (datagram, source) in waiting.ToList()) Receive(datagram, source);
         waiting.Clear();
+        foreach (var completed in completedMeanwhile) Step(completed);
+        completedMeanwhile.Clear();
         Step(StallDrained.Instance);
         Step(TimeAdvanced.Instance);
     }
@@ -297,6 +301,7 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
 
     private void Step(ClusterInput input)
     {
+        if (paused && input is OperationCompleted) completedMeanwhile.Add(input);
         if (engine is null || paused) return;
         effects.Clear();
         engine.Step(Clock, input, effects);

@@ -1,5 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Incidents;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.Incidents;
@@ -57,7 +58,7 @@ public sealed class ClientResetTests
 
     private void AssertOneReset(string node, IncidentKind kind)
     {
-        var incident = Assert.Single(tracked.IncidentsOf(node));
+        var incident = Assert.Single(tracked.IncidentsOf(node), static one => one.Problems.Any(ClientResets.IsReset));
         Assert.Equal((kind, false), (incident.Kind, incident.IsHarmless));
         Assert.Single(incident.Problems, static entry => entry.Problem.Code == "incidentClientsReset");
     }

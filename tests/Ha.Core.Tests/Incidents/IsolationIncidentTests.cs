@@ -1,5 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Observations;
 using Ha.Core.Policy.Model;
 using Ha.Core.Tests.Engine;
 using Ha.Core.Tests.Fencing;
@@ -139,50 +140,20 @@ public sealed class IsolationIncidentTests
         Assert.True(ReportedSeconds(tracked) == 0, tracked.ToString());
     }
 
-    [Theory]
-    [InlineData(ScenarioCluster.Group, 30)]
-    [InlineData("another", 0)]
-    public void MoveIsUndoneLate_OnlyItsGroupsWereUnavailableFromTheMove(string group, double seconds)
+    [Fact]
+    public void TargetOfASwitchoverIsUnreachable_TheOutageIsAFailureFromTheMove()
     {
         var tracked = Serving("pair", "s1");
+        tracked.Firewalled.Add("s2");
+
         tracked.Cluster["s2"].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = "s2" });
-        tracked.Run(30);
+        tracked.Run(0.2);
+        tracked["s1"].Observe(new Reading(ScenarioCluster.Group, Sight.Failed, "s2", tracked.Now));
+        tracked.Run(12);
 
-        tracked.Cluster["s1"].Reports(EventKind.TransitionAborted, "cluster",
-            MoveMessages.MoveUndone([group], "s1", "s2", MoveMessages.MoveSuspectsLink("s2")));
-        tracked.Run(5);
-
-        Assert.Equal(seconds, ReportedSeconds(tracked), tolerance: 0.5);
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void ProbeFailsBeforeTheMoveIsUndone_TheOutageBeginsAtTheMove_AndNamesIt(bool missesTheStop)
-    {
-        var tracked = Serving("pair", "s1");
-        tracked.Run(10);
-        var probe = new ServiceProbe("s1", ScenarioCluster.Group, "s2", TrackedCluster.Vip, 80, "timeout")
-        {
-            Since = tracked.Now.AddSeconds(-1),
-        };
-        var askedAt = tracked.Now;
-        tracked.SkipsSnapshots = missesTheStop;
-        tracked.Cluster["s2"].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = "s2" });
-        tracked.Run(1);
-        (tracked.SkipsSnapshots, tracked.Observations) = (false, static cluster => cluster);
-        tracked.Run(2);
-        tracked.Observations = cluster => cluster with { ServiceProbes = [probe] };
-        tracked.Run(1);
-
-        tracked.Cluster["s1"].Reports(EventKind.TransitionAborted, "cluster",
-            MoveMessages.MoveUndone([ScenarioCluster.Group], "s1", "s2", MoveMessages.MoveSuspectsLink("s2")));
-        tracked.Observations = static cluster => cluster;
-        tracked.Run(5);
-
-        var outage = Assert.Single(tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages));
-        Assert.Equal(IncidentMessages.OutageOwnerUnreachable("s2").Text, outage.Cause);
-        Assert.InRange(outage.From, askedAt, askedAt.AddSeconds(1));
+        var incident = Assert.Single(tracked.IncidentsOf("s1"));
+        Assert.Equal(IncidentMessages.OutageOwnerUnreachable("s2").Text, incident.Title);
+        Assert.Equal(SeenSeconds(tracked), ReportedSeconds(tracked), tolerance: 0.5);
     }
 
     [Theory]
@@ -242,7 +213,7 @@ public sealed class IsolationIncidentTests
         {
             var tracked = Serving("pair", owner, takesOverEarly: false);
             tracked.Run(10);
-            (tracked.DelaysWrites, tracked.LosesRestartEvents) = (true, true);
+            tracked.DelaysWrites = true;
             tracked.Run(0.6 + phase);
             var probe = new ServiceProbe(tracked.Cluster.Names.Single(name => name != owner), ScenarioCluster.Group,
                 owner, TrackedCluster.Vip, 80, "timeout") { Since = tracked.Now.AddSeconds(-0.95) };

@@ -18,7 +18,7 @@ public sealed class MinorityIncidentTests
         var tracked = Protected(names);
         foreach (var other in names.Except(["s2"])) tracked.Cluster.CutBoth("s2", other);
         tracked.Run(15);
-        var incident = Assert.Single(tracked.IncidentsOf("s2"));
+        var incident = Assert.Single(tracked.IncidentsOf("s2", "node/s2"));
         Assert.Equal(incident.Title, Assert.Single(incident.Problems, static entry =>
             entry.Problem.Code == Message.CodeOf(nameof(StandstillMessages.HealthNodeInMinority))).Problem.Brief());
 
@@ -38,9 +38,8 @@ public sealed class MinorityIncidentTests
         tracked.Run(apart);
         tracked.PowerOff("s2");
         tracked.Run(45);
-        var incident = Assert.Single(tracked.IncidentsOf("s1"));
-        Assert.Equal(severity, incident.AlertSeverity);
-        Assert.Equal(StandstillMessages.RemedyStartAlone("s1", ["s2", "s3"]).Text, incident.Remedy);
+        var remedy = StandstillMessages.RemedyStartAlone("s1", ["s2", "s3"]).Text;
+        Assert.Equal(severity, Assert.Single(tracked.IncidentsOf("s1"), one => one.Remedy == remedy).AlertSeverity);
 
         tracked.Heal();
         tracked.Run(20);

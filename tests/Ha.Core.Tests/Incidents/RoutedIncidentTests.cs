@@ -10,7 +10,9 @@ public sealed class RoutedIncidentTests
     [Fact]
     public void OneFamilyLosesItsSessions_OnlyItsAddressHasAnOutage()
     {
-        var tracked = new TrackedCluster(EarlyPair.New());
+        var tracked = new TrackedCluster(EarlyPair.New()) { HasNoProber = true };
+        tracked.Observations = static cluster => WithSix(cluster, waitsFor: null);
+        tracked.Run(1);
 
         tracked.Observations = static cluster => WithSix(cluster, Session);
         tracked.Run(3);
@@ -32,7 +34,10 @@ public sealed class RoutedIncidentTests
         {
             var options = EarlyPair.Document.Options! with { EarlyTakeover = null };
             var tracked = new TrackedCluster(
-                EarlyPair.New(EarlyPair.Document with { Options = options }), hasPingNode: false);
+                EarlyPair.New(EarlyPair.Document with { Options = options }), hasPingNode: false)
+            {
+                Observations = static cluster => WithSix(cluster, waitsFor: null),
+            };
             tracked.Cluster[owner].Ask(ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = owner });
             tracked.Run(10);
 
@@ -47,6 +52,7 @@ public sealed class RoutedIncidentTests
             tracked.Run(12);
 
             var reported = tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages)
+                .Where(static outage => outage.Addresses.Contains(Six))
                 .Sum(static outage => (outage.To!.Value - outage.From).TotalSeconds);
             Assert.True(Math.Abs(reported - seconds - reconnect) <= 0.5, $"{seconds} s, {reconnect} s: {tracked}");
         }

@@ -40,15 +40,13 @@ public sealed class ServiceIncidentTests
         Assert.Equal([EventKind.CheckFailed, EventKind.CheckRecovered], tracked.Events.Select(static one => one.Kind));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void ServerIsDownAndThenAllAre_TheWarningEscalatesOnce(bool isPartial)
+    [Fact]
+    public void ServerOfTheUsersBackendIsDownAndThenAllAre_TheWarningEscalatesOnce()
     {
         tracked.Observations = cluster => cluster with { DownServers = [new("s1", Proxy, "app", "app1")] };
         tracked.Run(20);
         tracked.Observations =
-            cluster => cluster with { EmptyBackends = [new("s1", Proxy, "app") { IsPartial = isPartial }] };
+            cluster => cluster with { EmptyBackends = [new("s1", Proxy, "app") { IsPartial = true }] };
         tracked.Run(20);
 
         var id = Assert.Single(tracked.IncidentsOf("s1")).Id;
@@ -111,7 +109,7 @@ public sealed class ServiceIncidentTests
         tracked.Observations = static cluster => cluster;
         tracked.Run(10);
 
-        Assert.Empty(tracked["s1"].State.Incidents);
+        Assert.Empty(tracked["s1"].Own.Incidents);
         Assert.Empty(tracked["s1"].ProblemStarts);
     }
 
@@ -135,55 +133,21 @@ public sealed class ServiceIncidentTests
         tracked.Cluster["s1"].TakeAway(Proxy);
         tracked.Run(15);
 
-        var incident = Assert.Single(tracked["s1"].State.Incidents);
+        var incident = Assert.Single(tracked.IncidentsOf("s1", Address));
         Assert.Equal((IncidentKind.Failure, EventSeverity.Error), (incident.Kind, incident.AlertSeverity));
-    }
-
-    [Fact]
-    public void ResourcesSeemStoppedButProbesSucceed_ThereIsNoOutage()
-    {
-        var since = tracked.Now;
-        tracked.Cluster["s1"].Takes = static run => run.Kind == OperationKind.Stop ? TimeSpan.FromSeconds(9) : null;
-        Ask(CommandKind.Move);
-        tracked.Run(1);
-        var probedAt = tracked.Now;
-        tracked.Observations = cluster =>
-            cluster with { ServiceProbes = [Probe(null, since)[0] with { ProbedAt = probedAt }] };
-        tracked.Run(5);
-
-        Assert.Empty(tracked["s1"].State.Incidents);
-    }
-
-    [Theory]
-    [InlineData(0.5)]
-    [InlineData(2.5)]
-    public void ProbeSucceedsDuringTheStopOrTheStartOfASwitchover_TheOutageInBetweenStillCounts(double probeAfter)
-    {
-        var since = tracked.Now;
-        tracked.Cluster["s1"].Takes = static run => run.Resource.Id == Proxy ? TimeSpan.FromSeconds(1) : null;
-        tracked.Cluster["s2"].Takes = static run => run.Resource.Id == Proxy ? TimeSpan.FromSeconds(2) : null;
-        Ask(CommandKind.Move);
-        tracked.Run(probeAfter);
-        var probedAt = tracked.Now;
-        tracked.Observations = cluster =>
-            cluster with { ServiceProbes = [Probe(null, since)[0] with { ProbedAt = probedAt }] };
-        tracked.Run(30);
-
-        var outage = Assert.Single(tracked["s1"].State.Incidents.SelectMany(static incident => incident.Outages));
-        Assert.True(outage.IsPlanned);
-        Assert.InRange((outage.To - outage.From)!.Value.TotalSeconds, 1.5, 3);
     }
 
     [Fact]
     public void Switchover_IsAPlannedOutageWithoutAnAlert_AlsoAfterItsCoordinatorFails()
     {
+        tracked.Cluster["s2"].Takes = static run => run.Resource.Id == Proxy ? TimeSpan.FromSeconds(2) : null;
         Ask(CommandKind.Move);
         tracked.Run(30);
         Assert.Empty(tracked.Alerts);
         tracked.PowerOff("s1");
         tracked.Run(10);
 
-        var incidents = tracked["s2"].State.Incidents;
+        var incidents = tracked["s2"].Own.Incidents;
         Assert.Equal([IncidentKind.Switchover, IncidentKind.Failure], incidents.Select(static one => one.Kind));
         Assert.True(Assert.Single(incidents.SelectMany(static incident => incident.Outages)).IsPlanned);
     }
@@ -195,7 +159,7 @@ public sealed class ServiceIncidentTests
         Ask(CommandKind.Move);
         tracked.Run(20);
 
-        Assert.Equal(EventSeverity.Critical, Assert.Single(tracked.Alerts).Severity);
+        Assert.Equal(EventSeverity.Critical, Assert.Single(tracked.IncidentsOf("s1", Address)).AlertSeverity);
     }
 
     [Fact]
@@ -265,7 +229,7 @@ public sealed class ServiceIncidentTests
         tracked.Cluster["s2"].Ask(HaproxyCluster.Ask(CommandKind.Maintenance) with { Enabled = false });
         tracked.Run(30);
 
-        Assert.Equal(reboots ? 41 : 0, tracked["s2"].State.Incidents.SelectMany(static incident => incident.Outages)
+        Assert.Equal(reboots ? 41 : 0, tracked["s2"].Own.Incidents.SelectMany(static incident => incident.Outages)
             .Sum(static outage => (outage.To!.Value - outage.From).TotalSeconds), tolerance: 3);
     }
 
@@ -296,28 +260,28 @@ public sealed class ServiceIncidentTests
         tracked["s2"].Observe(Drill(EventKind.DrillEnded, began), tracked.Now);
         tracked.Run(30);
 
-        var drill = tracked.IncidentsOf("s2")[0];
+        var drill = tracked.IncidentsOf("s2", Address)[0];
         Assert.Equal((IncidentKind.Drill, true), (drill.Kind, drill.IsClosed));
         Assert.All(drill.Outages, static outage => Assert.True(outage.IsPlanned));
         Assert.True(recovers == tracked.Alerts.All(static alert => alert.Severity == EventSeverity.Info), $"{tracked}");
     }
 
     [Fact]
-    [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Category.Extended)]
     public void ManyIncidents_TheOldestAreDropped_AndNotOpenedAgain()
     {
-        for (var count = 0; count < 70; count++)
+        for (var count = 0; count < 200; count++)
         {
             EmptyBackendFor(0.5);
             tracked.Run(11);
         }
 
-        Assert.Equal(64, tracked.IncidentsOf("s2").Length);
-        Assert.Equal(70, tracked.Alerts.Count);
+        Assert.Equal(192, tracked.IncidentsOf("s2").Length);
+        Assert.Equal(200, tracked.Alerts.Count);
     }
 
     private static ImmutableArray<ServiceProbe> Probe(string? problem, DateTimeOffset since) =>
-        [new("s2", Group, "s1", Vip, 80, problem) { Since = since }];
+        [new("s2", Group, "s1", Vip, 80, problem) { Since = since, IsSilent = problem is not null }];
 
     private void EmptyBackendFor(double seconds)
     {

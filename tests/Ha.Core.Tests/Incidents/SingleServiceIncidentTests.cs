@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using static Ha.Core.Catalog.ClusterHealthMessages;
 using static Ha.Core.Tests.Engine.ScenarioCluster;
 using static Ha.Core.Tests.Incidents.TrackedCluster;
 
@@ -34,14 +35,14 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
-    public void SitesFailTogetherAndAnotherLater_TheFirstShareAnIncident_AndTheLastHasItsOwn()
+    public void SitesFailTogetherAndAnotherLater_EachHasItsIncident()
     {
         Down(30, 1, 2);
         Down(10, 1, 2, 3);
 
-        Assert.Equal(["site1 site2", "site3"],
-            tracked.IncidentsOf("s1").Select(static incident => string.Join(' ', incident.Services)));
-        Assert.Equal(2, tracked.Alerts.Count);
+        Assert.Equal(["service/site1", "service/site2", "service/site3"],
+            tracked.IncidentsOf("s1").Select(static incident => incident.Subject));
+        Assert.Equal(3, tracked.Alerts.Count);
     }
 
     [Fact]
@@ -54,19 +55,6 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
-    public void SitesOfOneIncidentRecoverApart_ItsDurationIsAnUpperBound()
-    {
-        Down(5, 1, 2);
-        Down(10, 1);
-        Down(5);
-
-        var incident = Assert.Single(tracked.IncidentsOf("s1"));
-        var longest = incident.Outages.Max(static outage => outage.To!.Value - outage.From);
-        Assert.EndsWith(IncidentMessages.EffectInterrupted("", longest, null, isUpperBound: true).Text, incident.Effect,
-            StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void FailoverWhileASiteIsDown_GetsItsOwnAlert_AndTheSitesOutageContinues()
     {
         Down(20, 3);
@@ -75,14 +63,15 @@ public sealed class SingleServiceIncidentTests
 
         Assert.True(tracked.IncidentsOf("s2") is
         [
-            { Severity: EventSeverity.Critical, Outages: [{ Service: "site3", To: null }] },
+            { Severity: EventSeverity.Critical, Outages: [.., { Service: "site3", To: null }] },
             { AlertSeverity: EventSeverity.Error, Outages: [{ Service: null }], Services.Length: 17 },
+            { Subject: "node/s1" },
         ], $"{tracked}");
     }
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void CertificateOfManySitesExpires_IsOneCriticalIncident_AfterTheUrgentWarning()
+    public void CertificateOfManySitesExpires_EachSiteIsCritical_AfterTheUrgentWarning()
     {
         var expiring =
             new ServiceFinding("s1", Proxy, ServiceFinding.ManagedCertificateExpiry, "", "") { IsUrgent = true };
@@ -95,11 +84,9 @@ public sealed class SingleServiceIncidentTests
         tracked.Observations = cluster => cluster with { Services = Services, ServiceFindings = [expiring, rejected] };
         tracked.Run(10);
 
-        Assert.True(tracked.IncidentsOf("s1") is
-        [
-            { AlertSeverity: EventSeverity.Error, Outages: [] },
-            { AlertSeverity: EventSeverity.Critical, Title: "expired", Outages.Length: 17 },
-        ], $"{tracked}");
+        Assert.True(tracked.IncidentsOf("s1")[0] is { AlertSeverity: EventSeverity.Error, Outages: [] }, $"{tracked}");
+        Assert.Equal(17, tracked.IncidentsOf("s1")
+            .Count(static one => one is { AlertSeverity: EventSeverity.Critical, Outages.Length: 1 }));
     }
 
     [Fact]
@@ -129,7 +116,7 @@ public sealed class SingleServiceIncidentTests
         tracked.Run(1.5);
         Down(15);
 
-        Assert.Empty(tracked["s1"].State.Incidents);
+        Assert.Empty(tracked["s1"].Own.Incidents);
     }
 
     [Theory]
@@ -211,17 +198,14 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
-    public void ServerOfManySitesFails_OneAlertNamesIt_OnceAllSitesHaveNoticed()
+    public void ServerOfManySitesFails_TheTitleOfEachNamesIt()
     {
         shared = new("10.0.0.1:80", Services.Length);
-        Down(2, 0, 1);
-        Assert.Empty(tracked.Alerts);
-        Down(5, [.. Enumerable.Range(0, Services.Length)]);
-        Down(5);
 
-        var incident = Assert.Single(tracked.IncidentsOf("s2"));
-        Assert.Equal(ClusterHealthMessages.HealthSharedServerDown("10.0.0.1:80", 17, "site0").Text, incident.Title);
-        Assert.Equal((17, 1), (incident.Services.Length, tracked.Alerts.Count));
+        Down(5, [.. Enumerable.Range(0, Services.Length)]);
+
+        Assert.Equal(Services.Select(static site => HealthSharedServerDown("10.0.0.1:80", 17, site.Id).Text).Order(),
+            tracked.IncidentsOf("s2").Select(static incident => incident.Title).Order());
     }
 
     [Theory]

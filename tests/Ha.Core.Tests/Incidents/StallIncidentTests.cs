@@ -75,6 +75,7 @@ public sealed class StallIncidentTests
 
     private static void Stall(TrackedCluster tracked, string node, double seconds, bool hostResponds)
     {
+        tracked.FreezesOnlyAgents = hostResponds;
         tracked.Freeze(node);
         tracked.Cluster[node].AnswersProbes = hostResponds;
         tracked.Run(seconds);

@@ -3,14 +3,16 @@ using System.Globalization;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Monitoring.Incidents;
+using Ha.Core.Monitoring.Observations;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.Incidents;
 
-/// <summary>Real engines with a tracker beside each, as in the agents, and a client that records the truth.</summary>
+/// <summary>Real engines with a tracker and a prober beside each, and a client that records the truth.</summary>
 internal sealed class TrackedCluster
 {
     public const string Vip = "192.168.1.100";
+    public const string Address = "group/" + ScenarioCluster.Group;
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(10);
     private const int TicksPerPing = 10;
     private const int TicksPerUpdate = 25;
@@ -57,14 +59,26 @@ internal sealed class TrackedCluster
     /// <summary>Whether the trackers' messages are lost for good.</summary>
     public bool LosesMessages { get; set; }
 
-    /// <summary>Whether a node misses the events about its restart, which can precede its first heartbeat.</summary>
-    public bool LosesRestartEvents { get; set; }
+    /// <summary>Whether the addresses are routed, so that no prober observes them.</summary>
+    public bool HasNoProber { get; set; }
+
+    /// <summary>Whether the kernel and the services of a frozen node keep running.</summary>
+    public bool FreezesOnlyAgents { get; set; }
+
+    /// <summary>The nodes whose firewall drops the connections of clients and peers. No engine reacts.</summary>
+    public HashSet<string> Firewalled { get; } = [];
+
+    /// <summary>The nodes whose firewall drops only the connections of peers.</summary>
+    public HashSet<string> AdmitOnlyClients { get; } = [];
 
     /// <summary>Whether the trackers' writes stay in the page cache, which a power loss discards.</summary>
     public bool DelaysWrites { get; set; }
 
     /// <summary>The periods in which no reachable node ran the whole group.</summary>
     public List<Period> ClientOutages { get; } = [];
+
+    /// <summary>Those of them in which every node that ran was cut off too, so that none could know.</summary>
+    public List<Period> BlindOutages { get; } = [];
 
     /// <summary>The events that the trackers have raised.</summary>
     public List<ShellReported> Events { get; } = [];
@@ -76,13 +90,17 @@ internal sealed class TrackedCluster
 
     /// <summary>The incidents of a node, without switchovers.</summary>
     public ImmutableArray<Incident> IncidentsOf(string name) =>
-        [.. this[name].State.Incidents.Where(static incident => incident.Kind != IncidentKind.Switchover)];
+        [.. this[name].Own.Incidents.Where(static incident => incident.Kind != IncidentKind.Switchover)];
+
+    /// <summary>The same for one subject.</summary>
+    public ImmutableArray<Incident> IncidentsOf(string name, string subject) =>
+        [.. IncidentsOf(name).Where(incident => incident.Subject == subject)];
 
     public void Start(string name, bool tracks = true)
     {
-        var (node, tracker) = (Cluster[name], new IncidentTracker(name, Cluster.Options(name, 1).Ping.Deadping));
+        var (node, tracker) = (Cluster[name], new IncidentTracker(name));
         var hasRebooted = poweredOff.Remove(name);
-        if (disks.TryGetValue(name, out var disk)) tracker.Restore(disk.State, disk.At, hasRebooted);
+        if (disks.TryGetValue(name, out var disk)) tracker.Restore(disk.State, disk.At, hasRebooted, node.Clock.Wall);
         if (tracks) agents[name] = new(tracker) { Messages = node.Heard.Count };
         node.Stepped = version =>
         {
@@ -90,7 +108,6 @@ internal sealed class TrackedCluster
         };
         node.Appended = happened =>
         {
-            if (LosesRestartEvents && happened.Kind == EventKind.NodeRestarted && happened.Subject == name) return;
             if (IncidentTracker.Uses(happened.Kind)) tracker.Observe(happened, node.Clock.Wall);
         };
         node.Start();
@@ -127,6 +144,7 @@ internal sealed class TrackedCluster
     public void Freeze(string name)
     {
         frozen.Add(name);
+        if (agents.TryGetValue(name, out var agent)) agent.ServesSince = null;
         Cluster[name].Pause();
     }
 
@@ -156,18 +174,24 @@ internal sealed class TrackedCluster
             {
                 if (ticks % TicksPerPing == 0 && Cluster.PingNodes is not [])
                     Cluster[name].ReceivesPing(0, unplugged.Contains(name) ? PingOutcome.Missed : PingOutcome.Answered);
-                if (ticks % TicksPerUpdate == 0 && agents.TryGetValue(name, out var agent)) Update(name, agent);
+                if (!agents.TryGetValue(name, out var agent)) continue;
+                if (ticks % TicksPerPing == 0 && !HasNoProber) Probe(name, agent);
+                if (ticks % TicksPerUpdate == 0) Update(name, agent);
             }
         }
     }
 
     /// <summary>The incidents and the story, for the message of a failed assertion.</summary>
     public override string ToString() => string.Join('\n', agents.SelectMany(static agent =>
-            agent.Value.Tracker.State.Incidents.Select(incident => $"{agent.Key}: {incident.Id} {incident.Kind} "
-                + $"{incident.Severity} {incident.StartedAt:HH:mm:ss.fff}-{incident.EndedAt:HH:mm:ss.fff} "
+            agent.Value.Tracker.Own.Incidents.Select(incident => $"{agent.Key}: {incident.Id} {incident.Subject} "
+                + $"{incident.Kind} {incident.Severity} "
+                + $"{incident.StartedAt:HH:mm:ss.fff}-{incident.EndedAt:HH:mm:ss.fff} "
                 + $"{incident.Title} / {incident.Effect} / {string.Join(' ', incident.Outages.Select(static outage =>
                     $"{outage.From:HH:mm:ss.fff}-{outage.To:HH:mm:ss.fff}"))} / "
                 + string.Join(' ', incident.Problems.Select(static entry => entry.Problem.Id))))
+        .Concat(agents.Values.Take(1).SelectMany(static one => one.Tracker.Stored.State.Tracks).Select(static track =>
+            $"by {track.Observer}, {track.Subject}: " + string.Join(", ",
+                track.Runs.Select(static run => $"{run.Kind} {run.On} {run.From:mm:ss.ff}-{run.To:mm:ss.ff}"))))
         .Concat(ClientOutages.Select(static outage => $"client: {outage.From:HH:mm:ss.fff}-{outage.To:HH:mm:ss.fff}")));
 
     private void Publish(string name)
@@ -175,6 +199,25 @@ internal sealed class TrackedCluster
         var (agent, snapshot) = (agents[name], Cluster[name].Snapshot);
         agent.Version = snapshot.Version;
         agent.Tracker.Observe(Observations(snapshot), snapshot.TakenAt);
+    }
+
+    private bool Serves(string name) => !unplugged.Contains(name) && (FreezesOnlyAgents || !frozen.Contains(name))
+        && !Firewalled.Contains(name) && Cluster[name].Runs(ScenarioCluster.Group)
+        && Cluster[name].Runs(ScenarioCluster.Proxy);
+
+    private void Probe(string name, Agent agent)
+    {
+        var (node, now) = (Cluster[name], Cluster[name].Clock.Wall);
+        var server = Cluster.Names.FirstOrDefault(other => other != name && !unplugged.Contains(name) && Serves(other)
+            && !AdmitOnlyClients.Contains(other) && !(Cluster.IsCut(name, other) && Cluster.IsCut(other, name)));
+        var holds = node.Runs(ScenarioCluster.Group);
+        foreach (var reading in agent.Prober.Round(server, holds, seesNeighbour: !unplugged.Contains(name), now))
+            agent.Tracker.Observe(reading);
+        if (!Serves(name)) agent.ServesSince = null;
+        else agent.Tracker.Observe(new Reading(ScenarioCluster.Group, Sight.Served, null, agent.ServesSince ??= now)
+        {
+            AnsweredAt = now,
+        });
     }
 
     private void Update(string name, Agent agent)
@@ -194,19 +237,25 @@ internal sealed class TrackedCluster
         if (!DelaysWrites && (agent.Tracker.IsIdle || node.Halted is not null || node.Snapshot.View is not null))
             disks[name] = (agent.Tracker.IsIdle ? disks[name].State : agent.Tracker.Stored, now);
         if (node.Halted is not null) agents.Remove(name);
-        if (agent.Tracker.IsLeader && !unplugged.Contains(name))
+        if (agent.Tracker.IsWriter && !unplugged.Contains(name))
         {
-            Alerts.UnionWith(agent.Tracker.State.Incidents.Where(static incident => incident.AlertSeverity is not null)
+            Alerts.UnionWith(agent.Tracker.Own.Incidents.Where(static incident => incident.AlertSeverity is not null)
                 .Select(static incident => (incident.Id, incident.AlertSeverity!.Value)));
         }
     }
 
     private void RecordClient()
     {
-        if (Cluster.Names.Except(unplugged).Except(frozen).Any(name =>
-            Cluster[name].Runs(ScenarioCluster.Group) && Cluster[name].Runs(ScenarioCluster.Proxy))) return;
-        if (ClientOutages is [.., var last] && last.To == Now - Tick) ClientOutages[^1] = last with { To = Now };
-        else ClientOutages.Add(new(Now - Tick, Now));
+        if (Cluster.Names.Any(Serves)) return;
+        Extend(ClientOutages);
+        if (agents.Keys.Except(frozen).ToList() is [_, ..] running && running.TrueForAll(unplugged.Contains))
+            Extend(BlindOutages);
+
+        void Extend(List<Period> periods)
+        {
+            if (periods is [.., var last] && last.To == Now - Tick) periods[^1] = last with { To = Now };
+            else periods.Add(new(Now - Tick, Now));
+        }
     }
 
     private sealed class Agent(IncidentTracker tracker)
@@ -214,6 +263,10 @@ internal sealed class TrackedCluster
         public IncidentTracker Tracker => tracker;
 
         public IncidentOutbox Outbox { get; } = new();
+
+        public ScenarioProber Prober { get; } = new();
+
+        public DateTimeOffset? ServesSince { get; set; }
 
         public long Version { get; set; } = -1;
 

@@ -1,0 +1,120 @@
+using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Observations;
+using Ha.Core.Primitives;
+
+namespace Ha.Agent.Monitoring.Probes;
+
+/// <summary>
+/// Dates the changes of the prober's results for the observation log: a failure begins at the last success before it.
+/// The prober's thread writes, and one other thread takes them.
+/// </summary>
+internal sealed class SightReadings(TimeProvider clock)
+{
+    private const int MaxQueued = 1024;
+
+    private static readonly TimeSpan Doubt = ProbeSeries.Round * ProbeSeries.MaxMisses;
+
+    private readonly ConcurrentQueue<Reading> queue = new();
+    private readonly Dictionary<string, State> states = new(StringComparer.Ordinal);
+    private MonotonicTime roundAt;
+
+    /// <summary>The oldest reading; null if there is none.</summary>
+    public Reading? Take() => queue.TryDequeue(out var reading) ? reading : null;
+
+    /// <summary>Call after each round. Allocates only for a new virtual IP.</summary>
+    public void Record(List<ProbedAddress> addresses, MonotonicTime now)
+    {
+        var before = roundAt;
+        roundAt = now;
+        foreach (var vip in addresses)
+        {
+            if (!states.TryGetValue(vip.Resource, out var state)) states[vip.Resource] = state = new(vip.Resource);
+            // This thread knows nothing about a time in which it did not run.
+            var hasStalled = now - before > Doubt;
+            if (hasStalled) Set(state, Sight.Blind, on: null, before - ProbeSeries.Round);
+            else RecordPeers(vip, state, now);
+            if (hasStalled || vip.Own.Result != Sight.Served) state.AnswersFrom = null;
+            RecordClients(vip.Own, state);
+            state.RoundAt = now;
+        }
+
+        foreach (var (resource, state) in states)
+        {
+            if (state.RoundAt == now) continue;
+            Set(state, Sight.Blind, on: null, before);
+            states.Remove(resource);
+        }
+    }
+
+    private void RecordPeers(ProbedAddress vip, State state, MonotonicTime now)
+    {
+        var (served, holder, isReached) = ((AddressCopy?)null, (AddressCopy?)null, false);
+        foreach (var copy in vip.Copies)
+        {
+            if (copy is { AddressSight: Sight.Served, Address.Series.Misses: 0 }) served = copy;
+            if (copy is { IsHolder: true, IsProbed: true }) holder = copy;
+            // A firewall may always have separated the nodes, and still admit the clients.
+            isReached |= copy.Address.Series.HasAnswered || copy.Host.Series.HasAnswered;
+        }
+
+        if (served is not null)
+        {
+            state.ServedAt = served.Address.Series.AnsweredAt;
+            Set(state, Sight.Served, served.Peer.Node, state.ServedAt);
+        }
+        else if (holder is { AddressSight: Sight.Failed } && isReached)
+        {
+            var isNext = state.Sight != Sight.Failed && now - state.ServedAt < ProbeSeries.Validity;
+            Set(state, Sight.Failed, holder.Peer.Node, isNext ? state.ServedAt : now - Doubt);
+        }
+        // A silence that is still in doubt changes nothing.
+        else if (holder is not { AddressSight: Sight.Served } || holder.Peer.Node != state.On)
+        {
+            Set(state, Sight.Blind, on: null, state.Sight == Sight.Served ? state.ServedAt : now);
+        }
+    }
+
+    private void RecordClients(OwnSighting own, State state)
+    {
+        if (own.Result != Sight.Served || own.ServedAt < state.AnsweredAt + Doubt) return;
+        state.AnsweredAt = own.ServedAt;
+        Enqueue(new(state.Resource, Sight.Served, On: null, state.AnswersFrom ??= WallOf(own.ServedAt))
+        {
+            AnsweredAt = WallOf(own.ServedAt),
+        });
+    }
+
+    private void Set(State state, Sight sight, string? on, MonotonicTime from)
+    {
+        // After a full queue, the next round still finds a difference.
+        if ((state.Sight, state.On) != (sight, on) && Enqueue(new(state.Resource, sight, on, WallOf(from))))
+            (state.Sight, state.On) = (sight, on);
+    }
+
+    private bool Enqueue(Reading reading)
+    {
+        if (queue.Count >= MaxQueued) return false;
+        queue.Enqueue(reading);
+        return true;
+    }
+
+    private DateTimeOffset WallOf(MonotonicTime time) => clock.GetUtcNow() - (roundAt - time);
+
+    private sealed class State(string resource)
+    {
+        public string Resource => resource;
+
+        public Sight Sight { get; set; }
+
+        public string? On { get; set; }
+
+        public MonotonicTime RoundAt { get; set; }
+
+        public MonotonicTime ServedAt { get; set; } = MonotonicTime.LongAgo;
+
+        /// <summary>The start of the handshakes that this node has answered without a pause.</summary>
+        public DateTimeOffset? AnswersFrom { get; set; }
+
+        public MonotonicTime AnsweredAt { get; set; } = MonotonicTime.LongAgo;
+    }
+}

@@ -1,0 +1,175 @@
+using Ha.Core.Monitoring.Health;
+
+namespace Ha.Core.Monitoring.Observations;
+
+/// <summary>Appends to the log what the local node sees of each virtual IP, and of each group that has none.</summary>
+internal sealed class AddressRecorder(ObservationLog log)
+{
+    private readonly AnsweredClients clients = new(log);
+    private Dictionary<(string Check, string Node), DateTimeOffset> failingChecks = [];
+
+    /// <summary>Whether this node cannot know what the other nodes run.</summary>
+    public static bool IsCutOff(ClusterSnapshot cluster) =>
+        ClientProblems.Isolation(cluster) is not null || Standstill.IsMinority(cluster);
+
+    /// <summary>When a node that is lost, silent or isolated last responded; null for any other node.</summary>
+    public static DateTimeOffset? LostAt(ClusterSnapshot cluster, string? name) =>
+        cluster.Nodes.FirstOrDefault(node => node.Name == name) switch
+        {
+            { SilentSince: { } since } => since,
+            { IsLocal: true } when ClientProblems.Isolation(cluster) is not null => cluster.GatewayLoss?.LastReplyAt,
+            { State: NodeState.Dead or NodeState.HalfConnected } node => node.HostRespondedAt ?? node.LastHeardAt,
+            _ => null,
+        };
+
+    /// <summary>The virtual IPs that the prober finds served by a node that is no member.</summary>
+    public IEnumerable<ServedAddress> ServedElsewhere(ClusterSnapshot cluster) =>
+        from target in Subjects.Groups(cluster).SelectMany(Subjects.Of)
+        let node = log.OpenRun(target.Subject, RunKind.Served)?.On
+        where node is not null && !cluster.View!.Members.Contains(node)
+        select new ServedAddress(target.Vip!.Vip!.Address, node);
+
+    public void Observe(ClusterSnapshot cluster, Reading reading)
+    {
+        if (cluster.Groups.SelectMany(static group => group.Resources)
+            .FirstOrDefault(resource => resource.Id == reading.Resource)?.Vip is not { } vip) return;
+        var subject = Subjects.Address(vip.Address);
+        log.Begin(subject, reading.From);
+        if (reading.AnsweredAt is not { } last)
+        {
+            Set(Sight.Served, RunKind.Served);
+            Set(Sight.Failed, RunKind.Failed);
+        }
+        else
+        {
+            clients.Note(subject, new(reading.From, last));
+        }
+
+        void Set(Sight sight, RunKind kind) =>
+            log.Set(subject, kind, reading.Sight == sight ? new(kind, reading.On, reading.From) : null, reading.From);
+    }
+
+    /// <summary>The local node has reached no other host in a period that has ended.</summary>
+    public void NoteIsolation(ClusterSnapshot cluster, Period period)
+    {
+        foreach (var (subject, _) in Subjects.Groups(cluster).SelectMany(Subjects.Of))
+        {
+            if (log.Find(subject)?.Periods(RunKind.Running, cluster.Node).Any(ran => ran.To >= period.From) == true
+                || log.OpenRun(subject, RunKind.Running)?.On == cluster.Node)
+                log.Put(subject, new(RunKind.Failed, cluster.Node, period.From, period.To));
+        }
+    }
+
+    public void Observe(ClusterSnapshot cluster, GroupCauses causes, DateTimeOffset now)
+    {
+        clients.Refute(cluster.Node);
+        failingChecks = cluster.Checks.SelectMany(static check => check.Nodes
+                .Where(static on => on.State is CheckState.Failing or CheckState.Unhealthy)
+                .Select(on => (check.Id, on.Node)))
+            .ToDictionary(static key => key, key => failingChecks.GetValueOrDefault(key, now));
+        foreach (var group in Subjects.Groups(cluster))
+        {
+            var condition = ServiceCondition.Of(cluster, group);
+            List<Handover> known = [.. Subjects.Of(group)
+                .Select(target => Observe(cluster, group, condition, target.Subject, target.Vip, now))
+                .OfType<Handover>()];
+            if (known is not [])
+                causes.Observe(cluster, group, known.Find(static one => one.IsInterrupted) ?? known[0], now);
+        }
+    }
+
+    // Reports are missing after a view change or a restart of the agent. In maintenance mode, an absent agent may have
+    // left its resources running.
+    private static bool IsUnknown(ClusterSnapshot cluster, GroupSnapshot group, string? holder)
+    {
+        var states = cluster.Nodes.Where(node => node.Name == (holder ?? node.Name)
+                && node.State is NodeState.Online or NodeState.Joining or NodeState.Leaving)
+            .SelectMany(node => Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources)
+                .SelectMany(static resource => resource.Nodes).Where(there => there.Node == node.Name))
+            .Select(static there => there.State).ToHashSet();
+        return states.Contains(ResourceState.Unknown)
+            || (Deliberate.MayRunUnmanaged(cluster, group) && !states.SetEquals([ResourceState.Stopped]));
+    }
+
+    // A routed address gets clients only while its route is announced, and its former owner's lasts through a drain.
+    private static string? FindHolder(ClusterSnapshot cluster, GroupSnapshot group, ResourceSnapshot? vip, string? last)
+    {
+        var parts = Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources)
+            .Where(resource => resource.Vip is null || resource.Id == vip?.Id).ToList();
+        var isIsolated = ClientProblems.Isolation(cluster) is not null;
+        return group.ActiveOn.Where(node => LostAt(cluster, node) is null && !(isIsolated && node == cluster.Node))
+            .OrderBy(node => (node != cluster.Node, node != last))
+            .FirstOrDefault(node => parts.TrueForAll(resource => resource.Nodes.Any(on => on.Node == node
+                && on.State == ResourceState.Started && (resource.Vip?.IsRouted != true || on.WaitsFor is null))))
+            ?? (vip?.Vip?.IsRouted == true
+                ? vip.Nodes.FirstOrDefault(on => on.Node == last && on.Drain is not null)?.Node : null);
+    }
+
+    /// <returns>Null while the state is unknown, and for a subject that has never run.</returns>
+    private Handover? Observe(ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition, string subject,
+        ResourceSnapshot? vip, DateTimeOffset now)
+    {
+        log.Begin(subject, now);
+        var last = log.Find(subject)!.Runs.LastOrDefault(static run => run.Kind == RunKind.Running);
+        var holder = FindHolder(cluster, group, vip, last?.On);
+        if (holder is null && (last is null || IsUnknown(cluster, group, last.On)))
+        {
+            log.Doubt(subject, RunKind.Running, now);
+            return null;
+        }
+
+        var before = last is { To: null } ? last.On : null;
+        var endedAt = Period.Earlier(LostAt(cluster, before) ?? now, now);
+        log.Set(subject, RunKind.Running, holder is null ? null : new(RunKind.Running, holder, now), endedAt);
+        // A quick takeover comes before the prober's result, which refutes this if only the heartbeats were lost.
+        var stoppedAt = before is null ? log.OpenRun(subject, RunKind.Stopped)?.From : endedAt;
+        if (holder != before && LostAt(cluster, last?.On) is { } lostAt && lostAt == stoppedAt && !IsCutOff(cluster)
+            && vip?.Vip is { IsRouted: not true }) log.Put(subject, new(RunKind.Failed, last?.On, lostAt, now));
+        if (!IsCutOff(cluster) && (holder is null || endedAt < now))
+            log.Set(subject, RunKind.Stopped, new(RunKind.Stopped, On: null, endedAt), now);
+        if (holder is not null || IsCutOff(cluster)) log.Set(subject, RunKind.Stopped, next: null, now);
+
+        var fault = RecordFailures(cluster, group, condition, subject, vip, (before, holder), now);
+        return new(last?.On, holder, HasEnded: before is not null && before != holder, fault);
+    }
+
+    // A failure counts only from when its node has had the address. A check that moves the group has failed before.
+    private VerdictProblem? RecordFailures(ClusterSnapshot cluster, GroupSnapshot group, ServiceCondition condition,
+        string subject, ResourceSnapshot? vip, (string? Before, string? Now) holder, DateTimeOffset now)
+    {
+        var since = log.OpenRun(subject, RunKind.Running)?.From ?? now;
+        var fault = holder.Now is null || IsCutOff(cluster) ? null : condition.Fault;
+        var ports = condition.Failures.OfAddresses.FindAll(port => port.Address == (vip?.Vip!.Address ?? port.Address));
+        var from = Period.Later(since, Period.Earlier(condition.LastSuccess ?? now, now));
+        var isBroken = fault is not null
+            && (!condition.IsSymptom || ports.Exists(static port => port.IsSilent || port.IsGatewayError));
+        var isRefused = fault is not null && !isBroken
+            && ports.Exists(port => port.From == port.On || vip?.Vip!.IsRouted == true);
+        Run? broken = isBroken ? new(RunKind.Broken, holder.Now, from) : null;
+        foreach (var check in cluster.Checks.Where(check => ClientProblems.Controls(check, group)
+            && (check.Group is not null || holder.Before != holder.Now)))
+        {
+            if (check.Nodes.FirstOrDefault(on => on.Node == holder.Before) is not { State: CheckState.Unhealthy } on)
+                continue;
+            broken = new(RunKind.Broken, on.Node, failingChecks[(check.Id, on.Node)]);
+            fault = ClientProblems.Check(group, check, on);
+        }
+
+        var endedAt = holder.Now == holder.Before && condition.FirstSuccess is { } first && first < now ? first : now;
+        Set(RunKind.Broken, broken);
+        Set(RunKind.Refused, isRefused ? new(RunKind.Refused, holder.Now, from) : null);
+        return broken is not null || isRefused ? fault : null;
+
+        void Set(RunKind kind, Run? run) =>
+            log.Set(subject, kind, run, endedAt > log.OpenRun(subject, kind)?.From ? endedAt : now);
+    }
+}
+
+/// <summary>The holder of an address in one snapshot.</summary>
+/// <param name="Last">The node that ran it last, before this snapshot.</param>
+/// <param name="HasEnded">Whether that node has lost it in this snapshot.</param>
+/// <param name="Fault">Why its clients fail although it runs; null if nothing shows that they do.</param>
+internal sealed record Handover(string? Last, string? Holder, bool HasEnded, VerdictProblem? Fault)
+{
+    public bool IsInterrupted => Holder is null || HasEnded || Fault is not null;
+}

@@ -1,0 +1,39 @@
+namespace Ha.Core.Monitoring.Observations;
+
+/// <summary>
+/// Remembers when the local node has answered the handshakes of other hosts. Clients come and go too often for the log,
+/// so a period is appended only if it refutes a peer that could not reach this node.
+/// </summary>
+internal sealed class AnsweredClients(ObservationLog log)
+{
+    private const int MaxPeriods = 64;
+
+    private readonly Dictionary<string, List<Period>> answered = [];
+
+    /// <param name="period">Extends the last one if it has the same start.</param>
+    public void Note(string subject, Period period)
+    {
+        if (!answered.TryGetValue(subject, out var periods)) answered[subject] = periods = [];
+        if (periods is [.., var last] && last.From == period.From) periods.RemoveAt(periods.Count - 1);
+        // The one that follows its predecessor most closely adds the least.
+        if (periods.Count == MaxPeriods)
+            periods.RemoveAt(Enumerable.Range(1, MaxPeriods - 1).MinBy(at => periods[at].To - periods[at - 1].To));
+        periods.Add(period);
+    }
+
+    public void Refute(string localNode)
+    {
+        foreach (var track in log.Others.Where(track => answered.ContainsKey(track.Subject)).ToList())
+        {
+            foreach (var run in track.Runs.Where(run => run.Kind == RunKind.Failed && run.On == localNode))
+            {
+                var doubted = Period.Of(run.From + Timeline.Blip, run.To);
+                if (doubted.From >= doubted.To || log.Find(track.Subject) is not { } own
+                    || own.CompleteFrom > doubted.To
+                    || own.Periods(RunKind.Served, localNode).Any(doubted.Meets)) continue;
+                foreach (var first in answered[track.Subject].Where(doubted.Meets).Take(1))
+                    log.Put(track.Subject, new(RunKind.Served, localNode, first.From, first.To));
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Core.Contracts;
+using static Ha.Agent.Tests.Service.HaproxySamples;
+
+namespace Ha.Agent.Tests.Haproxy;
+
+public sealed class FailingRequestSearchTests
+{
+    private readonly FailingRequestSearch search = new();
+    private readonly (long Good, long Bad)[] totals = new (long, long)[2];
+    private DateTimeOffset now = DateTimeOffset.UnixEpoch;
+
+    [Theory]
+    [InlineData(10, 10, true)]
+    [InlineData(15, 5, true)]
+    [InlineData(1000, 10, false)]
+    public void ServerPassesItsCheckAndFailsRequests_IsNamedIfTheShareIsNotable(int good, int bad, bool isFound)
+    {
+        var found = Run(readings: 5, (good / 2, 0), (good / 2, bad));
+
+        Assert.Equal(isFound ? ["shop"] : [], found.Select(static finding => finding.Resource));
+        Assert.All(found, static finding => Assert.Equal((false, true), (Names(finding, 0), Names(finding, 1))));
+    }
+
+    [Fact]
+    public void FewErrorsOnAQuietSite_RaiseNothing()
+    {
+        for (var minute = 0; minute < 10; minute++)
+        {
+            Assert.Empty(Run(readings: 2, (0, 1), (0, 2)));
+            Assert.Empty(Run(readings: 28, (0, 0), (0, 0)));
+        }
+    }
+
+    [Fact]
+    public void Finding_OutlastsAReload_AndEndsAfterTheRepair()
+    {
+        Run(readings: 15, (10, 0), (0, 10));
+        Array.Clear(totals);
+        Assert.Single(Run(readings: 1, (10, 0), (0, 10)));
+
+        Assert.Empty(Run(readings: 45, (10, 0), (10, 0)));
+    }
+
+    [Fact]
+    public void FailuresFromBeforeTheAgentsStart_RaiseNothing()
+    {
+        totals[0] = (1000, 1000);
+
+        Assert.Empty(Run(readings: 2, (1, 0), (1, 0)));
+    }
+
+    private static bool Names(ServiceFinding finding, int server) =>
+        finding.Sentence.Contains($"10.0.0.{server}:80", StringComparison.Ordinal);
+
+    private List<ServiceFinding> Run(int readings, params (int Good, int Bad)[] perReading)
+    {
+        var (status, found) = (WithServers("UP", "UP"), new List<ServiceFinding>());
+        var backend = status.Backends[0];
+        for (var reading = 0; reading < readings; reading++)
+        {
+            for (var at = 0; at < totals.Length; at++)
+                totals[at] = (totals[at].Good + perReading[at].Good, totals[at].Bad + perReading[at].Bad);
+            var servers = backend.Servers.Select((server, at) => server with
+            {
+                Address = $"10.0.0.{at}:80",
+                Traffic = server.Traffic with { Responses = [0, totals[at].Good, 0, 0, totals[at].Bad, 0] },
+            });
+            var shop = backend with
+            {
+                Name = "ha.shop", Servers = [.. servers], Traffic = backend.Traffic with { SessionsTotal = 1 },
+            };
+            found = search.Find([status with { Backends = [shop] }], now = now.AddSeconds(2));
+        }
+
+        return found;
+    }
+}
