@@ -50,6 +50,8 @@ public static class ServicePlan
     public static ChangePlan WithPreview(ChangePlan plan, ServicePreview preview) => plan with
     {
         Effects = [.. plan.Effects, .. preview.NewVirtualIps.Select(static ip => $"Create the virtual IP {ip}.")],
+        // The agent converts what was pasted, such as a URL for a host name.
+        Summary = preview.Service is { } stored ? ServiceSummary.Of(stored) : plan.Summary,
         Warnings = preview.Warnings,
         Review = preview.BaseVersion is { } version ? new(version, preview.Risks) : null,
         Servers = preview.Servers,

@@ -55,6 +55,7 @@ internal static class SampleAgent
                     Differences = [SampleLoadBalancer.Difference],
                 },
             },
+            { Method: ControlMethod.Changes } => reply with { Changes = [] },
             _ => reply with { Rejection = new() { Kind = ChangeRejectionKind.Forbidden, Detail = Notice } },
         };
     }

@@ -50,7 +50,7 @@ public sealed class ConfigurationPageTests(Browser browser, DashboardSite site) 
                 "roll back the cluster configuration to version 1.0", "")));
         var page = await OpenAsync("/configuration?view=versions", ColorScheme.Dark);
 
-        await page.GetByText("Version 2.0 anna · “more servers”").ClickAsync();
+        await page.GetByText("Version 2.0 anna changed service shop · “more servers”").ClickAsync();
         await Assertions.Expect(page.GetByText("/options/batchLimit")).ToBeVisibleAsync();
         await page.GetByText("Version 1.0 anna").ClickAsync();
         await page.GetByRole(AriaRole.Button, new() { Name = "Roll back to 1.0 …" }).ClickAsync();

@@ -38,6 +38,14 @@ internal sealed partial class FakeApi
         api.MapGet("files/diff", () => PageOf([Balancer.Difference]));
         api.MapPost("files/check", () =>
             Json(new FileValidation { Errors = Balancer.Errors, Differences = [SampleLoadBalancer.Difference] }));
+        api.MapGet("changes", () => PageOf<ChangeRecord>(
+        [
+            new("2.0", DateTimeOffset.UtcNow, "anna", "new name", "anna changed service shop",
+                ["""service shop, hosts: [ "shop.test" ] -> [ "shpo.test" ]"""]),
+            new("haproxy@2", DateTimeOffset.UtcNow.AddHours(-2), "ben", "", "ben added certificate shop",
+                ["certificate shop: added"]),
+        ]));
+        api.MapPost("changes/{id}/undo", (HttpRequest request) => Balancer.Undo(request));
         api.MapGet("rollouts/{id}", () => Balancer.KnowsRollout ? Json(Balancer.Rollout) : HttpResults.NotFound());
         foreach (var route in new[] { "services", "access-lists", "certificates", "dashboard-certificate", "files" })
         {

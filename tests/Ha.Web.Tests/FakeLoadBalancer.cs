@@ -44,6 +44,14 @@ internal sealed class FakeLoadBalancer
             SampleLoadBalancer.Rollout(RolloutState.Running, StepState.Running), ApiSession.Json, statusCode: 202);
     }
 
+    public IResult Undo(HttpRequest request)
+    {
+        if (request.Query["preview"] != "true") Changes.Enqueue(new($"{request.Method} {request.Path}", "", []));
+        return Rejection ?? Json(new ApplyResult(
+            [new("services/shop", ObjectAction.Update, [new("hosts", """["shpo.test"]""", """["shop.test"]""")])],
+            [], []));
+    }
+
     public sealed record Change(string Request, string Precondition, byte[] Body)
     {
         public T As<T>() => JsonSerializer.Deserialize<T>(Body, ApiSession.Json)!;
