@@ -42,6 +42,9 @@ public sealed record FailureBan
 /// </summary>
 internal static class FailureBans
 {
+    /// <summary>A resource that has run for this long is in no crash loop, and restarts without a backoff.</summary>
+    public const long StableMs = 2_000;
+
     private const long FirstPauseMs = 1_000;
     private const long SteadyPauseMs = 8_000;
     private const long MaxPauseMs = 30_000;
@@ -128,8 +131,8 @@ internal static class FailureBans
         var isBanned = count > 0 && resource.MigrationThreshold > 0 && count >= resource.MigrationThreshold;
         if (!isBanned && !HasHardError(configuration, report, ref age)) return null;
         age += node.ReportAgeMs;
-        // Backoff is measured from start to start, so a resource that ran for longer retries immediately.
-        return new Setback(report.Id, age, Math.Max(0, BackoffOf(resource, count, inARow) - ran),
+        // Backoff is measured from start to start.
+        return new Setback(report.Id, age, ran >= StableMs ? 0 : Math.Max(0, BackoffOf(resource, count, inARow) - ran),
             // Restarted after the failure.
             report.State == ResourceState.Started && report.ActiveForMs + node.ReportAgeMs < age,
             count >= Score.Infinity || count == 0

@@ -1,4 +1,5 @@
 using Ha.Core.Policy.Model;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Executor;
 
@@ -139,11 +140,11 @@ internal sealed class OperationHistory
         };
         if (weight == 0) return;
         var pause = latestFailure == default ? TimeSpan.MaxValue : now - latestFailure;
-        quickly = pause < Quick ? quickly + 1 : 1;
         latestFailure = now;
         ran = kind == OperationKind.Monitor
             && once is { Outcome: OperationOutcome.Succeeded, Kind: not OperationKind.Stop }
             ? now - once.At : TimeSpan.Zero;
+        quickly = pause < Quick && ran.TotalMilliseconds < FailureBans.StableMs ? quickly + 1 : 1;
         if (failures.TryGetValue(name, out var failure) && weight < Score.Infinity && now - failure.Counted < Blip)
         {
             failures[name] = failure with { Last = now, Detail = detail };
