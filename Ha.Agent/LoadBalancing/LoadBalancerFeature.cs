@@ -103,7 +103,7 @@ internal sealed class LoadBalancerFeature : Feature
         generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
         var sender = new RequestProcess(local.Programs, Environment.ProcessPath!, local.Environment);
         testRequests = new(agent.Node, local.Cluster, sender.Send, agent.Inputs.SendToPeers, TimeProvider.System);
-        sentTests = new(testRequests, [.. agent.Settings.Nodes]);
+        sentTests = new(testRequests, [.. agent.Settings.Nodes], agent.View.Cluster);
         silentOwner = new(testRequests, local.Cluster, () => new(Migrated(editor.InUse)), agent.Inputs.TryPost,
             agent.Reports.Warn);
         Files.Changed += Certificates.Wake;

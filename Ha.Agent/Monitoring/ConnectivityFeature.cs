@@ -1,5 +1,6 @@
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Monitoring.Connectivity;
+using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
@@ -7,16 +8,19 @@ using Ha.Core.Driver;
 
 namespace Ha.Agent.Monitoring;
 
-/// <summary>Reports which side of a partition is connected: by ping nodes, gateway and client traffic.</summary>
+/// <summary>Reports which side of a partition is connected: by ping nodes, gateway and client traffic.
+/// Lets the peers probe this node's firewall.</summary>
 internal sealed class ConnectivityFeature : Feature
 {
-    private static readonly TimeSpan GatewayInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly AgentContext agent;
     private readonly PingNodes pings;
     private readonly ClientTrafficWatch traffic;
     private readonly GatewayWatch gateway = new();
-    private readonly OnDemandThread gatewayThread;
+    private readonly VirtualIpKeeper keeper;
+    private readonly ProbeFilter filter;
+    private readonly OnDemandThread thread;
     private volatile GatewayLoss? gatewayLoss;
     private Uplink uplink;
 
@@ -25,7 +29,8 @@ internal sealed class ConnectivityFeature : Feature
         var (settings, reports) = (agent.Settings, agent.Reports);
         pings = new(settings.PingNodes, settings.Keepalive, settings.Deadping, agent.Inputs.TryPost, reports.Warn);
         traffic = new(HeldDuringPartition, agent.Inputs.TryPost, reports.Warn);
-        (this.agent, gatewayThread) = (agent, new("gateway", PingGateway, reports.Warn));
+        (this.agent, keeper, filter) = (agent, addresses, new(addresses.Tables));
+        thread = new("connectivity", Poll, reports.Warn);
 
         IEnumerable<(string Resource, IPAddress Address)> HeldDuringPartition() =>
             agent.Cluster is { } cluster && MayBePartitioned(cluster)
@@ -34,7 +39,7 @@ internal sealed class ConnectivityFeature : Feature
                 : [];
     }
 
-    public override void Start() => gatewayThread.Wake();
+    public override void Start() => thread.Wake();
 
     public override ClusterSnapshot Complete(ClusterSnapshot snapshot) => snapshot with { GatewayLoss = gatewayLoss };
 
@@ -44,11 +49,12 @@ internal sealed class ConnectivityFeature : Feature
     {
         pings.Dispose();
         traffic.Dispose();
-        gatewayThread.Dispose();
+        thread.Dispose();
+        filter.Dispose();
         gateway.Dispose();
     }
 
-    private TimeSpan PingGateway()
+    private TimeSpan Poll()
     {
         if (agent.Cluster is { } cluster && gateway.Step(cluster) is var loss && loss != gatewayLoss)
         {
@@ -58,7 +64,8 @@ internal sealed class ConnectivityFeature : Feature
 
         if (gateway.Uplink is var state && state != uplink && agent.Inputs.TryPost(new GatewayChanged(state)))
             uplink = state;
-        return LoopClocks.UntilPoll(GatewayInterval);
+        filter.Follow(keeper.Host, keeper.Managed);
+        return LoopClocks.UntilPoll(PollInterval);
     }
 
     private static bool MayBePartitioned(ClusterSnapshot cluster) =>

@@ -6,9 +6,18 @@ public static class MoveMessages
     public static Message MoveUnreachable(string address, int port, string node, Message suspect) =>
         Message.Of($"port {port} of {address} was unreachable on {node}. Likely cause: {suspect}");
 
-    public static Message MoveTargetClosed(string address, string node) =>
-        Message.Of($"clients would lose {address}, because its ports are closed on {node}; open them in the firewall "
-            + $"of {node}, or use --force if they are closed only to the other nodes");
+    public static Message MoveTargetClosed(string address, string node, IReadOnlyList<string> ports) =>
+        Message.Of($"clients would lose {address}, because {(ports.Count == 0 ? MoveTargetSilent(node)
+            : MoveTargetBlocks(node, ports))}; correct the firewall of {node}, or use --force if it blocks only the "
+            + $"other nodes");
+
+    public static Message MoveTargetBlocks(string node, IReadOnlyList<string> ports) =>
+        Message.Of($"{node} blocks connections to port {ports:and}");
+
+    public static Message MoveTargetSilent(string node) => Message.Of($"{node} does not answer them");
+
+    public static Message MoveTargetHidesService(string node, int port) =>
+        Message.Of($"HAProxy responds, but clients cannot reach port {port} on {node}; check its firewall");
 
     public static Message MoveSuspectsLink(string node) =>
         Message.Of($"the firewall or the switch port of {node} drops the traffic of this address");

@@ -297,12 +297,22 @@ public sealed record GroupSnapshot
     /// <summary>The retry on a node where the group has failed, if no other node is left; otherwise null.</summary>
     public NextTrySnapshot? NextTry { get; init; }
 
+    /// <summary>The members that the group avoids because clients cannot reach them. Omitted without any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<UnreachableNode>? Unreachable { get; init; }
+
     /// <summary>Ids of the clones that must run on the group's node.</summary>
     public ImmutableArray<string> Needs { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The resources, in start order.</summary>
     public required ImmutableArray<ResourceSnapshot> Resources { get; init; }
 }
+
+/// <summary>A node on which clients cannot reach a virtual IP, although they can on another.</summary>
+/// <param name="Node">Node name.</param>
+/// <param name="Address">The virtual IP.</param>
+/// <param name="Ports">The closed TCP ports. Empty if the address fails as a whole.</param>
+public sealed record UnreachableNode(string Node, string Address, ImmutableArray<int> Ports);
 
 /// <summary>A retry of a group on a node where it has failed.</summary>
 /// <param name="Node">Node name.</param>

@@ -41,8 +41,9 @@ internal sealed class NodeBans
         allHealth = HealthBans.Find(configuration, state);
         conditions = ConditionBans.Find(configuration, state);
         failures = FailureBans.Find(configuration, state);
-        connectivity = ConnectivityBans.Find(configuration, state);
-        unreached = ReachBans.Find(configuration, state);
+        var reach = ReachBans.Of(configuration, state);
+        connectivity = ConnectivityBans.Find(configuration, state).AddRange(reach?.FindPartlyClosed() ?? []);
+        unreached = reach?.FindUnreached() ?? [];
         turns = RestartTurns.Find(configuration, state);
         detours =
         [

@@ -20,34 +20,60 @@ internal sealed class ReachBans(ActiveConfiguration configuration, ClusterState 
         .SelectMany(static node => (node.Sightings ?? []).Select(seen => (Observer: node.Name, Seen: seen)))
         .ToLookup(static one => (one.Seen.Resource, one.Seen.Node));
 
-    public static ImmutableArray<ConnectivityBan> Find(ActiveConfiguration configuration, ClusterState state)
-    {
-        if (state.Nodes.All(static node => node.Sightings is null)) return [];
-        var bans = new ReachBans(configuration, state);
-        return [.. configuration.ObservedAddresses.SelectMany(bans.Of).DistinctBy(static ban => (ban.Group, ban.Node))];
-    }
+    /// <summary>Null while no node reports a failure.</summary>
+    public static ReachBans? Of(ActiveConfiguration configuration, ClusterState state) =>
+        state.Nodes.All(static node => node.Sightings is null) ? null : new(configuration, state);
 
-    /// <summary>Whether the service's ports are closed on a node, and open on another.</summary>
-    public bool IsClosed(string address, string node) => HostOf(address, node) == Sight.Failed
-        && members.Exists(other => HostOf(address, other.Name) == Sight.Served);
+    /// <summary>The nodes that no client reaches.</summary>
+    public ImmutableArray<ConnectivityBan> FindUnreached() => Ban(IsUnreached);
+
+    /// <summary>The nodes that close ports which the owner admits. Any fault of the owner outweighs that.</summary>
+    public ImmutableArray<ConnectivityBan> FindPartlyClosed() =>
+        Ban((address, node) => !IsChosen(address, node) && !FindLostPorts(address, node).IsEmpty);
+
+    /// <summary>Why clients would not reach a virtual IP on a node; null if nothing shows that.</summary>
+    public UnreachableNode? Describe(string address, string name)
+    {
+        if (members.Find(member => member.Name == name) is not { } node) return null;
+        if (IsClosed(address, node) || (Fails(address, node) && IsUnreached(address, node)))
+            return new(name, Text(address), ClosedPortsOf(address, node));
+        return FindLostPorts(address, node) is [_, ..] lost ? new(name, Text(address), lost) : null;
+    }
 
     private static Sight Best(IEnumerable<Sight> sights) => sights.Aggregate(Sight.Blind, static (best, sight) =>
         best == Sight.Served || sight == Sight.Blind ? best : sight);
 
-    private IEnumerable<ConnectivityBan> Of(string address)
-    {
-        var group = configuration.GroupOf(address)!.Id;
-        if (!members.Exists(node => IsOpen(address, node))) yield break;
-        var isFailing = members.Exists(node => Fails(address, node));
-        foreach (var node in members)
-        {
-            // An operator can force a move to a node that only the peers cannot reach.
-            var isBanned = Fails(address, node) || (!Holds(address, node) && (isFailing ? !IsOpen(address, node)
-                : IsClosed(address, node.Name) && state.Intents.Pins.GetValueOrDefault(group) != node.Name));
-            if (isBanned)
-                yield return new(group, node.Name, new NodeReason(NodeReasonKind.ClosedToClients, Text(address)));
-        }
-    }
+    private ImmutableArray<ConnectivityBan> Ban(Func<string, NodeSituation, bool> isBanned) =>
+    [
+        .. (from address in configuration.ObservedAddresses
+            from node in members
+            where isBanned(address, node)
+            select new ConnectivityBan(configuration.GroupOf(address)!.Id, node.Name,
+                new NodeReason(NodeReasonKind.ClosedToClients, Text(address))))
+            .DistinctBy(static ban => (ban.Group, ban.Node)),
+    ];
+
+    private bool IsUnreached(string address, NodeSituation node) => members.Exists(other => IsOpen(address, other))
+        && (Fails(address, node) || (members.Exists(other => Fails(address, other))
+            ? !Holds(address, node) && !IsOpen(address, node) : IsClosed(address, node) && !IsChosen(address, node)));
+
+    // An operator can force a move to a node that only the peers cannot reach.
+    private bool IsChosen(string address, NodeSituation node) =>
+        state.Intents.Pins.GetValueOrDefault(configuration.GroupOf(address)!.Id) == node.Name;
+
+    // The service's ports are closed on this standby, and open on another node.
+    private bool IsClosed(string address, NodeSituation node) => HostOf(address, node.Name) == Sight.Failed
+        && !Holds(address, node) && members.Exists(other => HostOf(address, other.Name) == Sight.Served);
+
+    private ImmutableArray<int> FindLostPorts(string address, NodeSituation node) =>
+        HostOf(address, node.Name) != Sight.Served || Holds(address, node) ? []
+            : ClosedPortsOf(address, node).RemoveAll(port => !members.Exists(owner => Holds(address, owner)
+                && sightings[(address, owner.Name)].Any(one =>
+                    one.Seen is { Host: Sight.Served, ClosedPorts: { } closed } && !closed.Contains(port))));
+
+    private ImmutableArray<int> ClosedPortsOf(string address, NodeSituation node) => sightings[(address, node.Name)]
+        .Select(static one => one.Seen.ClosedPorts).OfType<ImmutableArray<int>>().DefaultIfEmpty([])
+        .Aggregate(static (all, closed) => all.RemoveAll(port => !closed.Contains(port)));
 
     private string Text(string address) => configuration.Find(address)!.Vip!.Address;
 

@@ -46,6 +46,36 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
         AssertNoChangeOfOwner(from);
     }
 
+    [Theory]
+    [InlineData("tcp dport 80 reject with tcp reset")]
+    [InlineData("ip daddr " + Laboratory.VirtualAddress + " drop")]
+    public void StandbyThatWouldBlockOnlyClients_IsNotChosen(string rule)
+    {
+        Begin();
+        var from = LabClock.Now;
+        S2.Node.Run("nft", $"table ip test {{ chain c {{ type filter hook input priority 0; iif eth0 {rule}; }}; }}");
+        WaitUntil(() => Cluster.Nodes.All(static node => node.Snapshot!.Groups.Any(static group =>
+            group.Unreachable is [{ Node: "s2", Ports: [80, ..] }])), "s2 still counts as reachable");
+
+        AssertEndsOn(S1, exitCode: 4, S1.Cli("switchover", "--to", "s2"));
+        AssertNoChangeOfOwner(from);
+    }
+
+    [Theory]
+    [InlineData("switchover")]
+    [InlineData("standby", "--wait")]
+    public void AddressThatWasMovedBehindAFirewall_ReturnsWithinASecondAfterTheDeadtime(params string[] command)
+    {
+        Begin(TimerProfile.Setup);
+        Filter(S2, "drop");
+        var from = LabClock.Now;
+
+        AssertEndsOn(S1, exitCode: 1, S1.Cli(command));
+
+        Print($"outage: {OutageMs(from)} ms\n{S1.Cli("events").Output}");
+        Assert.InRange(OutageMs(from), 1, 3000);
+    }
+
     [Fact]
     public void WithoutNewClients_TheFormerOwnersProbeDecides()
     {
@@ -78,16 +108,17 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
         Probe.WaitUntilServedBy(S2.Node, Soon);
     }
 
-    private void Begin()
+    private void Begin(TimerProfile? timers = null)
     {
-        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
+        BuildAndServe(timers ?? Calm, haproxy: ReferenceHaproxy.Warm);
         WaitUntil(() => S2.Node.Processes("haproxy").Count > 0 && Cluster.Nodes.All(static node =>
             node.Snapshot is { Transition: null, ClientLooks: [{ Problem: null }] }), "s2 does not reach the service");
     }
 
+    // A standby's probes meet no rule of the virtual IP before routing, so only the move shows these.
     private static void Filter(HaNode on, string rule) => on.Node.Run("nft",
         "add table ip test; flush table ip test; table ip test "
-        + $"{{ chain c {{ type filter hook input priority 0; ip daddr {Laboratory.VirtualAddress} {rule}; }}; }}");
+        + $"{{ chain c {{ type filter hook prerouting priority 0; ip daddr {Laboratory.VirtualAddress} {rule}; }}; }}");
 
     private void AssertEndsOn(HaNode owner, int exitCode, CommandResult result)
     {

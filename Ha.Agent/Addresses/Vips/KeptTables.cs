@@ -9,7 +9,7 @@ namespace Ha.Agent.Addresses.Vips;
 /// </summary>
 internal sealed class KeptTables
 {
-    public static readonly TableName Forwarded = new("inet", ForwardRules.Table);
+    public static readonly TableName Forwarded = new("inet", ForwardRules.Table), Probes = new("inet", "ha_probe");
 
     private static readonly string[] Prefixes =
         [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix, DrainRules.ReturningPrefix];
@@ -21,9 +21,10 @@ internal sealed class KeptTables
     /// <summary>The revision is null while the table is being installed.</summary>
     public ImmutableDictionary<TableName, long?> All => Volatile.Read(ref all);
 
-    public static bool IsOwn(TableName table) => table == Forwarded || (table.Family is "arp" or "netdev" or "ip6"
-        && Array.Exists(Prefixes, prefix => table.Name.StartsWith(prefix, StringComparison.Ordinal)
-            && table.Name[prefix.Length..].All(char.IsAsciiHexDigit)));
+    public static bool IsOwn(TableName table) => table == Forwarded || table == Probes
+        || (table.Family is "arp" or "netdev" or "ip6"
+            && Array.Exists(Prefixes, prefix => table.Name.StartsWith(prefix, StringComparison.Ordinal)
+                && table.Name[prefix.Length..].All(char.IsAsciiHexDigit)));
 
     public bool IsInstalled(TableName table) => All.GetValueOrDefault(table) is not null;
 

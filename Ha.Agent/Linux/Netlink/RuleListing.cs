@@ -3,6 +3,18 @@ using static Ha.Agent.Linux.Netlink.NetlinkMessage;
 
 namespace Ha.Agent.Linux.Netlink;
 
+/// <summary>How a host's firewall treats the packets for the host itself.</summary>
+internal enum InputFilter
+{
+    None = 0,
+
+    /// <summary>It does not ask whether the host has the destination address.</summary>
+    ByAddress,
+
+    /// <summary>It may drop a packet because the host lacks the destination address, as ufw does.</summary>
+    ByAddressType,
+}
+
 /// <summary>Reads from nftables without running <c>nft</c>. Belongs to one thread.</summary>
 internal sealed class RuleListing : IDisposable
 {
@@ -86,18 +98,26 @@ internal sealed class RuleListing : IDisposable
         return null;
     }
 
-    /// <summary>Whether an input chain outside this table has a rule, or the policy drop.</summary>
-    public bool FiltersInput(string ownTable)
+    /// <summary>An input chain filters if it has a rule or the policy drop, and is not one of the agent's.</summary>
+    public InputFilter ReadInputFilter()
     {
-        var (chains, filters) = (new HashSet<(string, string)>(), false);
+        var (chains, filters, testsType) = (new HashSet<(string Table, string)>(), false, false);
         List(GetChains, family: 0, table: null, chain =>
         {
-            if (FindBigEndian(Find(chain, 4), 1) != InputHook || FindText(chain, 1) == ownTable) return;
+            if (FindBigEndian(Find(chain, 4), 1) != InputHook
+                || FindText(chain, 1).StartsWith("ha_", StringComparison.Ordinal)) return;
             chains.Add((FindText(chain, 1), FindText(chain, 3)));
             filters |= Find(chain, 5) is [0, 0, 0, 0];
         });
-        List(GetRules, family: 0, null, rule => filters |= chains.Contains((FindText(rule, 1), FindText(rule, 2))));
-        return filters;
+        if (chains.Count == 0) return InputFilter.None;
+        // Docker and Kubernetes test the type in the table nat, which drops nothing.
+        var tables = chains.Select(static chain => chain.Table).Except(["nat"]).ToHashSet(StringComparer.Ordinal);
+        List(GetRules, family: 0, table: null, rule =>
+        {
+            filters |= chains.Contains((FindText(rule, 1), FindText(rule, 2)));
+            testsType |= tables.Contains(FindText(rule, 1)) && TestsAddressType(Find(rule, 4));
+        });
+        return !filters ? InputFilter.None : testsType ? InputFilter.ByAddressType : InputFilter.ByAddress;
     }
 
     public void Dispose() => socket.Dispose();
@@ -105,6 +125,21 @@ internal sealed class RuleListing : IDisposable
     // firewalld accepts translated connections with `ct status dnat`, before it rejects all others.
     private static bool TestsStatus(ReadOnlySpan<byte> expressions) =>
         FindText(Find(expressions, 1), 1) == "ct" && FindBigEndian(Find(Find(expressions, 1), 2), 2) == StatusKey;
+
+    private static bool TestsAddressType(ReadOnlySpan<byte> expressions)
+    {
+        const int Destination = 2; // NFTA_FIB_F_DADDR
+        while (Find(expressions, 1) is { IsEmpty: false } first)
+        {
+            var kind = FindText(first, 1);
+            var data = Find(first, 2);
+            if ((kind == "match" && FindText(data, 1) == "addrtype")
+                || (kind == "fib" && (FindBigEndian(data, 3) & Destination) != 0)) return true;
+            expressions = expressions[(AttributeHeaderLength + first.Length)..];
+        }
+
+        return false;
+    }
 
     // Whether a rule has no condition, and drops or rejects.
     private static bool DropsAll(ReadOnlySpan<byte> expressions)

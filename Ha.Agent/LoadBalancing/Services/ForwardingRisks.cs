@@ -78,7 +78,7 @@ internal static class ForwardingRisks
         using var rules = new RuleListing();
         try
         {
-            return rules.FiltersInput(ForwardRules.Table);
+            return rules.ReadInputFilter() != InputFilter.None;
         }
         catch (NetlinkException)
         {

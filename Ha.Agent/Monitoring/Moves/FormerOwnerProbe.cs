@@ -7,7 +7,7 @@ namespace Ha.Agent.Monitoring.Moves;
 /// <summary>Connects once from the former owner of a move to each port.</summary>
 internal static class FormerOwnerProbe
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(200);
 
     /// <param name="mayReachItself">Whether this node still accepts connections to one of the addresses.</param>
     public static ImmutableArray<PortEvidence> Run(List<IPEndPoint> ports, bool mayReachItself)

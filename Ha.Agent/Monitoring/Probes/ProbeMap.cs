@@ -63,7 +63,7 @@ internal sealed class ProbeMap(
 
         if (isNew) Follow(followed = cluster);
         if (ReferenceEquals(ports, expected)) return;
-        foreach (var vip in Addresses) vip.Ports = [.. expected[vip.Resource]];
+        foreach (var vip in Addresses) vip.Expect([.. expected[vip.Resource]]);
         ports = expected;
     }
 
@@ -160,7 +160,7 @@ internal sealed class ProbeMap(
     {
         if (found.Concat(Links).FirstOrDefault(link => link.Is(device, own) && (own is not null || link == before))
             is { } known) return known;
-        var link = new ProbedLink(device, own, NewSearch(ArpPriority.Repeat));
+        var link = new ProbedLink(device, own, NewSearch(ArpPriority.Repeat), before);
         foreach (var peer in before?.Peers ?? [])
         {
             var isReachable = peer.Address != 0 && (own is null ? before!.Device.Name == device.Name

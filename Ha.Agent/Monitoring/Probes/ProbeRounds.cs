@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Netlink;
+using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Probes;
@@ -44,6 +45,7 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         if (reply.IsAcceptance || (isServed && probe.Purpose != ProbePurpose.Host)) wire.Reset(probe);
         if (reply.IsAcceptance) probe.Query?.NoteAcceptance(now);
         if (!isServed) return false;
+        if (probe.Purpose == ProbePurpose.Host) probe.Copy.Sweep.NoteAnswer(probe.Segment.Port);
         (probe.Ports.Port, probe.Ports.SegmentAt) = (probe.Segment.Port, now);
         probe.Ports.Series.NoteAnswer(now);
         return true;
@@ -72,6 +74,7 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
             if (copy.Peer.Node == node && copy.Peer.Hardware == 0) copy.Peer.Hardware = reply.Hardware;
             if (vip.ReliesOnArp(copy) && (copy.Peer.Node == node || vip.HardwareOf(copy) == reply.Hardware))
                 copy.Address.Series.NoteAnswer(now);
+            if (copy.IsHolder && vip.HardwareOf(copy) == reply.Hardware) copy.Peer.VirtualResolution.NoteAnswer(now);
         }
     }
 
@@ -125,7 +128,12 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
     // The peers of a link share one rate of ARP requests.
     private void Resolve(ProbedLink link, MonotonicTime now)
     {
-        foreach (var peer in link.Peers) EndRound(peer.Resolution, link, now);
+        foreach (var peer in link.Peers)
+        {
+            EndRound(peer.Resolution, link, now);
+            ResolveVirtualIp(link, peer, now);
+        }
+
         var seeksEvidence = link.NeedsEvidence && now >= link.NextEvidenceAt;
         foreach (var peer in link.Peers)
         {
@@ -143,22 +151,54 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         link.Neighbours.Send([link.Device], now);
     }
 
+    // Clients need only the virtual IP, so a holder that has lost its own address still serves them.
+    private void ResolveVirtualIp(ProbedLink link, LinkPeer peer, MonotonicTime now)
+    {
+        var series = peer.VirtualResolution;
+        if (peer.Resolution.Misses == 0 || FindServedBy(peer) is not var (vip, copy))
+        {
+            series.Restart();
+            return;
+        }
+
+        series.EndRound(now, link.AnsweredAt);
+        if (copy.Address.Series.Misses == 0 && series.IsDue(now, SlowInterval, FirewallInterval)
+            && wire.Resolve(link, vip.Address, vip.HardwareOf(copy))) series.NoteSent(now, link.AnsweredAt);
+    }
+
+    private (ProbedAddress Vip, AddressCopy Copy)? FindServedBy(LinkPeer peer)
+    {
+        foreach (var vip in map.Addresses)
+        {
+            foreach (var copy in vip.Copies)
+            {
+                if (copy.Peer == peer && copy is { IsHolder: true, Address.Series.Result: Sight.Served })
+                    return (vip, copy);
+            }
+        }
+
+        return null;
+    }
+
     private void Probe(ProbedAddress vip, AddressCopy copy, MonotonicTime now)
     {
         var (link, address, host) = (vip.Link, copy.Address.Series, copy.Host.Series);
         var usesArp = vip.ReliesOnArp(copy);
+        // An owner that has lost its own address waits for the peer's copy, to release its own.
+        var slow = vip.IsHeld && link.HasLostAddress ? HostInterval : SlowInterval;
         // A switch floods the frames to a host that is gone.
-        var interval = usesArp || copy.Peer.IsUnresolved ? SlowInterval : ProbeSeries.Round;
-        if (copy.IsProbed && vip.HardwareOf(copy) is not 0 and var hardware
-            && address.IsDue(now, interval, SlowInterval))
+        var interval = usesArp || copy.Peer.IsUnresolved ? slow : ProbeSeries.Round;
+        if (copy.IsProbed && vip.HardwareOf(copy) is not 0 and var hardware && address.IsDue(now, interval, slow))
         {
             var isSent = wire.Connect(vip, copy, ProbePurpose.Address, address.Misses > 0 ? OtherPorts : 0);
             if (usesArp ? wire.Resolve(link, vip.Address, hardware) : isSent) address.NoteSent(now, link.AnsweredAt);
         }
 
-        if (host.IsDue(now, HostInterval, FirewallInterval)
-            && wire.Connect(vip, copy, ProbePurpose.Host, host.Misses > 0 ? OtherPorts : 0))
-            host.NoteSent(now, link.AnsweredAt);
+        if (host.Result != Sight.Served || vip.Ports.Length == 1) copy.Sweep.Restart();
+        if (!host.IsDue(now, HostInterval, FirewallInterval)
+            || !wire.Connect(vip, copy, ProbePurpose.Host, host.Misses > 0 ? OtherPorts : 0)) return;
+        host.NoteSent(now, link.AnsweredAt);
+        if (host is { Result: Sight.Served, Misses: 0 } && vip.Ports.Length > 1) wire.Sweep(vip, copy);
     }
 
     // The misses of a host that was gone say nothing about its firewall.

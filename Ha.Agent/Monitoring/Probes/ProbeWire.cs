@@ -37,9 +37,9 @@ internal readonly record struct SentProbe(
 /// </summary>
 internal sealed class ProbeWire(FrameSocket frames)
 {
-    private const int MaxPending = 1024, MaxRequestBytes = 96;
+    private const int MaxRequestBytes = 96;
 
-    private readonly SentProbe[] pending = new SentProbe[MaxPending];
+    private readonly SentProbe[] pending = new SentProbe[ProbeSegment.Slots];
     private uint sequence = (uint)RandomNumberGenerator.GetInt32(int.MaxValue);
 
     /// <summary>Sends a SYN to the port that last answered, and to some of the others in turn.</summary>
@@ -58,6 +58,12 @@ internal sealed class ProbeWire(FrameSocket frames)
         return true;
     }
 
+    /// <summary>Sends a SYN to the port of the peer's own address whose turn it is.</summary>
+    public void Sweep(ProbedAddress vip, AddressCopy copy)
+    {
+        if (Aim(vip, copy, ProbePurpose.Host) is { } probe) Connect(probe, copy.Sweep.Next(vip.Ports));
+    }
+
     public void Connect(ProbedAddress vip, PortQuery query)
     {
         if (vip.Copies.Find(one => one.Peer.Node == query.Node) is { Peer.IsUnresolved: false } copy
@@ -68,7 +74,7 @@ internal sealed class ProbeWire(FrameSocket frames)
     /// <summary>Finds the probe that a segment answers, only once.</summary>
     public bool TryTake(in CapturedFrame reply, out SentProbe probe)
     {
-        ref var slot = ref pending[(reply.Acknowledged - 1) % MaxPending];
+        ref var slot = ref pending[(reply.Acknowledged - 1) % ProbeSegment.Slots];
         probe = slot;
         var sent = slot.Segment;
         if (slot.Vip is null || !(reply.IsAcceptance || reply.IsRefusal) || reply.IsOutgoing
@@ -104,8 +110,11 @@ internal sealed class ProbeWire(FrameSocket frames)
 
     private void Connect(in SentProbe probe, ushort port)
     {
-        var syn = probe.Segment with { SourcePort = probe.Ports.NextSourcePort(), Port = port, Sequence = ++sequence };
-        pending[sequence % MaxPending] = probe with { Segment = syn };
+        var slot = ++sequence % ProbeSegment.Slots;
+        var number = probe.Purpose == ProbePurpose.Host ? ProbeSegment.TagOf(probe.Vip.Address) + slot
+            : sequence & ~ProbeSegment.Tagged;
+        var syn = probe.Segment with { SourcePort = probe.Ports.NextSourcePort(), Port = port, Sequence = number };
+        pending[slot] = probe with { Segment = syn };
         Send(probe.Vip.Link, probe.Hardware, syn);
     }
 

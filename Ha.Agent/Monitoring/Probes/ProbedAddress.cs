@@ -36,6 +36,8 @@ internal sealed class AddressCopy(LinkPeer peer)
     /// <summary>The same ports on the host's own address.</summary>
     public PortSeries Host { get; } = new();
 
+    public PortSweep Sweep { get; } = new();
+
     /// <summary>Whether the peer has reported the address, and no other node has since.</summary>
     public bool IsHolder { get; set; }
 
@@ -55,6 +57,8 @@ internal sealed class ProbedAddress(string resource, VirtualIpSettings settings,
 {
     private static readonly ushort[] NoPorts = [ProbeSegment.UnusedPort];
 
+    private ImmutableArray<int> reportedPorts = [];
+
     public string Resource => resource;
 
     public ProbedLink Link => link;
@@ -70,7 +74,7 @@ internal sealed class ProbedAddress(string resource, VirtualIpSettings settings,
     public bool IsHeld => Local is { Phase: AddressPhase.Held };
 
     /// <summary>The TCP ports of its clients. Without any, one on which the kernel is expected to refuse.</summary>
-    public ushort[] Ports { get; set => field = value.Length > 0 ? value : NoPorts; } = NoPorts;
+    public ushort[] Ports { get; private set; } = NoPorts;
 
     public bool HasPorts => !ReferenceEquals(Ports, NoPorts);
 
@@ -88,6 +92,15 @@ internal sealed class ProbedAddress(string resource, VirtualIpSettings settings,
     public MonotonicTime SoughtUntil { get; set; } = MonotonicTime.LongAgo;
 
     public OwnSighting Own { get; } = new();
+
+    public void Expect(ushort[] ports)
+    {
+        Ports = ports.Length > 0 ? ports : NoPorts;
+        reportedPorts = [.. ports.Select(static port => (int)port).Order().Take(PortSweep.MaxClosed)];
+    }
+
+    public ImmutableArray<int>? ClosedPortsOf(AddressCopy copy) =>
+        HostSightOf(copy) == Sight.Failed ? reportedPorts : copy.Sweep.Closed;
 
     public bool Is(VirtualIpSettings other, ProbedLink on) =>
         on == link && other.Address.Equals(settings.Address) && other.Mac == settings.Mac;

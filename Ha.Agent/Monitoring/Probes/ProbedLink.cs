@@ -18,22 +18,33 @@ internal sealed class LinkPeer(string? node)
     /// <summary>The ARP requests or neighbour solicitations for that address.</summary>
     public ProbeSeries Resolution { get; } = new();
 
-    public bool IsUnresolved => Resolution is { HasAnswered: true, Result: Sight.Failed };
+    /// <summary>The same for a virtual IP that it serves, while its own address gets no reply.</summary>
+    public ProbeSeries VirtualResolution { get; } = new();
+
+    public bool IsUnresolved =>
+        Resolution is { HasAnswered: true, Result: Sight.Failed } && VirtualResolution.Result != Sight.Served;
 }
 
 /// <summary>An interface and this node's address on it, from which virtual IPs are probed.</summary>
 /// <param name="own">Null if the interface has no address besides virtual IPs.</param>
-internal sealed class ProbedLink(NetworkInterface device, InterfaceAddress? own, NeighbourSearch neighbours)
+/// <param name="before">The link that this one replaces.</param>
+internal sealed class ProbedLink(
+    NetworkInterface device, InterfaceAddress? own, NeighbourSearch neighbours, ProbedLink? before)
 {
     private const int MaxRequests = 1024;
 
     private readonly Dictionary<UInt128, byte[]> requests = [];
     private readonly IPNetwork? subnet = own is null ? null : SubnetOf(own);
+    private readonly bool hasAddress = own is { Address.IsIPv6LinkLocal: false };
 
     public NetworkInterface Device => device;
 
     /// <summary>This node's address; 0 if it has none.</summary>
     public UInt128 Source { get; } = own is null ? 0 : ClientConnection.ReadAddress(own.Address.GetAddressBytes());
+
+    /// <summary>Whether the address at which the peers knew this node is gone, and no other has replaced it.</summary>
+    public bool HasLostAddress { get; } = own is null or { Address.IsIPv6LinkLocal: true }
+        && before?.Device.Index == device.Index && (before.HasLostAddress || before.hasAddress);
 
     public NeighbourSearch Neighbours => neighbours;
 

@@ -1,6 +1,7 @@
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Policy.Model;
+using Ha.Core.Scheduling;
 
 namespace Ha.Core.Engine.Controller;
 
@@ -11,10 +12,21 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
     private readonly GroupTimes times = new();
     private (ActiveConfiguration Of, ILookup<string, string> Clones) needs;
 
-    public ImmutableArray<GroupSnapshot> Read(ClusterTime now) =>
-        [.. running.Active.Groups.Select((group, place) => ReadGroup(group, place, now))];
+    public ImmutableArray<GroupSnapshot> Read(ClusterTime now)
+    {
+        // A node shares its own sightings as soon as any node reports a failure.
+        var reach = membership.Sightings.Shared is null ? null : ReachBans.Of(running.Active, cluster.State(now));
+        return [.. running.Active.Groups.Select((group, place) => ReadGroup(group, place, reach, now))];
+    }
 
-    private GroupSnapshot ReadGroup(ResourceGroup group, int place, ClusterTime now)
+    private ImmutableArray<UnreachableNode>? FindUnreachable(ResourceGroup group, ReachBans reach)
+    {
+        ImmutableArray<UnreachableNode> found = [.. group.Resources.Where(static resource => resource.IsVip)
+            .SelectMany(_ => nodes.Names, (vip, node) => reach.Describe(vip.Id, node)).OfType<UnreachableNode>()];
+        return found.IsEmpty ? null : found;
+    }
+
+    private GroupSnapshot ReadGroup(ResourceGroup group, int place, ReachBans? reach, ClusterTime now)
     {
         var placement = ReadPlacement(group.Id, place);
         var resources = ImmutableArray.CreateRange(group.Resources, ReadResource);
@@ -37,6 +49,7 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
                 ? SnapshotMessages.SnapshotNextRetry(placement.Reason, placement.NextTryOn ?? "", at).Text
                 : placement.Reason,
             NextTry = placement.NextTryOn is { } next ? new NextTrySnapshot(next, placement.NextTryAt) : null,
+            Unreachable = reach is null ? null : FindUnreachable(group, reach),
             Needs = [.. NeededClones()[group.Id]],
             Resources = resources,
         };

@@ -27,11 +27,12 @@ internal sealed class MoveGuard(EngineOptions options, EngineStep step, RunningC
     private Message? FindClosedTarget(OperatorCommand command)
     {
         var state = cluster.State(step.Now);
-        if (state.Nodes.All(static node => node.Sightings is null)) return null;
-        var reach = new ReachBans(running.Active, state);
-        return MovesOf(command, state).Where(move => reach.IsClosed(move.Resource, move.To))
-            .Select(move => MoveMessages.MoveTargetClosed(running.Active.Find(move.Resource)!.Vip!.Address, move.To))
+        if (ReachBans.Of(running.Active, state) is not { } reach) return null;
+        return MovesOf(command, state).Select(move => reach.Describe(move.Resource, move.To)).OfType<UnreachableNode>()
+            .Select(static to => MoveMessages.MoveTargetClosed(to.Address, to.Node, [.. to.Ports.Select(Text)]))
             .FirstOrDefault();
+
+        static string Text(int port) => $"{port}";
     }
 
     // The running resources that would change their node only because of the command.

@@ -127,8 +127,9 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
     }
 
     // A kernel accepts connections for a hung service, and without a route to the gateway or the backend servers.
-    private bool IsImpaired(Peer peer, string resource) => stalled.IsServiceHung || failing.Contains(resource)
-        || sightings.IsUnready(peer, resource);
+    // A node without its own address cannot connect, so its failures say nothing about the service.
+    private bool IsImpaired(Peer peer, string resource) => sightings.IsUnready(peer, resource)
+        || ((stalled.IsServiceHung || failing.Contains(resource)) && !sightings.LacksOwnAddress(resource));
 
     private bool IsAnyInDoubt()
     {

@@ -66,6 +66,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         Shared = shared;
         step.RequestReport();
         step.RequestPlan();
+        step.RequestSnapshot();
     }
 
     /// <summary>Compares a peer's new report with the one that it is about to replace.</summary>
@@ -74,6 +75,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         if ((peer.Report?.Sightings ?? []).SequenceEqual(report.Sightings ?? [])) return;
         if (NewlyFailed(peer.Report?.Sightings, report.Sightings) is { } failed) step.NoteCause(CauseOf(failed));
         step.RequestPlan();
+        step.RequestSnapshot();
     }
 
     /// <summary>Whether clients do not reach a virtual IP on this node, and the peer serves it too.</summary>
@@ -81,8 +83,10 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     {
         foreach (var there in Latest)
         {
-            if (there.Node == peer.Name && there.Address == Sight.Served && Holds(there.Resource)
-                && (IsUnreadyHere(there.Resource, peer) || Fails(settled, there.Resource, nodes.LocalName))) return true;
+            if (there.Node != peer.Name || there.Address != Sight.Served || !Holds(there.Resource)) continue;
+            // Without its own address, this node gets no replies from its servers once the peer has the virtual IP.
+            if (IsUnreadyHere(there.Resource, peer) || LacksOwnAddress(there.Resource)
+                || Fails(settled, there.Resource, nodes.LocalName)) return true;
         }
 
         return false;
@@ -110,6 +114,9 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         && (running.Active.ReportOf(resource, report.Resources) is { WaitsFor.Length: > 0 }
             || LacksRoute(resource, report.DefaultRouteSources, executor.Network.DefaultRouteSources));
 
+    /// <summary>Whether this node has lost its own address on the link of a virtual IP.</summary>
+    public bool LacksOwnAddress(string resource) => IsUnresolved(nodes.LocalName, resource);
+
     /// <summary>Whether the peer has a virtual IP that does not accept connections there.</summary>
     public bool FailsOn(Peer peer) => Fails(Latest, resource: null, peer.Name);
 
@@ -117,14 +124,15 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     /// </summary>
     public bool ReportsClients(Peer peer, string resource) => peer.IsAlive && step.At < peer.SilentFrom
         && peer.NextReportRequest == default && peer.Report is { Sightings: { } seen } report
-        && report.MayServe(resource) && Has(seen, Sight.Served, resource, peer.Name) && !IgnoresArp(peer);
+        && report.MayServe(resource) && Has(seen, Sight.Served, resource, peer.Name)
+        && !IsUnresolved(peer.Name, resource: null);
 
     // Only the clients that know its MAC address already reach such a host.
-    private bool IgnoresArp(Peer peer)
+    private bool IsUnresolved(string node, string? resource)
     {
         foreach (var seen in Latest)
         {
-            if (seen.IsUnresolved && seen.Node == peer.Name) return true;
+            if (seen.IsUnresolved && seen.Node == node && seen.Resource == (resource ?? seen.Resource)) return true;
         }
 
         return false;
@@ -147,7 +155,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     {
         foreach (var seen in sightings)
         {
-            if (seen.Address == Sight.Failed || seen.Host == Sight.Failed) return true;
+            if (seen.Address == Sight.Failed || seen.Host == Sight.Failed || seen.ClosedPorts?.Length > 0) return true;
         }
 
         return false;
@@ -186,8 +194,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
             if (track.HasFailed) address = Sight.Failed;
             var changesAt = MonotonicTime.Min(track.Address.NextChange(step.At), track.Host.NextChange(step.At));
             NextDeadline = MonotonicTime.Min(NextDeadline, changesAt);
-            if (address != Sight.Blind || host != Sight.Blind)
-                next.Add(new(resource, node, address, host) { IsUnresolved = track.IsUnresolved });
+            if (address != Sight.Blind || host != Sight.Blind) next.Add(track.Describe(resource, node, address, host));
             else if (!running.Active.ObservedAddresses.Contains(resource)) tracks.Remove((resource, node));
         }
 
@@ -211,11 +218,11 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
 
     private sealed class Track
     {
+        private NodeSighting? latest;
+
         public LastingSight Address { get; private set; } = LastingSight.None;
 
         public LastingSight Host { get; private set; } = LastingSight.None;
-
-        public bool IsUnresolved { get; private set; }
 
         /// <summary>
         /// Outlasts the address's stay on the node, until it is served anywhere or the node's ports open. An address
@@ -229,7 +236,15 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
             HasFailed &= !isServedAnywhere && !opens;
             Address = Address.Follow(seen?.Address ?? Sight.Blind, lasts);
             Host = Host.Follow(seen?.Host ?? Sight.Blind, lasts);
-            IsUnresolved = seen?.IsUnresolved == true;
+            latest = seen;
         }
+
+        // The ports of a host that has failed as a whole count only when that failure does.
+        public NodeSighting Describe(string resource, string node, Sight address, Sight host) =>
+            new(resource, node, address, host)
+            {
+                IsUnresolved = latest?.IsUnresolved == true,
+                ClosedPorts = latest?.Host == host ? latest.ClosedPorts : null,
+            };
     }
 }

@@ -73,7 +73,7 @@ public sealed class MoveEvidence(ImmutableArray<MovedPort> ports, AddressKind ki
     /// <summary>How long the network may take to follow an address.</summary>
     public static TimeSpan ConvergenceOf(AddressKind kind) => TimeSpan.FromSeconds(kind switch
     {
-        AddressKind.Link => 3,
+        AddressKind.Link => 2,
         AddressKind.Bgp => 5,
         AddressKind.Cloud => 15,
         AddressKind.External => 35,

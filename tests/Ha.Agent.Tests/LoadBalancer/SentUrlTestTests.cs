@@ -20,6 +20,7 @@ public sealed class SentUrlTestTests : HaproxyScenario
     private readonly ManualTimeout clock = new();
     private NodeState peerState = NodeState.Online;
     private bool isPeerOlder;
+    private UnreachableNode? unreachable;
 
     public SentUrlTestTests()
     {
@@ -52,6 +53,19 @@ public sealed class SentUrlTestTests : HaproxyScenario
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite,
             Haproxy.Host.Run(static () => File.GetUnixFileMode(TestRequestLines.SocketOf(new(Vip, 443)))));
         Assert.Null(Haproxy.Get("https://a.test/", "-k").Header("x-ha-test"));
+    }
+
+    [Theory]
+    [InlineData(443, Sight.Failed)]
+    [InlineData(80, Sight.Served)]
+    public async Task StandbyWhoseFirewallBlocksThePort_Fails(int closed, Sight expected)
+    {
+        Start(Secure("web"));
+        unreachable = new("s2", Vip, [closed]);
+
+        var sent = await Test(new("https://a.test/"));
+
+        Assert.Equal([Sight.Served, Sight.Served, expected], sent.Observations.Select(static one => one.Sight));
     }
 
     [Fact]
@@ -200,7 +214,7 @@ public sealed class SentUrlTestTests : HaproxyScenario
 
     private async Task<SentUrlTest> Test(UrlTest test) => (await Respond(test)).SentUrlTest!;
 
-    private Task<ControlReply> Respond(UrlTest test) => new SentUrlTests(agents["s1"], [.. Facts.Nodes])
+    private Task<ControlReply> Respond(UrlTest test) => new SentUrlTests(agents["s1"], [.. Facts.Nodes], Snapshot)
         .RespondAsync(new(ControlMethod.SendUrlTest) { UrlTest = test }, Cluster.Document, default);
 
     private string? Deliver(string from, PeerMessage message)
@@ -218,7 +232,11 @@ public sealed class SentUrlTestTests : HaproxyScenario
         return pair with
         {
             Nodes = [pair.Nodes[0], pair.Nodes[1] with { State = peerState }],
-            Groups = [group with { Resources = [resource with { Id = "vip", Nodes = [held] }] }],
+            Groups = [group with
+            {
+                Resources = [resource with { Id = "vip", Nodes = [held] }],
+                Unreachable = unreachable is null ? null : [unreachable],
+            }],
         };
     }
 

@@ -22,7 +22,10 @@ internal sealed class ProberNode : IDisposable
     private readonly int number;
     private readonly Socket service;
     private volatile ClusterSnapshot cluster = ExampleCluster.Snapshot();
+    private readonly ProbeFilter filter = new(new());
+    private ManagedAddress[] managed = [];
     private Prober? prober;
+    private int ruleChanges;
 
     public ProberNode(TestHost bridge, int number)
     {
@@ -88,7 +91,7 @@ internal sealed class ProberNode : IDisposable
             """), new ClusterFacts(["s1", "s2"], TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(2), false)).Active!;
         var vip = configuration.Find(Resource)!;
         var phase = holds ? AddressPhase.Held : AddressPhase.Absent;
-        ManagedAddress[] managed = [new(Resource, VirtualIpSettings.Read(vip, out _)!) { Phase = phase }];
+        managed = [new(Resource, VirtualIpSettings.Read(vip, out _)!) { Phase = phase }];
         var view = new NodeView($"s{number}", () => configuration, () => cluster, Post, Warnings.Enqueue);
         prober = Host.Run(() => new Prober(view, () => managed, static () => { }, new ArpBudget()));
         prober.Expect([.. ports.Select(port => new ProbeTarget("group", Resource, IPAddress.Parse(address),
@@ -96,15 +99,32 @@ internal sealed class ProberNode : IDisposable
     }
 
     /// <summary>Drops or rejects what the rule matches, in one hook.</summary>
-    public void Filter(string hook, string rule, string family = "inet") => Host.Execute("nft",
+    public void Filter(string hook, string rule, string family = "inet") => Change("nft",
         $"add table {family} wall; add chain {family} wall {hook} {{ type filter hook {hook} priority 0; }}; "
         + $"add rule {family} wall {hook} {rule}");
+
+    /// <summary>Runs a command that changes the firewall, and lets the agent's table follow.</summary>
+    public void Change(string program, params string[] arguments)
+    {
+        Host.Execute(program, arguments);
+        Host.Run(() =>
+        {
+            using var routes = new RouteSocket();
+            using var reader = new HostReader(routes, KeptTables.IsOwn, static _ => []);
+            filter.Follow(reader.State with { RuleChanges = ++ruleChanges }, managed);
+        });
+    }
 
     public void Await(string node, Sight address, Sight host, bool isUnresolved = false)
     {
         var expected = new NodeSighting(Resource, node, address, host) { IsUnresolved = isUnresolved };
-        Wait.Until(() => Of(node) == expected, () => $"{Of(node)} {string.Join(' ', Warnings)}", seconds: 20);
+        Wait.Until(() => Of(node) with { ClosedPorts = null } == expected,
+            () => $"{Of(node)} {string.Join(' ', Warnings)}", seconds: 20);
     }
+
+    public void AwaitClosed(string node, params int[] ports) => Wait.Until(
+        () => Of(node).ClosedPorts?.SequenceEqual(ports) == true,
+        () => $"{Of(node)} {string.Join(' ', Of(node).ClosedPorts ?? [])}", seconds: 20);
 
     public NodeSighting Of(string node) =>
         Posted.OfType<SightingsChanged>().LastOrDefault()?.Sightings.FirstOrDefault(one => one.Node == node)
@@ -129,6 +149,7 @@ internal sealed class ProberNode : IDisposable
     public void Dispose()
     {
         Stop();
+        Host.Run(filter.Dispose);
         service.Dispose();
         Host.Dispose();
     }

@@ -58,20 +58,86 @@ public sealed class ProberTests : IDisposable
     }
 
     [Theory]
-    [InlineData(Four, "input", "meta l4proto tcp drop", Sight.Failed)]
-    [InlineData(Six, "output", "ct state established meta l4proto tcp drop", Sight.Failed)]
-    [InlineData(Four, "input", "meta l4proto tcp reject with tcp reset", Sight.Served)]
-    public void FirewallOnTheHolder_FailsTheAddressForBoth_UntilItIsRemoved(
-        string address, string hook, string rule, Sight host)
+    [InlineData(Four, "ip daddr " + Four + " drop")]
+    [InlineData(Six, "ip6 daddr " + Six + " drop")]
+    [InlineData(Four, "meta l4proto tcp reject with tcp reset")]
+    [InlineData(Six, "ct state new meta l4proto tcp reject with tcp reset")]
+    [InlineData(Four, "fib daddr type local meta l4proto tcp reject with tcp reset")]
+    public void StandbyThatWouldBlockClients_FailsWithItsPorts_AndKeepsNoTableAfterwards(string address, string rule)
+    {
+        Start(address, Port, 81);
+
+        standby.Filter("input", rule);
+
+        holder.Await("s2", Sight.Blind, Sight.Failed);
+        holder.AwaitClosed("s2", 81, Port);
+        standby.Change("nft", "delete table inet wall");
+        AwaitHealth();
+        Assert.Empty(standby.Host.Execute("nft", "list", "tables"));
+    }
+
+    [Theory]
+    [InlineData(Four, "ct state new ip daddr != " + Four + " drop")]
+    [InlineData(Six, "ct state new meta l4proto tcp ip6 daddr != " + Six + " reject with tcp reset")]
+    [InlineData(Four, "fib daddr type != local drop")]
+    public void StandbyThatAdmitsClients_HasOnlyItsBlockedPortClosed(string address, string rule)
+    {
+        Start(address, Port, 81, 82);
+
+        standby.Filter("input", rule);
+        standby.Filter("input", "ct state invalid drop");
+        standby.Filter("output", "ct state invalid drop");
+        standby.Filter("input", "tcp dport 82 reject with tcp reset");
+
+        holder.AwaitClosed("s2", 82);
+        Assert.Equal(Sight.Served, holder.Of("s2").Host);
+        standby.AwaitClosed("s1");
+    }
+
+    [Fact]
+    public void ForwardedPort_IsOpenOnAStandbyWhoseInputChainDropsAll()
+    {
+        Start(Four, Port);
+        standby.Filter("input", "ct state new drop");
+        holder.Await("s2", Sight.Blind, Sight.Failed);
+
+        standby.Change("nft", "table inet ha_forward { chain untranslated { type filter hook input priority -10; "
+            + $"ip daddr {Four} tcp dport {Port} tcp flags & (syn|ack) == syn synproxy; }}; }}");
+
+        holder.Await("s2", Sight.Blind, Sight.Served);
+    }
+
+    [Fact]
+    public void HolderThatLosesItsOwnAddress_StillServes_AndSeesThePeersCopy()
+    {
+        Start(Four, Port);
+
+        holder.Host.Run(static () => File.WriteAllText("/proc/sys/net/ipv4/conf/eth0/promote_secondaries", "1"));
+        holder.Host.Execute("ip", "addr", "del", "10.77.0.1/24", "dev", "eth0");
+        standby.Await("s1", Sight.Served, Sight.Failed);
+        Assert.Equal("s1", standby.Ask<AddressServed>(standby.Prober.RequestAddresses).Node);
+        Assert.DoesNotContain(standby.Posted.OfType<SightingsChanged>().SelectMany(static one => one.Sightings),
+            static seen => seen.IsUnresolved);
+
+        holder.See(NodeState.Dead, ResourceState.Started);
+        standby.Host.Execute("ip", "addr", "add", $"{Four}/24", "dev", "eth0");
+        Wait.Until(() => holder.Of("s1").IsUnresolved && holder.Of("s2").Address == Sight.Served, "the sightings");
+    }
+
+    [Theory]
+    [InlineData(Four, "input", "meta l4proto tcp drop")]
+    [InlineData(Six, "output", "ct state established meta l4proto tcp drop")]
+    [InlineData(Four, "input", "meta l4proto tcp reject with tcp reset")]
+    public void FirewallOnTheHolder_FailsTheAddressForBoth_UntilItIsRemoved(string address, string hook, string rule)
     {
         Start(address, Port);
 
         holder.Filter(hook, rule);
 
-        standby.Await("s1", Sight.Failed, host);
+        standby.Await("s1", Sight.Failed, Sight.Failed);
         holder.Await("s1", Sight.Failed, Sight.Blind);
         holder.Await("s2", Sight.Blind, Sight.Served);
-        holder.Host.Execute("nft", "flush ruleset");
+        holder.Change("nft", "flush ruleset");
         AwaitHealth();
     }
 

@@ -20,6 +20,17 @@ public sealed class OwnershipScenarios
         return cluster;
     }
 
+    private static ScenarioCluster WithClosedPorts(Sight host, int[] onStandby, int[]? onOwner)
+    {
+        var cluster = Observed();
+        cluster["s1"].Observes(
+            Sees("s1", Sight.Served), Sees("s2", Sight.Blind, host) with { ClosedPorts = [.. onStandby] });
+        cluster["s2"].Observes(
+            Sees("s1", Sight.Served, Sight.Served) with { ClosedPorts = onOwner is null ? null : [.. onOwner] });
+        cluster.Run(Second);
+        return cluster;
+    }
+
     [Fact]
     public void LostHeartbeats_MoveNothing_AndAreNoOutage_UntilTheOwnerFails()
     {
@@ -183,6 +194,75 @@ public sealed class OwnershipScenarios
 
         cluster["s1"].Ask(Ask(kind) with { Node = node, Force = true });
         cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+    }
+
+    [Theory]
+    [InlineData(Sight.Failed, new[] { 80, 443 }, new int[0], new[] { 80, 443 })]
+    [InlineData(Sight.Served, new[] { 443, 8404 }, new[] { 8404 }, new[] { 443 })]
+    [InlineData(Sight.Served, new[] { 8404 }, new[] { 8404 }, null)]
+    [InlineData(Sight.Served, new[] { 8404 }, null, null)]
+    public void PortsThatOnlyTheStandbyCloses_AreInEachSnapshot_AndRejectAMove(
+        Sight host, int[] onStandby, int[]? onOwner, int[]? lost)
+    {
+        var cluster = WithClosedPorts(host, onStandby, onOwner);
+
+        Assert.All(cluster.Names, name => Assert.Equal(lost, cluster[name].Snapshot.Groups
+            .SelectMany(static group => group.Unreachable ?? []).SingleOrDefault(static one => one.Node == "s2")?.Ports
+            .ToArray()));
+        cluster["s1"].Ask(Ask(CommandKind.Takeover) with { Node = "s2" });
+        cluster.Run(Second);
+        Assert.Equal([lost is null ? "s2" : "s1"], cluster.HoldersOf(Address));
+    }
+
+    [Fact]
+    public void StandbyThatClosesOnePort_StillReplacesAnOwnerThatFails()
+    {
+        var cluster = WithClosedPorts(Sight.Served, [443], []);
+
+        cluster["s1"].BreakHaproxy();
+        cluster["s1"].TakeAway(Haproxy);
+
+        cluster.RunUntil(() => cluster["s2"].Runs(Address), Second);
+    }
+
+    [Fact]
+    public void OwnerWithoutItsOwnAddress_ReleasesTheVirtualIpOnlyToAPeerThatServesIt()
+    {
+        var cluster = Observed();
+        var lost = Sees("s1", Sight.Served) with { IsUnresolved = true };
+        cluster.CutBoth("s1", "s2");
+        cluster["s1"].Observes(lost);
+        cluster.Run(Long);
+        Assert.Equal(["s1", "s2"], cluster.HoldersOf(Address));
+
+        cluster["s1"].ServesWithoutHeartbeats = false;
+        cluster["s2"].ServesWithoutHeartbeats = true;
+        cluster["s1"].Observes(lost, Sees("s2", Sight.Served));
+        cluster.Run(Second / 2);
+
+        Assert.Equal(["s2"], cluster.HoldersOf(Address));
+    }
+
+    [Theory]
+    [InlineData(3000, true)]
+    [InlineData(600, false)]
+    public void KilledHaproxyWithoutAStandby_RestartsAtOnce_UnlessItIsInACrashLoop(int runsMs, bool isAlwaysPrompt)
+    {
+        var cluster = Warm();
+        cluster["s2"].PowerOff();
+        cluster.Run(Long);
+        List<TimeSpan> outages = [];
+
+        for (var kill = 0; kill < 8; kill++)
+        {
+            var killedAt = cluster.Now;
+            cluster["s1"].TakeAway(Haproxy);
+            cluster.RunUntil(() => cluster["s1"].Runs(Haproxy) && cluster["s1"].Runs(Address), Long);
+            outages.Add(cluster.Now - killedAt);
+            cluster.Run(TimeSpan.FromMilliseconds(runsMs));
+        }
+
+        Assert.True(isAlwaysPrompt == outages.Max() < Second / 4, string.Join(' ', outages));
     }
 
     [Fact]

@@ -11,7 +11,7 @@ namespace Ha.Core.Tests.Health;
 public sealed class MoveEvidenceTests
 {
     [Theory]
-    [InlineData(AddressKind.Link, 3)]
+    [InlineData(AddressKind.Link, 2)]
     [InlineData(AddressKind.Bgp, 5)]
     [InlineData(AddressKind.Cloud, 15)]
     [InlineData(AddressKind.External, 35)]
@@ -63,9 +63,9 @@ public sealed class MoveEvidenceTests
         Func<int, PortEvidence[]> former, PortEvidence[]? owner, AddressKind kind = AddressKind.Link)
     {
         var evidence = new MoveEvidence([new("vip", 80), new("vip", 443)], kind, began: default);
-        for (var second = 0; second < 60; second++)
+        for (var round = 0; round < 120; round++)
         {
-            var now = default(MonotonicTime) + TimeSpan.FromSeconds(second);
+            var (now, second) = (default(MonotonicTime) + TimeSpan.FromSeconds(round / 2.0), round / 2);
             evidence.NoteFormerOwner(former(second), now);
             if (owner is not null) evidence.NoteOwner(owner, now);
             if (evidence.HasEnded(now)) return (evidence.Unreachable?.Port, second);

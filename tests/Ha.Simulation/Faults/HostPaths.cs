@@ -32,6 +32,9 @@ public enum HostChange
 
     /// <summary>The link is a port of a bridge that has no address.</summary>
     Bridged = 4,
+
+    /// <summary>The node's own address is gone, and a virtual IP keeps the routes in place.</summary>
+    OnlyVirtualIp = 5,
 }
 
 /// <summary>What still passes a host whose firewall or configuration has changed.</summary>
@@ -88,8 +91,11 @@ public sealed record HostPaths
             HasLink = false, AnswersArp = false, ReceivesHeartbeats = false, SendsHeartbeats = false,
             AcceptsConnections = false, ReachesWitness = false,
         },
-        HostChange.NoAddress =>
-            new() { HasOwnAddress = false, HasDefaultRoute = false, ReceivesHeartbeats = false, ReachesWitness = false },
+        HostChange.NoAddress => new()
+        {
+            HasOwnAddress = false, HasDefaultRoute = false, ReceivesHeartbeats = false, ReachesWitness = false,
+        },
+        HostChange.OnlyVirtualIp => new() { HasOwnAddress = false, ReceivesHeartbeats = false },
         HostChange.NoDefaultRoute => new() { HasDefaultRoute = false },
         HostChange.SmallMtu => Open,
     };

@@ -33,7 +33,7 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         ImmutableArray<NodeSighting> seen =
         [
             .. world.Nodes.Select(other => other == node ? ProbeSelf() : Probe(other))
-                .Where(static one => one is not { Address: Sight.Blind, Host: Sight.Blind }),
+                .Where(static one => one is not { Address: Sight.Blind, Host: Sight.Blind, IsUnresolved: false }),
         ];
         if (seen.SequenceEqual(posted)) return;
         posted = seen;
@@ -55,7 +55,8 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
 
         return new(resource, SimulationProfile.NodeName(peer.Index), address.Sight, host.Sight)
         {
-            IsUnresolved = host.Sight == Sight.Failed && !paths.AnswersArp,
+            IsUnresolved = host.Sight == Sight.Failed
+                && !(paths.AnswersArp && (paths.HasOwnAddress || world.Holds(peer, resource))),
         };
     }
 
@@ -67,7 +68,10 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
             && world.PathsOf(world.Now, peer).HasOwnAddress);
         ref var own = ref addresses[node.Index];
         own.Note(isAsked ? world.PathsOf(world.Now, node).AcceptsConnections : null);
-        return new(resource, SimulationProfile.NodeName(node.Index), own.Sight, Sight.Blind);
+        return new(resource, SimulationProfile.NodeName(node.Index), own.Sight, Sight.Blind)
+        {
+            IsUnresolved = !world.PathsOf(world.Now, node).HasOwnAddress,
+        };
     }
 
     private record struct Misses(Sight Sight, int Count)
