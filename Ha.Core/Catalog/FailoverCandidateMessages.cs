@@ -45,8 +45,8 @@ public static class FailoverCandidateMessages
         service is null ? Message.Of($"backend {backend} of {resource} has no server available on {node}")
             : Message.Of($"service {service} has no server available on {node}");
 
-    public static Message CandidatePortFailing(string node, int port, string detail) =>
-        Message.Of($"{node} would not serve port {port}: {detail:text}");
+    public static Message CandidatePortFailing(string node, IReadOnlyList<string> port, string detail) =>
+        Message.Of($"{node} would not serve port{(port.Count == 1 ? "" : "s")} {port:and}: {detail:text}");
 
     public static Message CandidateCheckFailing(string node, string check) =>
         Message.Of($"health check {check} is failing on {node}");

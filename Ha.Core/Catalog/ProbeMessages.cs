@@ -24,6 +24,8 @@ public static class ProbeMessages
     public static Message ProbeNoListener(string node, int port) =>
         Message.Of($"{node} does not listen on port {port}");
 
+    public static Message ProbeBlocked(string node) => Message.Of($"the firewall of {node} blocks new connections");
+
     public static Message BackendServerDown(string server, string node, string cause) =>
         Message.Of($"Backend server {server} is down: it fails the health check of HAProxy on {node} ({cause}). "
             + $"Check the server and the network path to it.");

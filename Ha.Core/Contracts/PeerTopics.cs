@@ -58,10 +58,6 @@ public static class PeerTopics
         "service-ports", Agent, "ServicePorts[]", State,
         "The ports on which the sender serves each group"));
 
-    public static PeerTopic WildcardPorts { get; } = Declare(new(
-        "wildcard-ports", Agent, "WildcardPort[]", State,
-        "The ports that peers can probe on the sender's own address"));
-
     public static PeerTopic ServiceProbes { get; } = Declare(new(
         "service-probes", Agent, "ProbeMessage", State,
         "The sender's probe results, as a ServiceProbe list with the time"));

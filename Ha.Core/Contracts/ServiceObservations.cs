@@ -15,12 +15,13 @@ public sealed record ServiceProbe(string From, string Group, string? On, string 
     /// <summary>The protocol of the probe: <c>tcp</c>, <c>tls</c> or <c>http</c>.</summary>
     public string Protocol { get; init => field = value ?? "tcp"; } = "tcp";
 
-    /// <summary>Whether the probe tests the listener of a node that does not hold the virtual IP.</summary>
+    /// <summary>Whether the probe tests a node's listener or firewall without the virtual IP.</summary>
     public bool IsStandby { get; init; }
 
     /// <summary>
     /// Whether this node has never been able to connect to the port. The failure then says nothing about clients,
-    /// because a firewall may separate the nodes.
+    /// because a firewall may separate the nodes. On another node's own address, whether that node does not reach this
+    /// one either.
     /// </summary>
     public bool IsNeverReached { get; init; }
 
@@ -35,6 +36,12 @@ public sealed record ServiceProbe(string From, string Group, string? On, string 
     /// <summary>Whether load-balanced services use the port, so that HAProxy responds. Omitted if false.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsGenerated { get; init; }
+
+    /// <summary>
+    /// For the holder's probe of itself, whether it answers clients on a port that no peer reaches. Omitted if false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasClients { get; init; }
 
     /// <summary>For a standby's probe of itself, whether it also reaches the port on the active node's own address.
     /// </summary>

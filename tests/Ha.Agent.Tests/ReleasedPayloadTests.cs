@@ -32,7 +32,6 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.ArchiveChunk] = BackupJson.Default.ChunkReply,
             [PeerTopics.Observations] = IncidentJson.Default.IncidentState,
             [PeerTopics.ServicePorts] = ServiceJson.Default.ImmutableArrayServicePorts,
-            [PeerTopics.WildcardPorts] = ServiceJson.Default.ImmutableArrayWildcardPort,
             [PeerTopics.ServiceProbes] = ServiceJson.Default.ProbeMessage,
             [PeerTopics.EmptyBackends] = HaJson.Default.ImmutableArrayEmptyBackend,
             [PeerTopics.DownServers] = ServiceJson.Default.ImmutableArrayDownServer,

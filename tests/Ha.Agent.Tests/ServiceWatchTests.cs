@@ -66,10 +66,10 @@ public sealed class ServiceWatchTests : IDisposable
         foreach (var node in new[] { s1, s2 })
         {
             node.WaitUntilVerdictIs(VerdictLevel.Down);
-            WatchingNode.Until(() => node.Snapshot is { ServiceProbes: [var probe], ClientLooks: [var attempt] }
-                && probe.Problem is { } problem
+            WatchingNode.Until(() => node.Snapshot is { ServiceProbes: [_, var probe], ClientLooks: [var attempt] }
+                && probe is { From: "s2", Problem: { } problem }
                 && attempt == new ClientLook("s2", ProbedCluster.Group, "s1", problem), () => node.Said);
-            node.WaitForProblem("on s1", node.Snapshot.ServiceProbes[0].Problem!);
+            node.WaitForProblem("on s1", node.Snapshot.ServiceProbes[1].Problem!);
         }
     }
 
@@ -183,7 +183,7 @@ public sealed class ServiceWatchTests : IDisposable
 
         public void WaitForSuccessfulProbe(int port)
         {
-            Until(() => Snapshot is { ServiceProbes: [{ From: "s2", On: "s1", Problem: null }] }
+            Until(() => Snapshot is { ServiceProbes: [{ From: "s1" }, { From: "s2", On: "s1", Problem: null }] }
                 and { ClientLooks: [{ On: "s1", Problem: null }] }, () => $"{name} says: {Said}");
             Assert.Equal(port, Snapshot.ServiceProbes[0].Port);
             WaitUntilVerdictIs(VerdictLevel.Well);

@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Lab.Clusters;
@@ -44,8 +45,6 @@ public sealed class ServiceProbeTests(ITestOutputHelper output) : ClusterScenari
         WaitForPorts("the standby's missing port does not fail",
             static (cluster, group) => ProbeResults.OfStandby(cluster, group, "s2"),
             (80, "http", true), (443, "tcp", false), (3306, "tcp", true));
-        WaitUntil(() => S1.Snapshot!.ServiceProbes.All(static probe => probe.From == "s2" || probe.On == "s2"),
-            "the holder probes itself");
         WaitUntil(() => S1.Snapshot!.ServiceProbes.Any(static probe =>
             probe is { From: "s1", On: "s2", Port: 80, Problem: null }), "the standby is not probed from outside");
 
@@ -55,6 +54,33 @@ public sealed class ServiceProbeTests(ITestOutputHelper output) : ClusterScenari
                 (probe.From, probe.On, probe.Port, ProbeResults.IsFailure(probe))).Order()
             .SequenceEqual([("s2", "s2", 80, false), ("s2", "s2", 443, true), ("s2", "s2", 3306, false)]),
             "the new holder does not report the missing port");
+    }
+
+    [Fact]
+    public void FirewallOfTheStandby_IsNamedWithItsPorts_AndAFrozenProcessOfTheHolderIsCritical()
+    {
+        Build(Calm, haproxy: ReferenceHaproxy.Warm);
+        Cluster.StartAndServe();
+        WaitForPorts("s1 is not probed from s2", ProbeResults.OfService, (80, "http", true));
+        FailoverCandidate Standby() => S1.Snapshot is { } cluster
+            ? FailoverCandidates.Of(cluster, cluster.Groups.Single(static group => group.Id == "address"))[0]
+            : throw new InvalidOperationException("s1 has no status");
+        WaitUntil(() => Standby().Obstacle is null, "s2 is not ready");
+
+        S2.Node.Run("nft", "table ip test { chain c { type filter hook input priority 0; "
+            + "iifname eth0 tcp dport 80 reject with tcp reset; }; }");
+        WaitUntil(() => Standby().Against == FailoverCandidateMessages.CandidatePortFailing(
+            "s2", ["80"], ProbeMessages.ProbeBlocked("s2").Text).Text, "s2 still counts as ready");
+        S2.Node.Run("nft", "delete table ip test");
+        WaitUntil(() => Standby().Obstacle is null, "s2 does not recover");
+
+        Assert.Equal(0, S1.Cli("maintenance", "on", "--wait").ExitCode);
+        S1.Node.Freeze("haproxy");
+        WaitUntil(() => Cluster.Nodes.All(static node => node.Snapshot is { } cluster && cluster.Groups
+            .SelectMany(group => ProbeResults.OfService(cluster, group)).Any(static probe => probe.IsSilent)),
+            "the frozen HAProxy passes");
+        S1.Node.Thaw("haproxy");
+        WaitForPorts("HAProxy does not recover", ProbeResults.OfService, (80, "http", true));
     }
 
     private void AddFrontends(HaNode node, string sections)

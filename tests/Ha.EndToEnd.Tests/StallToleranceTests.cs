@@ -61,7 +61,7 @@ public sealed class StallToleranceTests(ITestOutputHelper output) : ClusterScena
         Serve();
         Tolerate("60s", lease: 60);
         WaitUntil(() => S2.Snapshot!.ServiceProbes.Any(static probe =>
-            probe is { From: "s2", On: "s1", IsStandby: false, Problem: null, Protocol: "http" }), "s2 has no probe");
+            probe is { From: "s1", On: "s1", IsStandby: false, Problem: null, Protocol: "http" }), "s1 has no probe");
         var from = LabClock.Now;
 
         S1.Node.Freeze(HaNode.AgentProcess);

@@ -5,57 +5,36 @@ namespace Ha.Agent.Monitoring.Probes;
 /// <summary>The circumstances in which an attempt began.</summary>
 /// <param name="On">The node that held the virtual IP or, for a standby, is probed.</param>
 /// <param name="Protocol">The <see cref="ProbeProtocol"/> of the attempt.</param>
-internal sealed record AttemptStart(DateTimeOffset At, string? On, string Protocol)
-{
-    /// <summary>
-    /// Whether packets for the virtual IP may reach the probed standby. It then gets responses even from servers that
-    /// serve only that address, and these say nothing about later requests.
-    /// </summary>
-    public bool IsProvisional { get; init; }
-}
+internal sealed record AttemptStart(DateTimeOffset At, string? On, string Protocol);
 
-/// <summary>What this node knows about itself as a port's standby. It outlasts periods as the active node.</summary>
-internal sealed class StandbyHistory
-{
-    /// <summary>When the virtual IP was last seen on this node.</summary>
-    public DateTimeOffset? HeldAt { get; set; }
-
-    /// <summary>Whether the port has responded to an attempt that was not provisional.</summary>
-    public bool HasResponded { get; set; }
-}
-
-/// <summary>Schedules the attempts on one port, and derives its result from them. Reads no clock.</summary>
+/// <summary>Derives the result of one port from the prober's, or from attempts that it schedules. Reads no clock.
+/// </summary>
 internal sealed class PortProbe(string node, ProbeTarget initial)
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The interval while connections fail, or while an attempt waits for its connection.</summary>
+    /// <summary>The interval while connections fail.</summary>
     public static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The time between two requests to any port but the main one.</summary>
     public static readonly TimeSpan RequestInterval = TimeSpan.FromSeconds(4);
 
     /// <summary>The same for a port with a <see cref="ProbeTarget.QuietRevision"/>.</summary>
-    public static readonly TimeSpan QuietRequestInterval = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan QuietRequestInterval = TimeSpan.FromMinutes(10);
 
     /// <summary>The same for a standby that has never responded: its servers may serve only the virtual IP.</summary>
-    public static readonly TimeSpan UnansweredRequestInterval = TimeSpan.FromMinutes(1);
-
-    /// <summary>The time between two attempts on a peer's own address while a firewall seems to block it.</summary>
-    public static readonly TimeSpan FirewallInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan UnansweredRequestInterval = TimeSpan.FromMinutes(1);
 
     private const int FailureThreshold = 2;
 
-    /// <summary>The new holder forwards packets to the former one for some seconds after the drain has ended.</summary>
-    private static readonly TimeSpan ForwardingTime = TimeSpan.FromSeconds(4);
-
     private AttemptStart? lastStart;
+    private ServiceProbe? last;
     private DateTimeOffset lastRequestAt, probedAt;
     private DateTimeOffset? firstFailureAt, lastSuccessAt, lastResponseAt;
-    private ServiceProbe? inherited;
     private AttemptOutcome lastFailure;
     private int failures;
-    private bool hasConnectedLocally, hasResponded, awaitsResponse, usesRequests;
+    private bool hasConnectedLocally, hasConnectedRemotely, hasResponded, awaitsResponse, usesRequests;
+    private bool isWithdrawn, hasFailedOnHolder;
 
     /// <summary>The port. A change of its protocol or routing invalidates earlier responses.</summary>
     public ProbeTarget Target
@@ -64,23 +43,16 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
         set
         {
             if ((value.Port.Protocol, value.Port.HasNoDefaultRoute)
-                != (field.Port.Protocol, field.Port.HasNoDefaultRoute)) hasResponded = History.HasResponded = false;
+                != (field.Port.Protocol, field.Port.HasNoDefaultRoute)) hasResponded = false;
             if (value.QuietRevision != field.QuietRevision) lastRequestAt = default;
             field = value;
         }
     } = initial;
 
-    /// <summary>Shared by the probes of the virtual IP and of this node's own listener.</summary>
-    public StandbyHistory History { get; init; } = new();
+    /// <summary>Null until there is a result, and while this node cannot know it.</summary>
+    public ServiceProbe? Result => isWithdrawn ? null : last;
 
-    /// <summary>The result; null until there is one, and while the port is not probed from here.</summary>
-    public ServiceProbe? Result { get; private set; }
-
-    /// <summary>Whether the port has ever accepted a connection while it was on another node.</summary>
-    public bool HasConnectedRemotely { get; set; }
-
-    /// <summary>Whether the probed peer reaches the same port on this node, so that the reverse should work too.
-    /// </summary>
+    /// <summary>Whether a peer's probe shows that the port should be reachable.</summary>
     public bool IsReachedByPeer { get; set; }
 
     public DateTimeOffset LastStartAt => lastStart?.At ?? DateTimeOffset.MinValue;
@@ -91,60 +63,36 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
     public DateTimeOffset DueAt(string? on, bool isConnecting, bool isRequesting = false)
     {
         if (lastStart is null || lastStart.On != on) return DateTimeOffset.MinValue;
-        // Quick retries bridge packet loss. Behind a firewall they would only fill its log.
-        if (Result is { IsNeverReached: true } && !IsReachedByPeer)
-            return lastStart.At + (Target.Route == ProbeRoute.Peer ? FirewallInterval : Interval);
-        // More requests would keep a slow service slow.
-        var cannotConnect = failures > 0 && lastFailure == AttemptOutcome.NotConnected && !isRequesting;
-        return lastStart.At + (cannotConnect || isConnecting ? RetryInterval : Interval);
+        // Quick retries bridge packet loss. They would fill a firewall's log, and keep a slow service slow.
+        var cannotConnect = isConnecting || (failures > 0 && lastFailure == AttemptOutcome.NotConnected);
+        return lastStart.At
+            + (cannotConnect && !isRequesting && Result is not { IsNeverReached: true } ? RetryInterval : Interval);
     }
 
     /// <summary>Records the start of an attempt, and chooses its protocol.</summary>
-    public AttemptStart Begin(DateTimeOffset now, string? on, bool isServiceFailing = false, bool isDraining = false,
-        bool hasOwner = true)
+    /// <param name="mayRequest">Whether this node tests the process, and not only the connection.</param>
+    public AttemptStart Begin(DateTimeOffset now, string? on, bool mayRequest = true, bool isServiceFailing = false)
     {
-        if (isDraining) History.HeldAt = now;
-        var getsForwardedPackets = now - History.HeldAt < ForwardingTime;
-        // Without an owner, the neighbors' caches may still point to this node.
-        var isProvisional = Target.Route == ProbeRoute.Standby && (getsForwardedPackets || !hasOwner);
-        if (!isProvisional && lastStart is { IsProvisional: true })
-            (hasResponded, lastRequestAt) = (History.HasResponded, default);
-
-        // A standby gets HTTP requests, which show whether it reaches the backend servers. It gets others only to show
-        // whether a failover would help.
+        usesRequests = mayRequest && Target.Port.Protocol != ProbeProtocol.Tcp;
+        if (!usesRequests) lastRequestAt = default;
         var isSpare = Target.IsStandby && !isServiceFailing;
-        var showsReadiness = Target.Port.Protocol == ProbeProtocol.Http && !getsForwardedPackets;
-        usesRequests = Target.Port.Protocol != ProbeProtocol.Tcp
-            && (!Target.IsStandby || (Target.Route == ProbeRoute.Standby && (!isSpare || showsReadiness)));
-        if (!usesRequests) (hasResponded, lastRequestAt) = (false, default);
         var interval = Target.QuietRevision is not null ? QuietRequestInterval
             : isSpare && !hasResponded ? UnansweredRequestInterval : RequestInterval;
         var sendsRequest = usesRequests
             && (now - lastRequestAt >= interval || failures > 0 || lastStart?.On != on
                 || (hasResponded && ((Target.IsMain && !isSpare) || awaitsResponse)));
         if (sendsRequest) (lastRequestAt, awaitsResponse) = (now, true);
-        return lastStart = new AttemptStart(now, on, sendsRequest ? Target.Port.Protocol : ProbeProtocol.Tcp)
-        {
-            IsProvisional = isProvisional,
-        };
+        return lastStart = new AttemptStart(now, on, sendsRequest ? Target.Port.Protocol : ProbeProtocol.Tcp);
     }
 
     /// <param name="hasEmptyBackend">Whether the holder's HAProxy reports a backend without a server.</param>
     public void Complete(AttemptStart start, AttemptResult result, DateTimeOffset now, bool hasEmptyBackend = false)
     {
         var outcome = result.Outcome;
-        if (outcome == AttemptOutcome.NotRun || (start.IsProvisional && lastStart?.IsProvisional != true)) return;
-        if (outcome == AttemptOutcome.Obstructed && start.At < lastSuccessAt) return;
-        // No request gets through, so the result is that of a TCP probe.
-        if (outcome == AttemptOutcome.Obstructed) (outcome, hasResponded) = (AttemptOutcome.Connected, false);
-        if (outcome != AttemptOutcome.NotConnected)
-        {
-            if (start.On == node) hasConnectedLocally = true;
-            else HasConnectedRemotely = true;
-        }
-
+        if (outcome == AttemptOutcome.NotRun) return;
+        hasConnectedLocally |= outcome != AttemptOutcome.NotConnected && start.On == node;
+        hasConnectedRemotely |= outcome != AttemptOutcome.NotConnected && start.On != node;
         if (outcome == AttemptOutcome.Responded) (hasResponded, awaitsResponse, lastResponseAt) = (true, false, now);
-        History.HasResponded |= outcome == AttemptOutcome.Responded && Target.IsStandby && !start.IsProvisional;
         // Otherwise an outage would count from a request that was sent minutes earlier.
         if (outcome == AttemptOutcome.Connected && Target.QuietRevision is not null && !awaitsResponse)
             lastResponseAt = now;
@@ -157,54 +105,69 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
             || !usesRequests) Succeed(start, now);
     }
 
-    /// <summary>Withdraws the result while this node does not probe, and follows the peers' result instead.</summary>
-    /// <param name="peers">The best result of the other nodes; null if there is none.</param>
-    public void Pause(ServiceProbe? peers, DateTimeOffset now)
+    /// <summary>Takes the prober's result, which needs no second attempt.</summary>
+    /// <param name="since">When the prober reached this result.</param>
+    /// <param name="answeredAt">The last answer to a frame; null if there was none.</param>
+    public void Adopt(string? on, string? problem, DateTimeOffset since, DateTimeOffset? answeredAt, DateTimeOffset now)
     {
-        (lastStart, Result, failures, firstFailureAt) = (null, null, 0, null);
-        if (Target.IsStandby) hasResponded = false;
-        if (peers is null) return;
-        inherited = peers;
-        lastSuccessAt = lastResponseAt = peers.Problem is null ? now : peers.Since;
-        if (peers.Problem is null) hasResponded = peers.Protocol != ProbeProtocol.Tcp;
+        (lastStart, failures, firstFailureAt, lastFailure) = (null, 0, null, AttemptOutcome.NotConnected);
+        hasConnectedRemotely |= problem is null;
+        if (answeredAt > (lastSuccessAt ?? DateTimeOffset.MinValue)) lastSuccessAt = answeredAt;
+        if (last is not null && (last.Problem is null) == (problem is null)) since = last.Since;
+        else if (problem is not null) since = lastSuccessAt ?? since;
+        else if (since < last?.Since) since = now;
+        probedAt = problem is null ? answeredAt ?? now : now;
+        Report(new(probedAt, on, ProbeProtocol.Tcp), problem, since, ProbeProtocol.Tcp);
     }
+
+    /// <summary>Follows the holder's requests to itself, so that this node can continue them after a failover.
+    /// </summary>
+    public void Follow(ServiceProbe holders, DateTimeOffset now)
+    {
+        hasFailedOnHolder = holders.IsSilent || holders.IsGatewayError;
+        lastResponseAt = holders.Problem is null ? now : holders.Since;
+        if (holders.Problem is null) hasResponded = holders.Protocol != ProbeProtocol.Tcp;
+    }
+
+    /// <summary>Call while this node cannot know the result.</summary>
+    public void Withdraw() => (isWithdrawn, failures, firstFailureAt, lastRequestAt) = (true, 0, null, default);
 
     /// <summary>Sets <see cref="ServiceProbe.ProbedAt"/> to the last attempt that agreed with the result.</summary>
     public void RefreshProbedAt()
     {
-        if (Result is not null && probedAt - Result.ProbedAt >= Interval) Result = Result with { ProbedAt = probedAt };
+        if (last is not null && probedAt - last.ProbedAt >= Interval) last = last with { ProbedAt = probedAt };
     }
 
     private void Succeed(AttemptStart start, DateTimeOffset now)
     {
-        var since = (Result ?? inherited) is { Problem: null } before ? before.Since : now;
-        (failures, firstFailureAt, lastSuccessAt, inherited) = (0, null, now, null);
-        Report(start, problem: null, since, hasResponded ? Target.Port.Protocol : ProbeProtocol.Tcp);
+        var since = last is { Problem: null } && !(usesRequests && hasFailedOnHolder) ? last.Since : now;
+        (failures, firstFailureAt, lastSuccessAt) = (0, null, now);
+        hasFailedOnHolder &= !usesRequests;
+        Report(start, problem: null, since, usesRequests && hasResponded ? Target.Port.Protocol : ProbeProtocol.Tcp);
     }
 
     private void Fail(AttemptStart start, AttemptResult result)
     {
         var lastSuccess = result.Outcome == AttemptOutcome.NotConnected ? lastSuccessAt : lastResponseAt;
         // Attempts overlap, and another one has succeeded meanwhile.
-        if (start.At < lastSuccess && inherited is null) return;
+        if (start.At < lastSuccess) return;
         (failures, lastFailure) = (Math.Min(failures + 1, FailureThreshold), result.Outcome);
         firstFailureAt ??= start.At;
         if (failures < FailureThreshold) return;
-        var since = Result is { Problem: not null } failing ? failing.Since : lastSuccess ?? firstFailureAt.Value;
+        var since = last is { Problem: not null } ? last.Since : lastSuccess ?? firstFailureAt.Value;
         Report(start, result.Problem, since, start.Protocol);
     }
 
     private void Report(AttemptStart start, string? problem, DateTimeOffset since, string protocol)
     {
         // A slow attempt on the former holder must not replace a result of the new one.
-        var on = Result is not null && start.At < probedAt ? Result.On : start.On;
+        var on = last is not null && start.At < probedAt ? last.On : start.On;
         if (start.At > probedAt) probedAt = start.At;
         // A listener that exists but has never been reached may serve another interface or address family.
-        var isListenerGone = Target is { Route: ProbeRoute.StandbyMissing }
-            or { Route: ProbeRoute.Service, Port: { HasListened: true, IsListening: false } };
-        var isReached = HasConnectedRemotely || IsReachedByPeer
-            || (on == node && (hasConnectedLocally || isListenerGone));
-        Result = new ServiceProbe(node, Target.Group, on, Target.Address.ToString(), Target.Port.Number, problem)
+        var isListenerGone = Target.Route == ProbeRoute.StandbyMissing || (!Target.IsStandby && Target.Port.IsGone());
+        var isReached = IsReachedByPeer || (Target.Peer is null
+            && (hasConnectedRemotely || (on == node && (hasConnectedLocally || isListenerGone))));
+        last = new ServiceProbe(node, Target.Group, on, Target.Address.ToString(), Target.Port.Number, problem)
         {
             Protocol = protocol,
             IsStandby = Target.IsStandby,
@@ -215,5 +178,6 @@ internal sealed class PortProbe(string node, ProbeTarget initial)
             Since = since,
             ProbedAt = Result?.ProbedAt ?? start.At,
         };
+        isWithdrawn = false;
     }
 }

@@ -22,9 +22,6 @@ internal enum AttemptOutcome
     /// <summary>The port accepted the connection, and no request was sent.</summary>
     Connected,
 
-    /// <summary>The port accepts connections, but this node's own firewall or route stops its sockets.</summary>
-    Obstructed,
-
     /// <summary>The response was valid.</summary>
     Responded,
 }

@@ -64,19 +64,25 @@ internal sealed class ProbeExchange
     }
 
     /// <summary>The worst result that affects clients, for each group and probing member.</summary>
-    public ImmutableArray<ClientLook> Results(ClusterSnapshot cluster) =>
-    [
-        .. probes.All(cluster)
-            .Where(probe => !probe.IsStandby && probe.On != probe.From && cluster.Groups.Any(group =>
+    public ImmutableArray<ClientLook> Results(ClusterSnapshot cluster)
+    {
+        var all = probes.All(cluster).Where(probe => !probe.IsStandby && cluster.Groups.Any(group =>
                 group.Id == probe.Group && group is { State: GroupState.Active, ActiveOn: [var on] } && on == probe.On))
-            .GroupBy(static probe => (probe.From, probe.Group))
-            .Select(static group => group.FirstOrDefault(ProbeResults.IsFailure)
-                ?? group.MinBy(static probe => probe.IsNeverReached)!)
-            .Select(static probe => new ClientLook(probe.From, probe.Group, probe.On!, probe.Problem)
-            {
-                IsCutOff = probe.IsNeverReached,
-            }),
-    ];
+            .ToLookup(static probe => probe.From == probe.On);
+        // The holder sends the requests for all nodes.
+        ServiceProbe? FailedRequest(string group) =>
+            all[true].FirstOrDefault(own => own.Group == group && (own.IsSilent || own.IsGatewayError));
+        return
+        [
+            .. from ports in all[false].GroupBy(static probe => (probe.From, probe.Group))
+               let worst = ports.FirstOrDefault(ProbeResults.IsFailure) ?? FailedRequest(ports.Key.Group)
+                   ?? ports.MinBy(static probe => probe.IsNeverReached)!
+               select new ClientLook(ports.Key.From, worst.Group, worst.On!, worst.Problem)
+               {
+                   IsCutOff = worst.IsNeverReached,
+               },
+        ];
+    }
 
     private static SendSideMessage WithTime(SendSideMessage message, DateTimeOffset now)
     {

@@ -19,17 +19,12 @@ internal sealed class ProbePlanner(
     private readonly SharedList<ServicePorts> announcements = new(PeerTopics.ServicePorts,
         ServiceJson.Default.ImmutableArrayServicePorts, static ports => ports.Node, post, ProbeTarget.Max);
 
-    private readonly PeerTargets peers = new(post);
     private readonly ListenerTable listeners = new();
     private readonly CleanupDetector cleanups = new();
     private Dictionary<string, ExpectedPorts> expected = [];
 
     /// <summary>Stores a peer's announcement. Ignores other topics.</summary>
-    public void Receive(SideMessageReceived message)
-    {
-        announcements.Receive(message);
-        peers.Receive(message);
-    }
+    public void Receive(SideMessageReceived message) => announcements.Receive(message);
 
     /// <summary>Announces the ports of the local virtual IPs, and returns all targets of this node.</summary>
     public ImmutableArray<ProbeTarget> Plan(ClusterSnapshot cluster, DateTimeOffset now)
@@ -76,13 +71,9 @@ internal sealed class ProbePlanner(
 
         expected = next;
         announcements.Publish(cluster, own);
-        var service = targets.FindAll(static target => !target.IsStandby);
-        peers.Announce(cluster, service.Where(target => round.StandbyRoute(target) == ProbeRoute.Standby));
-        return
-        [
-            .. targets.OrderBy(static target => target.IsStandby).Concat(peers.For(cluster, service))
-                .Take(ProbeTarget.Max),
-        ];
+        var onPeers = targets.Where(static target => !target.IsStandby)
+            .SelectMany(target => round.OnPeers(target, holders.GetValueOrDefault(target.Resource)));
+        return [.. targets.OrderBy(static target => target.IsStandby).Concat(onPeers).Take(ProbeTarget.Max)];
     }
 
     /// <summary>The ports of the virtual IPs as far as this node knows them by itself.</summary>
@@ -96,11 +87,7 @@ internal sealed class ProbePlanner(
             select new ProbeTarget(inGroup.Id, vip.Id, address, port, ProbeRoute.Service)).Take(ProbeTarget.Max),
     ];
 
-    public void Dispose()
-    {
-        listeners.Dispose();
-        peers.Dispose();
-    }
+    public void Dispose() => listeners.Dispose();
 
     private static void MarkMain(List<ProbeTarget> targets, int first)
     {
@@ -142,9 +129,14 @@ internal sealed class ProbePlanner(
             var listeners = Listeners.FindAll(listener =>
                 listener.EndPoint.Port == target.Port.Number && listener.Covers(target.Address));
             if (listeners.Exists(listener => listener.IsBoundTo(target.Address))) return ProbeRoute.StandbyBound;
-            // Behind DNAT no node has a listener, but a connection to the node's own address is translated too.
+            // Behind DNAT no node has a listener, but a connection to the node itself may be translated too.
             return listeners.Count == 0 && target.Port.HasListened ? ProbeRoute.StandbyMissing : ProbeRoute.Standby;
         }
+
+        // The holder and each standby probe each other, because a node's probes of itself bypass its firewall.
+        public IEnumerable<ProbeTarget> OnPeers(ProbeTarget target, string? holder) => Cluster.View!.Members
+            .Where(peer => peer != Cluster.Node && (holder == Cluster.Node || holder == peer))
+            .Select(peer => target with { Route = ProbeRoute.Peer, Peer = peer });
 
         private ResourceOnNode? StateOf(string id, string? node) =>
             Cluster.Groups.SelectMany(static group => group.Resources).Where(resource => resource.Id == id)

@@ -7,6 +7,8 @@ namespace Ha.Agent.Monitoring.Probes;
 /// <summary>Sends the probes that are due in each round, and applies their replies to the results.</summary>
 internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
 {
+    public static readonly TimeSpan FirewallInterval = TimeSpan.FromSeconds(10);
+
     /// <summary>The virtual IPs of one round. More of them take turns.</summary>
     private const int MaxAddresses = 16;
 
@@ -15,7 +17,6 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
 
     private static readonly TimeSpan HostInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan SlowInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan FirewallInterval = TimeSpan.FromSeconds(10);
 
     private int next;
 
@@ -43,10 +44,9 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         var isServed = reply.IsAcceptance || probe.Purpose == ProbePurpose.Host
             || (!probe.Vip.HasPorts && probe.Segment.Port == ProbeSegment.UnusedPort);
         if (reply.IsAcceptance || (isServed && probe.Purpose != ProbePurpose.Host)) wire.Reset(probe);
-        if (reply.IsAcceptance) probe.Query?.NoteAcceptance(now);
         if (!isServed) return false;
-        if (probe.Purpose == ProbePurpose.Host) probe.Copy.Sweep.NoteAnswer(probe.Segment.Port);
-        (probe.Ports.Port, probe.Ports.SegmentAt) = (probe.Segment.Port, now);
+        if (!probe.IsScan || probe.Ports.Series.Misses > 0) probe.Ports.Port = probe.Segment.Port;
+        probe.Ports.SegmentAt = now;
         probe.Ports.Series.NoteAnswer(now);
         return true;
     }
@@ -194,11 +194,9 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
             if (usesArp ? wire.Resolve(link, vip.Address, hardware) : isSent) address.NoteSent(now, link.AnsweredAt);
         }
 
-        if (host.Result != Sight.Served || vip.Ports.Length == 1) copy.Sweep.Restart();
-        if (!host.IsDue(now, HostInterval, FirewallInterval)
-            || !wire.Connect(vip, copy, ProbePurpose.Host, host.Misses > 0 ? OtherPorts : 0)) return;
-        host.NoteSent(now, link.AnsweredAt);
-        if (host is { Result: Sight.Served, Misses: 0 } && vip.Ports.Length > 1) wire.Sweep(vip, copy);
+        if (host.IsDue(now, HostInterval, FirewallInterval)
+            && wire.Connect(vip, copy, ProbePurpose.Host, host.Misses > 0 ? OtherPorts : 0))
+            host.NoteSent(now, link.AnsweredAt);
     }
 
     // The misses of a host that was gone say nothing about its firewall.

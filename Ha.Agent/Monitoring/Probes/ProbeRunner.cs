@@ -1,93 +1,91 @@
+using Ha.Agent.Linux.Netlink;
+using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Probes;
 
-/// <summary>Runs the attempts on all ports at once, with non-blocking sockets. Belongs to one thread.</summary>
+/// <summary>
+/// Collects the result of each port: from the <see cref="Prober"/> wherever its frames reach, and from non-blocking
+/// sockets for requests and routed addresses. Belongs to one thread.
+/// </summary>
 /// <param name="clock">A clock that never jumps.</param>
-/// <param name="query">Passes a query to the <see cref="Prober"/>.</param>
-internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>? query = null) : IDisposable
+/// <param name="scanned">Finds the prober's results.</param>
+internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Func<PortKey, ScannedPort?>? scanned = null)
+    : IDisposable
 {
     private const int MaxSockets = 256;
 
     /// <summary>A longer time between two steps means that this process did not run.</summary>
     private static readonly TimeSpan StallThreshold = TimeSpan.FromSeconds(1);
 
-    /// <summary>A result outlasts the moment in a move when the snapshot lags behind the addresses.</summary>
-    private static readonly TimeSpan WithdrawAfter = TimeSpan.FromSeconds(2);
+    /// <summary>The new holder forwards packets to the former one for some seconds after the drain has ended.</summary>
+    private static readonly TimeSpan ForwardingTime = TimeSpan.FromSeconds(4);
 
-    private readonly LocalNetwork network = new();
     private readonly Dictionary<Socket, Pending> pending = [];
     private readonly CleanupDetector cleanups = new();
-
-    /// <summary>The ports of peers that have been reached. A peer may return from a reboot with another firewall.
-    /// </summary>
-    private readonly HashSet<Key> reachedPeers = [];
-
     private Dictionary<Key, Entry> entries = [];
+    private RouteSocket? routes;
     private string node = "";
     private DateTimeOffset lastStepAt;
 
-    public IEnumerable<ServiceProbe> Results => entries.Values.Where(static entry => entry.IsPublished)
-        .Select(static entry => entry.ActiveNodeProbe is { Result.Problem: null } && entry.Probe.Result is { } own
-            ? own with { ReachesActiveNode = true } : entry.Probe.Result).OfType<ServiceProbe>();
+    public IEnumerable<ServiceProbe> Results =>
+        entries.Values.Select(static entry => entry.Result).OfType<ServiceProbe>();
 
-    /// <summary>Sets the ports, their holders, and which of them this node probes.</summary>
+    /// <summary>Sets the ports and their holders.</summary>
     /// <param name="peers">The results of the other members.</param>
     public void Assign(ClusterSnapshot cluster, ImmutableArray<ProbeTarget> targets, IEnumerable<ServiceProbe> peers)
     {
         node = cluster.Node;
         var holders = ProbeTarget.HoldersIn(cluster);
-        var reached = peers.Where(static probe => probe is { IsStandby: false, IsNeverReached: false })
-            .ToLookup(static probe => (probe.Address, probe.Port));
-        var active = cluster.Groups.Where(static group => group.State == GroupState.Active)
-            .Select(static group => group.Id).ToHashSet();
-        if (cleanups.HasNew(cluster)) ForgetFailures();
-        RememberPeers();
-        var before = entries;
+        var theirs = peers.ToLookup(static probe => (probe.Address, probe.Port));
+        var (before, hasCleanup) = (entries, cleanups.HasNew(cluster));
         entries = [];
         foreach (var target in targets)
         {
             var key = new Key(target.Address, target.Port.Number, target.IsStandby, target.Peer);
-            var entry = entries[key] = before.GetValueOrDefault(key) ?? new Entry(new PortProbe(node, target)
-            {
-                HasConnectedRemotely = reachedPeers.Contains(key),
-                History = entries.GetValueOrDefault(key with { IsStandby = false })?.Probe.History ?? new(),
-            });
+            // With a cleanup, an operator confirms that a port now blocks or rejects the probes on purpose.
+            var entry = entries[key] = before.GetValueOrDefault(key) is { } known
+                && !(hasCleanup && known.Result?.Problem is not null) ? known : new(new(node, target));
+            (entry.Probe.Target, entry.Holder) = (target, null);
+            entry.Service = entries.GetValueOrDefault(new(key.Address, key.Port, IsStandby: false), entry);
             var holder = holders.GetValueOrDefault(target.Resource);
-            if (holder == node) entry.Probe.History.HeldAt = clock();
-            var others = target.IsStandby ? [] : reached[(target.Address.ToString(), target.Port.Number)];
-            entry.Probe.Target = target;
-            entry.On = target.Peer?.Node ?? (target.IsStandby ? node : holder);
-            entry.IsPublished = target.Peer is null || holder == node;
-            entry.IsActive = active.Contains(target.Group);
+            entry.On = target.Peer ?? (target.IsStandby ? node : holder);
+            entry.IsActive = cluster.Groups.Any(group => group.Id == target.Group && group.State == GroupState.Active);
             entry.HasEmptyBackend = cluster.EmptyBackends.Any(backend =>
                 backend.Node == holder && backend.Resource == target.Port.Origin.Resource && !backend.IsPartial);
-            entry.Peers = others.MinBy(static probe => (probe.Problem is not null, probe.Since));
-            // The failover that follows a peer's failed probe must not make the port count as never reached.
-            if (holder == node && others.FirstOrDefault(probe => probe.On == node) is { } remote)
-                entry.Probe.IsReachedByPeer = remote.Problem is not null;
-            entry.IsWanted = target.Route switch
-            {
-                // The holder's own result distinguishes a fault of the service from a fault of a peer's network.
-                ProbeRoute.Service => holder != node || !others.Any(probe => probe.On == node && probe.Problem is null),
-                // A standby probes the holder's own address too, to know after a failover if it used to respond.
-                ProbeRoute.Peer => holder is null || holder == node || holder == entry.On,
-                ProbeRoute.Standby or ProbeRoute.StandbyBound or ProbeRoute.StandbyMissing => holder != node,
-            };
-            if (!entry.IsWanted) Pause(entry, clock());
+            var others = theirs[(target.Address.ToString(), target.Port.Number)];
+            if (!target.IsStandby) Describe(entry, cluster, others.Where(static probe => !probe.IsStandby).ToList());
+            if (target.Peer is null) continue;
+            // A firewall may close the nodes' own addresses on purpose, but then in both directions.
+            entry.Probe.IsReachedByPeer = others.Any(probe =>
+                probe is { IsStandby: true, Problem: null } && (probe.From, probe.On) == (target.Peer, node));
+            if (entries.TryGetValue(key with { Peer = null }, out var own) && target.Peer == holder) own.Holder = entry;
         }
 
-        CompareFirewalls(peers);
+        // A holder remembers that its listener has responded as a standby.
+        foreach (var (key, entry) in before.Where(one => one.Key is { IsStandby: true, Peer: null } && !hasCleanup))
+        {
+            if (entries.GetValueOrDefault(key with { IsStandby = false }) is { } service && entries.TryAdd(key, entry))
+                (entry.On, entry.Service) = (null, service);
+        }
     }
 
-    /// <summary>Starts the attempts that are due. If none is, waits for progress for up to a retry interval.</summary>
+    /// <summary>Starts the attempts that are due. If nothing is new, waits for up to a retry interval.</summary>
     /// <exception cref="SocketException">No socket is available.</exception>
     public void Step()
     {
         var now = Now();
-        network.Invalidate();
+        var hasChanged = false;
+        foreach (var entry in entries.Values)
+        {
+            var before = entry.Probe.Result;
+            Observe(entry, now);
+            hasChanged |= entry.Probe.Result != before;
+        }
+
         var due = entries.Values.Where(entry => entry.DueAt <= now).OrderBy(static entry => entry.Probe.LastStartAt)
             .Take(MaxSockets - pending.Count).ToList();
         foreach (var entry in due)
@@ -97,54 +95,66 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>?
             if (entry.Last is { } run) Poll([run], TimeSpan.Zero);
         }
 
-        if (due.Count == 0) Wait(now);
+        if (due.Count == 0 && !hasChanged) Wait(now);
         now = Now();
         foreach (var late in pending.Values.Where(run => now - run.Start.At >= ProbeAttempt.Timeout).ToList())
             Finish(late, late.Attempt.TimedOut(), now);
-        foreach (var entry in entries.Values.Where(static entry => !entry.IsActive)) entry.Probe.RefreshProbedAt();
     }
 
     public void Dispose()
     {
         foreach (var run in pending.Values.ToList()) Close(run);
-        network.Dispose();
+        routes?.Dispose();
     }
 
-    // With a cleanup, an operator confirms that a port now blocks or rejects the probes on purpose.
-    private void ForgetFailures()
+    private void Describe(Entry entry, ClusterSnapshot cluster, List<ServiceProbe> others)
     {
-        reachedPeers.Clear();
-        foreach (var (key, entry) in entries.ToList())
-        {
-            if (entry.Probe.Result is { } result ? result.Problem is null : key.Peer is null) continue;
-            entry.Probe.History.HasResponded = false;
-            entries.Remove(key);
-        }
+        entry.IsDraining = cluster.Groups.SelectMany(static group => group.Resources).Any(resource =>
+            resource.Id == entry.Probe.Target.Resource
+            && resource.Nodes.Any(on => on.Node == node && on.Drain is not null)) && entry.On != node;
+        entry.NeedsRequests = entry.On == node || !cluster.Nodes.Any(one =>
+            one.Name == entry.On && one is { State: NodeState.Online, HostRespondedAt: null });
+        entry.Report = entry.NeedsRequests ? null : others.Find(one => one.From == entry.On && one.On == entry.On);
+        entry.FailsForPeers = others.Exists(probe => probe.On == entry.On && ProbeResults.IsFailure(probe));
+        // The failover that follows a peer's failed probe must not make the port count as never reached.
+        if (entry.On == node && others.Exists(probe => probe.On == node && !probe.IsNeverReached))
+            entry.Probe.IsReachedByPeer = entry.FailsForPeers;
     }
 
-    // A firewall may close the nodes' own addresses on purpose. If it closes only the standby's, the rules differ.
-    private void CompareFirewalls(IEnumerable<ServiceProbe> peers)
+    private void Observe(Entry entry, DateTimeOffset now)
     {
-        var reachThisNode = peers.Where(static probe => probe.ReachesActiveNode)
-            .Select(static probe => (probe.From, probe.Address, probe.Port)).ToHashSet();
-        foreach (var entry in entries.Values) entry.ActiveNodeProbe = null;
-        foreach (var (key, entry) in entries)
+        var (probe, target) = (entry.Probe, entry.Probe.Target);
+        if (!entry.IsActive) probe.RefreshProbedAt();
+        if (entry.On == node || entry.IsDraining || !entry.IsActive) entry.GotPacketsAt = now;
+        if (entry.Report is { } report) probe.Follow(report, now);
+        entry.Scanned = target is { IsStandby: true, Peer: null } ? null
+            : scanned?.Invoke(new(target.Resource, target.Port.Number, target.Peer));
+        var seen = entry.On == node ? null : entry.Scanned?.Sighting;
+        var isCurrent = seen is not null && seen.Node == (entry.On ?? seen.Node);
+        // A node that drains still has the address, and its socket would reach only itself.
+        entry.UsesSocket = entry.On == node || (!target.IsStandby && !entry.IsDraining && (seen is null
+            || (isCurrent && seen.Sight == Sight.Served && entry.NeedsRequests
+                && target.Port.Protocol != ProbeProtocol.Tcp)));
+        if (entry.UsesSocket) return;
+        while (pending.Values.FirstOrDefault(run => run.Entry == entry) is { } run) Close(run);
+        if (!isCurrent || seen!.Sight == Sight.Blind)
         {
-            if (key.Peer is not { } peer) continue;
-            if (entry.IsPublished)
-                entry.Probe.IsReachedByPeer = reachThisNode.Contains((peer.Node, key.Address.ToString(), key.Port));
-            else if (entry.IsWanted && entries.TryGetValue(key with { Peer = null }, out var own))
-                own.ActiveNodeProbe = entry.Probe;
+            probe.Withdraw();
+            return;
         }
+
+        DateTimeOffset? TimeOf(MonotonicTime at) =>
+            at == MonotonicTime.LongAgo ? null : now - (LoopClocks.Monotonic - at);
+        probe.Adopt(entry.On, ProblemOf(seen, target), TimeOf(seen.At) ?? now, TimeOf(entry.Scanned!.AnsweredAt), now);
     }
 
-    private void RememberPeers()
+    private static string? ProblemOf(PortSighting seen, ProbeTarget target)
     {
-        foreach (var (key, entry) in entries)
-        {
-            if (key.Peer is not null && entry.Probe.HasConnectedRemotely && reachedPeers.Count < ProbeTarget.Max)
-                reachedPeers.Add(key);
-        }
+        if (seen.Sight == Sight.Served) return null;
+        if (target.Peer is not null) return ProbeMessages.ProbeBlocked(target.Peer).Text;
+        var name = $"tcp://{new IPEndPoint(target.Address, target.Port.Number)}";
+        return seen.IsRefused ? ProbeMessages.ProbeRefused(name).Text
+            : ProbeMessages.ProbeConnectTimedOut(name, ProbeSeries.Validity).Text;
     }
 
     private void Wait(DateTimeOffset now)
@@ -174,17 +184,13 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>?
 
     private void Start(Entry entry, DateTimeOffset now)
     {
-        var target = entry.Probe.Target;
-        if (Destination(entry) is not { } address)
-        {
-            entry.NotBefore = now + PortProbe.RetryInterval;
-            if (now - entry.Probe.LastStartAt > WithdrawAfter) Pause(entry, now);
-            return;
-        }
-
-        var service = entries.GetValueOrDefault(new Key(target.Address, target.Port.Number, IsStandby: false));
-        var start = entry.Probe.Begin(now, entry.On, isServiceFailing: service is { IsFailing: true },
-            isDraining: IsStandbyWithAddress(target), hasOwner: entry.IsActive);
+        var (target, service) = (entry.Probe.Target, entry.Service);
+        var isFailing = service.FailsForPeers || (service.Result is { } own && ProbeResults.IsFailure(own));
+        // HTTP shows whether a standby reaches the servers, unless they respond to a virtual IP that still leads here.
+        // TLS only shows whether a failover would help.
+        var start = entry.Probe.Begin(now, entry.On, !target.IsStandby ? entry.NeedsRequests
+            : target.Route == ProbeRoute.Standby && now - service.GotPacketsAt >= ForwardingTime
+                && (isFailing || target.Port.Protocol == ProbeProtocol.Http), isFailing);
         if (target.Route is ProbeRoute.StandbyBound or ProbeRoute.StandbyMissing)
         {
             entry.Probe.Complete(start, target.Route == ProbeRoute.StandbyBound ? new(AttemptOutcome.Connected)
@@ -192,23 +198,11 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>?
             return;
         }
 
-        if (entry.Last is { Attempt.IsConnected: false }) Query(entry);
+        var address = !target.IsStandby ? target.Address
+            : target.Address.AddressFamily == AddressFamily.InterNetwork ? IPAddress.Loopback : IPAddress.IPv6Loopback;
         var run = new Pending(entry, start, new ProbeAttempt(new(address, target.Port.Number), start.Protocol));
         pending[run.Attempt.Socket] = entry.Last = run;
         if (run.Attempt.Start() is { } result) Finish(run, result, now);
-    }
-
-    private bool IsStandbyWithAddress(ProbeTarget target) =>
-        target.Route == ProbeRoute.Standby && network.To(target.Address).IsLocal;
-
-    // A former holder keeps the address while it drains, and would only reach itself.
-    private IPAddress? Destination(Entry entry)
-    {
-        var target = entry.Probe.Target;
-        var path = network.To(target.Address);
-        if (path.Own is null) return null;
-        if (target.IsStandby) return target.Peer?.Address ?? path.Own;
-        return path.IsLocal && entry.On != node ? null : target.Address;
     }
 
     private void Poll(List<Pending> runs, TimeSpan timeout)
@@ -228,30 +222,27 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>?
     private void Finish(Pending run, AttemptResult result, DateTimeOffset now)
     {
         Close(run);
-        // This node's interface may have gone down during the attempt.
-        if (result.Problem is not null && Destination(run.Entry) is null) return;
-        // The virtual IP has arrived during the attempt, so the result is not that of a standby.
-        if (!run.Start.IsProvisional && IsStandbyWithAddress(run.Entry.Probe.Target)) return;
-        if (result.Outcome == AttemptOutcome.NotConnected && Query(run.Entry) is { IsAccepted: true } answered
-            && answered.Node == run.Start.On) result = new(AttemptOutcome.Obstructed);
-        run.Entry.Probe.Complete(run.Start, result, now, run.Entry.HasEmptyBackend);
+        var (entry, isRemote) = (run.Entry, run.Start.On != node);
+        // Only this node's own firewall or routes stop a socket and not a frame.
+        if (isRemote && result.Outcome == AttemptOutcome.NotConnected && entry.Scanned?.Sighting?.Sight == Sight.Served)
+            result = new(AttemptOutcome.Connected);
+        if (isRemote && result.Outcome is AttemptOutcome.NotRun or AttemptOutcome.NotConnected
+            && !HasCarrier(entry.Probe.Target.Address)) entry.Probe.Withdraw();
+        else entry.Probe.Complete(run.Start, result, now, entry.HasEmptyBackend);
     }
 
-    // A port fails only at its second attempt, and the prober has answered by then.
-    private PortQuery? Query(Entry entry)
+    private bool HasCarrier(IPAddress to)
     {
-        if (entry.On is not { } on || on == node || entry.Probe.Result is { IsNeverReached: true }) return null;
-        var target = entry.Probe.Target;
-        if (entry.Query?.Node != on)
-            entry.Query = new(target.Resource, on, (ushort)target.Port.Number, target.IsStandby);
-        query?.Invoke(entry.Query);
-        return entry.Query;
-    }
-
-    private void Pause(Entry entry, DateTimeOffset now)
-    {
-        foreach (var run in pending.Values.Where(run => run.Entry == entry).ToList()) Close(run);
-        entry.Probe.Pause(entry.Peers, now);
+        try
+        {
+            routes ??= new RouteSocket();
+            return routes.FindRoute(to) is { } route
+                && routes.FindInterface(route.InterfaceIndex) is { IsUp: true, HasCarrier: true };
+        }
+        catch (NetlinkException)
+        {
+            return false;
+        }
     }
 
     private void Close(Pending run)
@@ -261,7 +252,7 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>?
         if (run.Entry.Last == run) run.Entry.Last = null;
     }
 
-    private readonly record struct Key(IPAddress Address, int Port, bool IsStandby, PeerAddress? Peer = null);
+    private readonly record struct Key(IPAddress Address, int Port, bool IsStandby, string? Peer = null);
 
     private sealed record Pending(Entry Entry, AttemptStart Start, ProbeAttempt Attempt);
 
@@ -269,33 +260,44 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Action<PortQuery>?
     {
         public PortProbe Probe => probe;
 
+        public ScannedPort? Scanned { get; set; }
+
+        /// <summary>The same port on the virtual IP.</summary>
+        public Entry Service { get => field ?? this; set; }
+
+        /// <summary>For a standby's listener, the same port on the holder's own address.</summary>
+        public Entry? Holder { get; set; }
+
         public string? On { get; set; }
-
-        public bool IsWanted { get; set; }
-
-        public bool IsPublished { get; set; }
 
         public bool IsActive { get; set; }
 
+        public bool IsDraining { get; set; }
+
         public bool HasEmptyBackend { get; set; }
 
-        public ServiceProbe? Peers { get; set; }
+        /// <summary>Whether this node is the holder, or the holder's agent cannot test its own processes.</summary>
+        public bool NeedsRequests { get; set; }
 
-        /// <summary>For a standby's listener, the probe of the same port on the active node's own address.</summary>
-        public PortProbe? ActiveNodeProbe { get; set; }
+        /// <summary>The result of those tests, if another node runs them.</summary>
+        public ServiceProbe? Report { get; set; }
 
-        /// <summary>Whether clients fail, by this node's result or, if that says nothing, by its peers'.</summary>
-        public bool IsFailing => (probe.Result is { IsNeverReached: false } own ? own : Peers)?.Problem is not null;
+        public bool FailsForPeers { get; set; }
+
+        /// <summary>When packets for the virtual IP may last have reached this node.</summary>
+        public DateTimeOffset GotPacketsAt { get; set; }
+
+        public bool UsesSocket { get; set; }
 
         /// <summary>The newest attempt, while it is pending.</summary>
         public Pending? Last { get; set; }
 
-        public PortQuery? Query { get; set; }
+        public ServiceProbe? Result => probe.Result is not { } result ? null
+            : FailsForPeers && Scanned is { HasClients: true } && !probe.Target.Port.IsGone()
+                ? result with { HasClients = true }
+            : Holder?.Result is { Problem: null } ? result with { ReachesActiveNode = true } : result;
 
-        public DateTimeOffset NotBefore { get; set; }
-
-        public DateTimeOffset DueAt => !IsWanted ? DateTimeOffset.MaxValue
-            : probe.DueAt(On, Last is { Attempt.IsConnected: false }, Last is { Attempt.IsConnected: true }) is var due
-                && due > NotBefore ? due : NotBefore;
+        public DateTimeOffset DueAt => !UsesSocket ? DateTimeOffset.MaxValue
+            : probe.DueAt(On, Last is { Attempt.IsConnected: false }, Last is { Attempt.IsConnected: true });
     }
 }

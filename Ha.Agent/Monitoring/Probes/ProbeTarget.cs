@@ -7,7 +7,7 @@ internal enum ProbeRoute
     /// <summary>Through the virtual IP.</summary>
     Service,
 
-    /// <summary>On this standby, through its own address.</summary>
+    /// <summary>On this standby, through loopback.</summary>
     Standby,
 
     /// <summary>On this standby, whose listener is bound to the absent virtual IP and cannot be connected to.</summary>
@@ -20,9 +20,6 @@ internal enum ProbeRoute
     Peer,
 }
 
-/// <summary>The address of another node in the network of a virtual IP.</summary>
-internal sealed record PeerAddress(string Node, IPAddress Address);
-
 internal sealed record ProbeTarget(string Group, string Resource, IPAddress Address, ServicePort Port, ProbeRoute Route)
 {
     /// <summary>The maximum number of targets of one node. Their results fit into one side message.</summary>
@@ -31,8 +28,8 @@ internal sealed record ProbeTarget(string Group, string Resource, IPAddress Addr
     /// <summary>Whether this is the group's main HTTP port, which gets a request in every round.</summary>
     public bool IsMain { get; init; }
 
-    /// <summary>The destination of <see cref="ProbeRoute.Peer"/>; null for other routes.</summary>
-    public PeerAddress? Peer { get; init; }
+    /// <summary>The node of <see cref="ProbeRoute.Peer"/>; null for other routes.</summary>
+    public string? Peer { get; init; }
 
     /// <summary>
     /// For a TLS port that rarely gets a request, the hash of the files that the holder has loaded; otherwise null.

@@ -25,8 +25,8 @@ internal enum ProbePurpose
 internal readonly record struct SentProbe(
     ProbedAddress Vip, AddressCopy Copy, ProbePurpose Purpose, ulong Hardware, ProbeSegment Segment)
 {
-    /// <summary>Null unless it tests one particular port.</summary>
-    public PortQuery? Query { get; init; }
+    /// <summary>Whether it tests one particular port, instead of the one that last answered.</summary>
+    public bool IsScan { get; init; }
 
     public PortSeries Ports => Purpose == ProbePurpose.Host ? Copy.Host : Copy.Address;
 }
@@ -58,17 +58,13 @@ internal sealed class ProbeWire(FrameSocket frames)
         return true;
     }
 
-    /// <summary>Sends a SYN to the port of the peer's own address whose turn it is.</summary>
-    public void Sweep(ProbedAddress vip, AddressCopy copy)
+    /// <summary>Sends a SYN for the <see cref="PortScan"/>.</summary>
+    /// <returns>False if this node lacks an address for it.</returns>
+    public bool ConnectTo(ushort port, ProbedAddress vip, AddressCopy copy, ProbePurpose purpose)
     {
-        if (Aim(vip, copy, ProbePurpose.Host) is { } probe) Connect(probe, copy.Sweep.Next(vip.Ports));
-    }
-
-    public void Connect(ProbedAddress vip, PortQuery query)
-    {
-        if (vip.Copies.Find(one => one.Peer.Node == query.Node) is { Peer.IsUnresolved: false } copy
-            && Aim(vip, copy, query.IsOwnAddress ? ProbePurpose.Host : ProbePurpose.Address) is { } probe)
-            Connect(probe with { Query = query }, query.Port);
+        if (Aim(vip, copy, purpose) is not { } probe) return false;
+        Connect(probe with { IsScan = true }, port);
+        return true;
     }
 
     /// <summary>Finds the probe that a segment answers, only once.</summary>

@@ -36,7 +36,8 @@ internal sealed class AddressCopy(LinkPeer peer)
     /// <summary>The same ports on the host's own address.</summary>
     public PortSeries Host { get; } = new();
 
-    public PortSweep Sweep { get; } = new();
+    /// <summary>Null until each port has a result, so that a port that is not listed is known to be open.</summary>
+    public ImmutableArray<int>? ClosedPorts { get; set; }
 
     /// <summary>Whether the peer has reported the address, and no other node has since.</summary>
     public bool IsHolder { get; set; }
@@ -96,11 +97,12 @@ internal sealed class ProbedAddress(string resource, VirtualIpSettings settings,
     public void Expect(ushort[] ports)
     {
         Ports = ports.Length > 0 ? ports : NoPorts;
-        reportedPorts = [.. ports.Select(static port => (int)port).Order().Take(PortSweep.MaxClosed)];
+        reportedPorts = [.. ports.Select(static port => (int)port).Order().Take(PortScan.MaxClosed)];
     }
 
     public ImmutableArray<int>? ClosedPortsOf(AddressCopy copy) =>
-        HostSightOf(copy) == Sight.Failed ? reportedPorts : copy.Sweep.Closed;
+        HostSightOf(copy) == Sight.Failed ? reportedPorts
+        : copy.Host.Series.Result == Sight.Served && Ports.Length > 1 ? copy.ClosedPorts : null;
 
     public bool Is(VirtualIpSettings other, ProbedLink on) =>
         on == link && other.Address.Equals(settings.Address) && other.Mac == settings.Mac;

@@ -23,12 +23,12 @@ internal sealed class Prober : IDisposable
     private readonly ProbeCapture handshakes = new();
     private readonly Microsoft.Win32.SafeHandles.SafeFileHandle wake = LoopCalls.NewEvent();
     private readonly ProbeHost?[] requested = new ProbeHost?[3];
-    private readonly ConcurrentQueue<PortQuery> queries = new();
     private readonly NodeView view;
     private readonly FrameSocket frames;
     private readonly ProbeMap map;
     private readonly ProbeWire wire;
     private readonly ProbeRounds rounds;
+    private readonly PortScan scan;
     private readonly EngineProbes engine;
     private readonly SightingList sightings;
     private readonly Thread thread;
@@ -52,7 +52,7 @@ internal sealed class Prober : IDisposable
         this.view = view;
         frames = new("probes", budget);
         (map, wire, sightings) = (new(view, managed, routes, frames), new(frames), new(view));
-        (rounds, engine) = (new(map, wire), new(view, map, wire, routes, managed, isolated));
+        (rounds, scan, engine) = (new(map, wire), new(map, wire), new(view, map, wire, routes, managed, isolated));
         thread = BackgroundThread.Start("prober", () =>
         {
             prepareThread?.Invoke();
@@ -61,6 +61,8 @@ internal sealed class Prober : IDisposable
     }
 
     public SightReadings Readings { get; } = new(TimeProvider.System);
+
+    private bool NeedsHandshakes => rounds.NeedsHandshakes || scan.NeedsHandshakes;
 
     /// <summary>One other thread: these are the ports of the virtual IPs from now on.</summary>
     public void Expect(ImmutableArray<ProbeTarget> targets)
@@ -91,13 +93,8 @@ internal sealed class Prober : IDisposable
         LoopCalls.Signal(wake);
     }
 
-    /// <summary>Any thread. Gets no answer for a virtual IP that is not on a shared link.</summary>
-    public void Test(PortQuery query)
-    {
-        if (isClosed || queries.Count >= ProbeTarget.Max) return;
-        queries.Enqueue(query);
-        LoopCalls.Signal(wake);
-    }
+    /// <inheritdoc cref="PortScan.Find"/>
+    public ScannedPort? Find(PortKey port) => scan.Find(port);
 
     public void Dispose()
     {
@@ -137,19 +134,24 @@ internal sealed class Prober : IDisposable
         engine.Connections.Advance(now);
         SendRequested(now, isOverhearing);
         if (!isRound) return;
-        for (var i = 0; i < MaxFrames && rounds.NeedsHandshakes && handshakes.TryRead(out var frame); i++)
+        for (var i = 0; i < MaxFrames && NeedsHandshakes && handshakes.TryRead(out var frame); i++)
+        {
             rounds.NoteHandshake(frame);
+            scan.NoteHandshake(frame);
+        }
+
         replies.Receive(map.Addresses.Count == 0 && now >= awaitedUntil + IdleInterval ? CaptureScope.Nothing
             : IsSearching(now) && isOverhearing ? CaptureScope.ProbesAndRequests : CaptureScope.Probes);
-        var hadHandshakes = rounds.NeedsHandshakes;
+        var hadHandshakes = NeedsHandshakes;
         rounds.Run(now);
+        scan.Run(ports, now);
         // What was captured after the last reading is old by now.
-        for (var i = 0; i < MaxFrames && rounds.NeedsHandshakes && !hadHandshakes; i++)
+        for (var i = 0; i < MaxFrames && NeedsHandshakes && !hadHandshakes; i++)
         {
             if (!handshakes.TryRead(out _)) break;
         }
 
-        handshakes.Receive(rounds.NeedsHandshakes ? CaptureScope.Handshakes : CaptureScope.Nothing);
+        handshakes.Receive(NeedsHandshakes ? CaptureScope.Handshakes : CaptureScope.Nothing);
         sightings.Publish(map.Addresses);
         Readings.Record(map.Addresses, now);
         // Counted from here, so that a stall of this thread shortens no probe's time.
@@ -163,13 +165,6 @@ internal sealed class Prober : IDisposable
             if (Interlocked.Exchange(ref requested[aim], null) is not { } probe) continue;
             AwaitReplies(now, isOverhearing);
             engine.Send(probe, now);
-        }
-
-        for (var left = queries.Count; left > 0 && queries.TryDequeue(out var query); left--)
-        {
-            if (map.Find(query.Resource) is not { } vip) continue;
-            AwaitReplies(now, isOverhearing);
-            wire.Connect(vip, query);
         }
 
         if (Interlocked.Exchange(ref areAddressesRequested, 0) == 0) return;
@@ -199,13 +194,20 @@ internal sealed class Prober : IDisposable
         else if (frame is { IsProbe: true, IsOutgoing: false })
         {
             rounds.NoteProbe(frame);
+            scan.NoteProbe(frame);
         }
         else if (wire.TryTake(frame, out var probe))
         {
             probe.Vip.Link.AnsweredAt = readAt;
             // A peer without the address may have routed the probe to the node that has it.
-            if (map.NodeOf(frame.Hardware) is { } node && node != (probe.Copy.Peer.Node ?? node)) wire.Reset(probe);
-            else engine.NoteSegment(probe, frame, rounds.NoteSegment(probe, frame, now));
+            if (map.NodeOf(frame.Hardware) is { } node && node != (probe.Copy.Peer.Node ?? node))
+            {
+                wire.Reset(probe);
+                return;
+            }
+
+            engine.NoteSegment(probe, frame, rounds.NoteSegment(probe, frame, now));
+            scan.NoteSegment(probe, frame, now);
         }
     }
 

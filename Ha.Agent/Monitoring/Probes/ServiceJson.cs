@@ -14,7 +14,6 @@ internal sealed record ProbeMessage(DateTimeOffset SentAt, JsonElement Probes);
 [JsonSerializable(typeof(ProbeMessage))]
 [JsonSerializable(typeof(ImmutableArray<ServiceProbe>))]
 [JsonSerializable(typeof(ImmutableArray<ServicePorts>))]
-[JsonSerializable(typeof(ImmutableArray<WildcardPort>))]
 [JsonSerializable(typeof(ImmutableArray<DownServer>))]
 [JsonSerializable(typeof(ImmutableArray<MirrorStatus>))]
 [JsonSerializable(typeof(ListPage))]

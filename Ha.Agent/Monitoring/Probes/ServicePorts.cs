@@ -38,11 +38,10 @@ internal sealed record ServicePort(int Number, string Protocol, PortOrigin Origi
 
     /// <summary>Whether load-balanced services use the port.</summary>
     public bool IsGenerated { get; init; }
-}
 
-/// <summary>A port of a virtual IP that a node also serves on its own address, as that node announces it.</summary>
-/// <param name="OwnAddress">The node's address in the network of the virtual IP.</param>
-internal sealed record WildcardPort(string Node, string Address, int Port, string OwnAddress);
+    /// <summary>Whether the holder has lost its listener.</summary>
+    public bool IsGone() => HasListened && !IsListening;
+}
 
 /// <summary>The ports of one virtual IP, as its holder announces them.</summary>
 /// <param name="Node">The holder.</param>

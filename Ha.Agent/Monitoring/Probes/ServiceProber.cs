@@ -10,7 +10,7 @@ using Ha.Core.Driver;
 namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>
-/// Probes the ports of the virtual IPs as a client would, and keeps the results of all members. Its thread waits for
+/// Publishes this node's result for each port of the virtual IPs, and keeps those of all members. Its thread waits for
 /// nothing but sockets, so that neither a disk nor a frozen HAProxy delays a probe.
 /// </summary>
 internal sealed class ServiceProber : IDisposable
@@ -32,14 +32,14 @@ internal sealed class ServiceProber : IDisposable
 
     /// <param name="post">Passes a message to the engine.</param>
     /// <param name="shortages">Is notified when a probe cannot run.</param>
-    /// <param name="query">Passes a query to the <see cref="Prober"/>.</param>
+    /// <param name="scanned">Finds the results of the <see cref="Prober"/>.</param>
     public ServiceProber(Publication publication, Func<ClusterInput, bool> post, Shortages shortages,
-        Action<string> warn, Action<PortQuery> query)
+        Action<string> warn, Func<PortKey, ScannedPort?> scanned)
     {
         guard = new DefectGuard("Running the service probes failed, so their results may be outdated", warn);
         (this.publication, this.shortages) = (publication, shortages);
         exchange = new ProbeExchange(Now, post);
-        thread = BackgroundThread.Start("service probes", () => Work(query));
+        thread = BackgroundThread.Start("service probes", () => Work(scanned));
     }
 
     /// <summary>The time at the start plus the time since, so that a step of the wall clock fails no attempt.</summary>
@@ -68,9 +68,9 @@ internal sealed class ServiceProber : IDisposable
         thread.Join(PortProbe.Interval);
     }
 
-    private void Work(Action<PortQuery> query)
+    private void Work(Func<PortKey, ScannedPort?> scanned)
     {
-        using var runner = new ProbeRunner(Now, query);
+        using var runner = new ProbeRunner(Now, scanned);
         Action round = () => Round(runner);
         while (!isClosed)
         {

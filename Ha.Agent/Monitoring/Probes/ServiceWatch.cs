@@ -19,7 +19,7 @@ internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haprox
     Func<ClusterSnapshot, ImmutableArray<HaproxyStatus>, ImmutableArray<ServiceFinding>> FindProblems,
     ProbePlanner Planner)
 {
-    /// <summary>Takes the planner's targets, and tests the ports to which sockets cannot connect.</summary>
+    /// <summary>Probes the planner's targets on other nodes.</summary>
     public Prober? Prober { get; init; }
 }
 
@@ -71,7 +71,7 @@ internal sealed class ServiceWatch : IDisposable
         servers = new(PeerTopics.DownServers, ServiceJson.Default.ImmutableArrayDownServer, static down => down.Node,
             post, maxItems: 256) { MaxTotal = DownServer.MaxPerNode };
         guard = new DefectGuard("Observing the services failed, so their health may be outdated", warn);
-        prober = new ServiceProber(publication, post, shortages, warn, query => sources.Prober?.Test(query));
+        prober = new ServiceProber(publication, post, shortages, warn, port => sources.Prober?.Find(port));
         thread = BackgroundThread.Start("service watch", Work);
     }
 
@@ -79,7 +79,7 @@ internal sealed class ServiceWatch : IDisposable
     {
         prober.Register(routes);
         foreach (var topic in (PeerTopic[])[PeerTopics.EmptyBackends, PeerTopics.DownServers,
-            PeerTopics.ServiceFindings, PeerTopics.ServicePorts, PeerTopics.WildcardPorts, PeerTopics.ListPages])
+            PeerTopics.ServiceFindings, PeerTopics.ServicePorts, PeerTopics.ListPages])
         {
             routes.OnMessage(topic, message =>
             {

@@ -4,23 +4,16 @@ namespace Ha.Core.Monitoring.Health;
 /// Selects the results of the active node that may move a group. A failure that only one peer sees may be a fault of
 /// that peer's network, and a move to that peer would then cause an outage.
 /// </summary>
-internal sealed class ConfirmedPorts
+internal static class ConfirmedPorts
 {
-    /// <summary>The ports of the last results that have worked on their node, and therefore exist there.</summary>
-    private HashSet<(string? Node, string Address, int Port)> worked = [];
-
     /// <summary>The ports that work, and those whose failure is confirmed.</summary>
-    public List<ServiceProbe> Of(ClusterSnapshot cluster, GroupSnapshot group, string active)
-    {
-        var results = ProbeResults.OfService(cluster, group);
-        worked = [.. results.Where(port => port.Problem is null || worked.Contains(KeyOf(port))).Select(KeyOf)];
-        return
-        [
-            .. results.Where(port => port.Problem is null || IsConfirmed(cluster, group, active, port))
-                // The service itself works, so a standby that accepts connections is better.
-                .Select(port => IsBlocked(cluster, port) ? port with { Protocol = "tcp" } : port),
-        ];
-    }
+    public static List<ServiceProbe> Of(ClusterSnapshot cluster, GroupSnapshot group, string active) =>
+    [
+        .. ProbeResults.OfService(cluster, group)
+            .Where(port => port.Problem is null || IsConfirmed(cluster, group, active, port))
+            // The service itself works, so a standby that accepts connections is better.
+            .Select(port => IsBlocked(cluster, port) ? port with { Protocol = "tcp" } : port),
+    ];
 
     /// <summary>Whether a port fails for other hosts but works on the node itself, as behind a firewall rule.</summary>
     public static bool IsBlocked(ClusterSnapshot cluster, ServiceProbe port) => ProbeResults.IsFailure(port)
@@ -30,17 +23,15 @@ internal sealed class ConfirmedPorts
     private static IEnumerable<ServiceProbe> ResultsOf(ClusterSnapshot cluster, ServiceProbe port) => cluster
         .ServiceProbes.Where(probe => !probe.IsStandby && probe.On == port.On && NodeService.IsSamePort(probe, port));
 
-    private static (string?, string, int) KeyOf(ServiceProbe port) => (port.On, port.Address, port.Port);
-
-    private bool IsConfirmed(ClusterSnapshot cluster, GroupSnapshot group, string active, ServiceProbe port)
+    private static bool IsConfirmed(ClusterSnapshot cluster, GroupSnapshot group, string active, ServiceProbe port)
     {
         var results = ResultsOf(cluster, port).ToList();
         var local = results.Find(probe => probe.From == active);
         return local?.Problem is not null || results.FindAll(ProbeResults.IsFailure) switch
         {
             [] => false,
-            // The active node starts its own probes only now. Waiting for their timeouts would delay the failover.
-            [var only] => (local is not null || worked.Contains(KeyOf(port))) && IsPeerHealthy(cluster, group, only),
+            // A port that the active node does not probe is not one of its service.
+            [var only] => local is not null && IsPeerHealthy(cluster, group, only),
             _ => true,
         };
     }

@@ -175,8 +175,10 @@ public static class FailoverCandidates
         }).FirstOrDefault();
 
     private static FailoverCandidate? Listeners(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
-        ProbeResults.OfStandby(cluster, group, node).Find(ProbeResults.IsFailure) is not { } failed ? null
-        : new(node, CandidatePortFailing(node, failed.Port, failed.Problem!))
+        ProbeResults.OfStandby(cluster, group, node).FindAll(ProbeResults.IsFailure) is not [var first, ..] failed
+        ? null : new(node, CandidatePortFailing(node,
+            [.. failed.Select(static probe => probe.Port).Distinct().Order().Select(static port => $"{port}")],
+            first.Problem!))
         {
             NeedsRepair = true, Remedy = RemedyCheckService([node]),
         };

@@ -16,7 +16,6 @@ public sealed class ServiceComparison
     /// <summary>How long a service that moves with its virtual IP may take to serve its first client.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
 
-    private readonly ConfirmedPorts confirmed = new();
     private readonly HiddenFaults hidden = new();
     private readonly BlockedPorts blocked = new();
     private DateTimeOffset? groupChangedAt;
@@ -54,7 +53,7 @@ public sealed class ServiceComparison
             .SelectMany(static clone => clone.Resources).ToList();
         List<ResourceSnapshot> resources = [.. group.Resources, .. needed];
 
-        var activePorts = confirmed.Of(cluster, group, active);
+        var activePorts = ConfirmedPorts.Of(cluster, group, active);
         hidden.RecordActive(active, activePorts, now);
         if (active == cluster.Node) blocked.RecordActive(cluster, activePorts, isStarting, now);
         else blocked.RecordStandby(cluster);

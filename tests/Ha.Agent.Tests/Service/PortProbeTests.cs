@@ -112,16 +112,31 @@ public sealed class PortProbeTests
     }
 
     [Fact]
-    public void FormerHolder_ContinuesFromTheResultOfItsPeers()
+    public void NewHolder_ContinuesFromTheRequestsOfTheFormerOne()
     {
-        Attempt(0, Responded);
-        probe.Pause(Result with { From = "s1", Problem = "failed", Since = At(500) }, At(502));
+        var former = new ServiceProbe("s1", Group, "s1", Address, 80, null) { Protocol = ProbeProtocol.Http };
+        probe.Adopt("s1", problem: null, At(0), At(0), At(0));
+        probe.Follow(former, At(501));
+        probe.Follow(former with { Problem = "failed", IsGatewayError = true, Since = At(500) }, At(502));
+
+        Attempt(503, GatewayError, on: "s2");
+        Attempt(504, GatewayError, on: "s2");
+
+        Assert.Equal((true, At(500)), (Result.IsGatewayError, Result.Since));
+    }
+
+    [Fact]
+    public void ResultOfTheProber_FailsFromTheLastAnswer_AlsoAcrossABlindPeriod()
+    {
+        probe.Adopt("s1", problem: null, At(0), At(5), At(6));
+        probe.Withdraw();
         Assert.Null(probe.Result);
 
-        Attempt(503, GatewayError);
-        Attempt(504, GatewayError);
+        probe.Adopt("s1", "failed", At(7), At(5), At(7));
+        Assert.Equal((At(5), false, false), (Result.Since, Result.IsNeverReached, Result.IsSilent));
 
-        Assert.Equal(At(500), Result.Since);
+        probe.Adopt("s1", problem: null, At(9), At(9.2), At(9.25));
+        Assert.Equal((null, At(9)), (Result.Problem, Result.Since));
     }
 
     [Fact]
@@ -137,56 +152,12 @@ public sealed class PortProbeTests
         Assert.Equal(first with { ProbedAt = At(1) }, Result);
     }
 
-    [Theory]
-    [InlineData(false, "tcp")]
-    [InlineData(true, "tls")]
-    public void Standby_GetsTlsHellos_OnlyWhileTheServiceFails(bool isServiceFailing, string protocol)
-    {
-        probe.Target = Target(443, ProbeProtocol.Tls) with { Route = ProbeRoute.Standby };
-
-        Assert.Equal(protocol, probe.Begin(At(0), "s2", isServiceFailing).Protocol);
-    }
-
-    [Fact]
-    public void StandbyThatDrains_GetsNoRequests()
-    {
-        probe.Target = probe.Target with { Route = ProbeRoute.Standby };
-
-        Assert.Equal("tcp", probe.Begin(At(0), "s2", isDraining: true).Protocol);
-    }
-
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void FormerHolderWhoseServersRespondOnlyWhilePacketsAreForwarded_Passes(bool isServiceFailing)
-    {
-        probe.Target = probe.Target with { Route = ProbeRoute.Standby };
-
-        Finish(probe.Begin(At(1), "s2", isServiceFailing, isDraining: true), Responded);
-        for (var second = 2; second < 20; second++)
-            Finish(probe.Begin(At(second), "s2", isServiceFailing), second <= 3 ? Responded : NoResponse);
-
-        Assert.Null(Result.Problem);
-    }
-
-    [Fact]
-    public void StandbyWhoseServersRespondOnlyWhileTheAddressHasNoOwner_Passes()
-    {
-        probe.Target = probe.Target with { Route = ProbeRoute.Standby };
-
-        Finish(probe.Begin(At(0), "s2", hasOwner: false), Responded);
-        for (var second = 1; second < 20; second++) Finish(probe.Begin(At(second), "s2"), NoResponse);
-
-        Assert.Null(Result.Problem);
-    }
-
     [Fact]
     public void StandbyThatLostItsBackendWhileItHeldTheAddress_Fails()
     {
         probe.Target = probe.Target with { Route = ProbeRoute.Standby };
         Finish(probe.Begin(At(0), "s2"), Responded);
-        probe.Pause(null, At(1));
-        probe.History.HeldAt = At(1);
+        probe.Withdraw();
 
         for (var second = 2; second <= 6; second++) Finish(probe.Begin(At(second), "s2"), NoResponse);
 

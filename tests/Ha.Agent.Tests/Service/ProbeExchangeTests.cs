@@ -53,6 +53,15 @@ public sealed class ProbeExchangeTests
         Assert.Equal(new ClientLook("s2", Group, "s1", problem), Assert.Single(s1.Results(Snapshot("s1"))));
     }
 
+    [Fact]
+    public void ResultOfAGroup_IncludesTheHoldersFailedRequest()
+    {
+        s2.Publish(Snapshot("s2"), [Passing]);
+        s1.Publish(Snapshot("s1"), [Passing with { From = "s1", Problem = "503", IsGatewayError = true }]);
+
+        Assert.Equal(new ClientLook("s2", Group, "s1", "503"), Assert.Single(s1.Results(Snapshot("s1"))));
+    }
+
     [Theory]
     [InlineData("[")]
     [InlineData("null")]

@@ -47,71 +47,43 @@ public sealed class ProbeRunnerTests : IDisposable
         Assert.Equal([("s2", "s1", null)], runner.Results.Select(static r => (r.From, r.On, r.Problem)));
     }
 
-    [Fact]
-    public void Holder_ProbesItself_OnlyWhileNoPeerReachesThePort()
+    [Theory]
+    [InlineData("s1", false, true)]
+    [InlineData("s2", false, false)]
+    [InlineData("s2", true, true)]
+    public void Requests_ComeFromTheHolder_AndFromAPeerOnlyWhileTheHoldersAgentIsSilent(
+        string node, bool isStalled, bool getsRequest)
     {
         using var server = Listen(80);
-        var peer = new ServiceProbe("s2", Group, "s1", Address, 80, "timed out") { IsNeverReached = true };
-        runner.Assign(Snapshot("s1"), [Target(80)], [peer]);
-        Assert.Equal("s1", Await(static result => result.Problem is null).On);
+        var cluster = Snapshot(node);
+        if (isStalled) cluster = cluster with { Nodes = [cluster.Nodes[0] with { HostRespondedAt = Start }] };
+        runner.Assign(cluster, [Target(80, ProbeProtocol.Http)], []);
 
-        runner.Assign(Snapshot("s1"), [Target(80)], [peer with { Problem = null, IsNeverReached = false }]);
+        Assert.Equal(getsRequest, GetsRequest(server, isStandby: false));
+    }
 
-        Assert.Empty(runner.Results);
+    [Theory]
+    [InlineData(ProbeProtocol.Http, "s1", false, true)]
+    [InlineData(ProbeProtocol.Http, null, false, false)]
+    [InlineData(ProbeProtocol.Tls, "s1", false, false)]
+    [InlineData(ProbeProtocol.Tls, "s1", true, true)]
+    public void Standby_GetsRequests_OnlyWhileAnotherNodeServes_AndHellosOnlyWhileThatFails(
+        string protocol, string? holder, bool isFailing, bool getsRequest)
+    {
+        using var server = Listen(80, IPAddress.Loopback);
+        var service = Target(80, protocol);
+        runner.Assign(Snapshot("s2", holder), [service, service with { Route = ProbeRoute.Standby }],
+            [new ServiceProbe("s1", Group, "s1", Address, 80, isFailing ? "failed" : null)]);
+
+        Assert.Equal(getsRequest, GetsRequest(server, isStandby: true));
     }
 
     [Fact]
-    public void Holder_ProbesItself_WhileAPeerReportsAFailure()
+    public void Holder_ConfirmsAPeersFailure()
     {
         runner.Assign(Snapshot("s1"), [Target(80)], [new ServiceProbe("s2", Group, "s1", Address, 80, "refused")]);
 
         Assert.Equal("s1", Await(static result => result.Problem is not null).From);
-    }
-
-    [Fact]
-    public void FormerHolder_ThatRespondedBeforeTheFailover_Fails_UntilACleanup()
-    {
-        var target = Target(80) with { Route = ProbeRoute.Peer, Peer = new("s1", IPAddress.Loopback) };
-        using (Listen(80))
-        {
-            runner.Assign(Snapshot("s2"), [target], []);
-            for (var round = 0; round < 3; round++) Step(PortProbe.Interval);
-            Assert.Empty(runner.Results);
-        }
-
-        var active = Snapshot("s2", holder: "s2");
-        runner.Assign(active, [], []);
-        runner.Assign(active, [target], []);
-        var failure = Await(static result => result.Problem is not null);
-        Assert.Equal(("s2", "s1", true, false), (failure.From, failure.On, failure.IsStandby, failure.IsNeverReached));
-
-        var cleanup = ExampleCluster.Operation("new", CommandState.Succeeded) with { Kind = CommandKind.Cleanup };
-        runner.Assign(active with { Operations = [cleanup] }, [target], []);
-        Assert.True(Await(static result => result.Problem is not null).IsNeverReached);
-    }
-
-    [Fact]
-    public void StandbyThatWasNeverReached_Fails_OnlyWhileItReachesTheActiveNode()
-    {
-        var target = Target(80) with { Route = ProbeRoute.Peer, Peer = new("s2", IPAddress.Loopback) };
-        var standby = new ServiceProbe("s2", Group, "s2", Address, 80, null) { IsStandby = true };
-        foreach (var reachesActiveNode in (bool[])[false, true, false])
-        {
-            runner.Assign(Snapshot("s1"), [target], [standby with { ReachesActiveNode = reachesActiveNode }]);
-            for (var round = 0; round < 3; round++) Step(PortProbe.Interval);
-
-            Assert.Equal(!reachesActiveNode, Await(static result => result.Problem is not null).IsNeverReached);
-        }
-    }
-
-    [Fact]
-    public void Standby_ReportsWhetherItReachesTheActiveNode()
-    {
-        var active = Target(80) with { Route = ProbeRoute.Peer, Peer = new("s1", IPAddress.Loopback) };
-        runner.Assign(Snapshot("s2"), [Target(80) with { Route = ProbeRoute.StandbyBound }, active], []);
-
-        using (Listen(80)) Assert.Equal("s2", Await(static result => result.ReachesActiveNode).On);
-        Assert.Equal("s2", Await(static result => !result.ReachesActiveNode).On);
     }
 
     [Fact]
@@ -133,12 +105,14 @@ public sealed class ProbeRunnerTests : IDisposable
         using var silent = Listen(80);
         var service = Target(80, ProbeProtocol.Http);
         runner.Assign(Snapshot("s2", holder: "s2"), [service], []);
+        Step(TimeSpan.Zero);
 
         runner.Assign(Snapshot("s2"), [service, service with { Route = ProbeRoute.Standby }], []);
         // No time passes, so a request would neither get a response nor time out.
-        for (var round = 0; round < 20 && !runner.Results.Any(); round++) Step(TimeSpan.Zero);
+        for (var round = 0; round < 20 && !runner.Results.Any(static one => one.IsStandby); round++)
+            Step(TimeSpan.Zero);
 
-        Assert.True(Assert.Single(runner.Results) is { IsStandby: true, Problem: null });
+        Assert.Null(Assert.Single(runner.Results, static result => result.IsStandby).Problem);
     }
 
     [Fact]
@@ -153,15 +127,19 @@ public sealed class ProbeRunnerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("address add 127.0.0.2/32 dev lo")]
-    [InlineData("link set lo down")]
-    public void NodeThatStillHasTheAddress_OrWhoseInterfaceIsDown_WithdrawsItsResult(string change)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void NodeThatStillHasTheAddress_OrWhoseInterfaceIsDown_WithdrawsItsResult(bool isDraining)
     {
         using var server = Listen(80);
-        runner.Assign(Snapshot("s2"), [Target(80)], []);
+        var cluster = Snapshot("s2");
+        runner.Assign(cluster, [Target(80)], []);
         Await(static result => result.Problem is null);
 
-        host.Execute("ip", change.Split(' '));
+        var (group, vip) = (cluster.Groups[1], cluster.Groups[1].Resources[0]);
+        vip = vip with { Nodes = [vip.Nodes[0], vip.Nodes[1] with { Drain = new(1, Start) }] };
+        if (isDraining) runner.Assign(cluster with { Groups = [group with { Resources = [vip] }] }, [Target(80)], []);
+        else host.Execute("ip", "link", "set", "lo", "down");
         for (var round = 0; round < 4; round++)
         {
             Step(PortProbe.Interval);
@@ -216,9 +194,19 @@ public sealed class ProbeRunnerTests : IDisposable
         Assert.InRange(failed.Count, 0, 5);
     }
 
-    private TcpListener Listen(int port) => host.Run(() =>
+    // No time passes, so a request gets no result.
+    private bool GetsRequest(TcpListener silent, bool isStandby)
     {
-        var server = new TcpListener(IPAddress.Any, port);
+        bool HasResult() => runner.Results.Any(result => result.IsStandby == isStandby);
+        for (var round = 0; round < 20 && !HasResult() && !silent.Pending(); round++) Step(TimeSpan.Zero);
+        return !HasResult() && silent.Pending();
+    }
+
+    private TcpListener Listen(int port) => Listen(port, IPAddress.Any);
+
+    private TcpListener Listen(int port, IPAddress address) => host.Run(() =>
+    {
+        var server = new TcpListener(address, port);
         server.Start();
         return server;
     });

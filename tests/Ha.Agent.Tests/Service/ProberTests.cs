@@ -250,30 +250,6 @@ public sealed class ProberTests : IDisposable
     }
 
     [Theory]
-    [InlineData("input", "meta l4proto tcp drop")]
-    [InlineData("output", "tcp flags syn reject with tcp reset")]
-    public void ServiceProbe_FailsByTheHoldersFirewall_ButNotByThisNodesOwn(string hook, string rule)
-    {
-        Start(Four, Port);
-        standby.Filter(hook, rule);
-        var target = ProbedCluster.Target(Port)
-            with { Resource = ProberNode.Resource, Address = IPAddress.Parse(Four) };
-        using var runner = new ProbeRunner(static () => DateTimeOffset.UtcNow, standby.Prober.Test);
-        runner.Assign(standby.Cluster, [target], []);
-        ServiceProbe? Next()
-        {
-            standby.Host.Run(runner.Step);
-            return runner.Results.SingleOrDefault();
-        }
-
-        Wait.Until(() => Next() is not null, "a result", seconds: 20);
-        Assert.Null(runner.Results.Single().Problem);
-
-        holder.Filter("input", "meta l4proto tcp drop");
-        Wait.Until(() => Next() is { Problem: not null, IsNeverReached: false }, "the failure", seconds: 20);
-    }
-
-    [Theory]
     [InlineData(Four)]
     [InlineData(Six)]
     public void Probes_AreNoClientTraffic(string address)

@@ -153,19 +153,13 @@ public sealed class RealServiceProbeTests : IDisposable
     }
 
     [Fact]
-    public void Holder_ProbesTheWildcardListenersOfAStandby_AtItsOwnAddress()
+    public void HolderAndStandby_ProbeEachOthersFirewall()
     {
-        File.WriteAllText(Config, "frontend web\n bind *:80-81\n default_backend app\n");
-        using var wildcard = Listen(IPAddress.Any, 80);
-        using var bound = Listen(IPAddress.Parse(Address), 81);
-        Plan(Planner(Configured("builtin:haproxy")), "s2");
-        var holder = Planner(Configured("builtin:haproxy"));
-        foreach (var message in sent) holder.Receive(new SideMessageReceived("s2", message.Topic, message.Text));
+        File.WriteAllText(Config, "frontend web\n bind *:80\n default_backend app\n");
 
-        var target = Assert.Single(Plan(holder, "s1"), static target => target.IsStandby);
-
-        Assert.Equal((80, ProbeProtocol.Tcp, new PeerAddress("s2", IPAddress.Loopback)),
-            (target.Port.Number, target.Port.Protocol, target.Peer));
+        Assert.All((string[])["s1", "s2"], node => Assert.Equal(node == "s1" ? "s2" : "s1", Assert.Single(
+            host.Run(() => Planner(Configured("builtin:haproxy")).Plan(Snapshot(node), Start)),
+            static target => target.Route == ProbeRoute.Peer).Peer));
     }
 
     [Theory]
@@ -220,7 +214,7 @@ public sealed class RealServiceProbeTests : IDisposable
     }
 
     private List<ProbeTarget> Plan(ProbePlanner planner, string node, TimeSpan after = default) =>
-        [.. host.Run(() => planner.Plan(Snapshot(node), Start + after))];
+        [.. host.Run(() => planner.Plan(Snapshot(node), Start + after)).Where(static target => target.Peer is null)];
 
     private AttemptOutcome Attempt(ServicePort port) => host.Run(() =>
     {

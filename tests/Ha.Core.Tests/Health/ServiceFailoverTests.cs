@@ -100,8 +100,8 @@ public sealed class ServiceFailoverTests
         {
             Distort = static snapshot => snapshot with
             {
-                ServiceProbes = snapshot.ServiceProbes.RemoveAll(static probe =>
-                    !probe.IsStandby && probe.From == probe.On),
+                ServiceProbes = [.. snapshot.ServiceProbes.Select(static probe =>
+                    !probe.IsStandby && probe.From == probe.On ? probe with { Problem = null } : probe)],
             },
         };
         cluster.Run(2);

@@ -28,9 +28,25 @@ public sealed class ClientProblemTests
     public void PortRespondsLocallyButNotToThePeer_IsCritical() => Assert.Equal(VerdictLevel.Down,
         Of(Cluster() with { ServiceProbes = [RefusedTls, RefusedTls with { From = "s1", Problem = null }] }).Level);
 
+    [Theory]
+    [InlineData(null, VerdictLevel.Well)]
+    [InlineData("refused", VerdictLevel.Warning)]
+    public void HolderAnswersClientsButNotThePeer_IsNotCritical(string? locally, VerdictLevel level) =>
+        Assert.Equal(level, Of(Cluster() with
+        {
+            ServiceProbes = [RefusedTls, RefusedTls with { From = "s1", Problem = locally, HasClients = true }],
+        }).Level);
+
+    [Fact]
+    public void PortAcceptsThePeer_ButTheHoldersRequestGetsNoResponse_IsCritical() => AssertOnly(VerdictLevel.Down,
+        HealthServiceProbeFailed(Vip, ["s1"], "silent"), Cluster() with
+        {
+            ServiceProbes = [Http, Http with { From = "s1", Protocol = "http", Problem = "silent", IsSilent = true }],
+        });
+
     [Fact]
     public void StandbyWouldRefuseAPort_IsNotReady() => AssertOnly(VerdictLevel.Warning,
-        HealthNodeNotReady("s2", FailoverCandidateMessages.CandidatePortFailing("s2", 443, "refused")),
+        HealthNodeNotReady("s2", FailoverCandidateMessages.CandidatePortFailing("s2", ["443"], "refused")),
         Cluster() with { ServiceProbes = [Http, RefusedTls with { On = "s2", IsStandby = true }] });
 
     [Fact]

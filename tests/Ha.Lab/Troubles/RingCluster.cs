@@ -134,13 +134,11 @@ internal sealed class RingCluster : IDisposable
         machine.Write(Document, document.ToJsonString(), ClusterFiles.SecretMode);
     }
 
-    /// <summary>Silence fails only a port that has responded to the same node, and a peer takes over the probes.
-    /// </summary>
+    /// <summary>Silence fails only a port that has responded before.</summary>
     private void AwaitProbeResponse() => LabClock.WaitUntil(
         () => Cluster.Nodes.SelectMany(static node => node.Snapshot?.ServiceProbes ?? [])
-            .Any(static probe => probe is { IsStandby: false, Protocol: "http", Problem: null }
-                && probe.From != probe.On),
-        WaitTimeout, static () => "the virtual IP has not responded to a peer's HTTP probe");
+            .Any(static probe => probe is { IsStandby: false, Protocol: "http", Problem: null }),
+        WaitTimeout, static () => "the virtual IP has not responded to an HTTP probe");
 
     private List<string> Quickly(bool firstProbe)
     {
