@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Control;
 using Ha.Core.Configuration.LoadBalancer;
@@ -83,7 +82,7 @@ internal sealed class ServerDeployment(AgentPaths paths, ServerUse use, string r
     // HAProxy appends a count, as in "UP 1/3", until enough checks in a row have passed.
     private static string? Unhealthy(HaproxyServer state) =>
         state.State is HaproxyServerState.Up or HaproxyServerState.Drain or HaproxyServerState.Unchecked
-        && state.Status != ReturningServers.Waiting && !state.Status.Contains('/', StringComparison.Ordinal) ? null
+        && state.Status != "NOLB" && !state.Status.Contains('/', StringComparison.Ordinal) ? null
             : $"{HaproxyText.StateOf(state)}, {state.Check?.Summarize() ?? "no check"}";
 
     private int Set(HaproxyServerAdmin state, bool force = false) =>

@@ -75,7 +75,7 @@ public sealed class GrowthTests
     private static void Answer(string text)
     {
         StatusText.Read(text, 1, Status);
-        StatusText.Disabled(text);
+        ServerState.Parse(text);
     }
 
     private static string Lines(int count, Func<int, string> line) =>

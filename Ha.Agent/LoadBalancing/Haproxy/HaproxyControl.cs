@@ -19,11 +19,12 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(50);
 
+    public ServerStateFile StateFile => new(settings.Generated, settings.Config);
+
     /// <summary>Starts it. A daemon that runs is kept; a unit that runs is restarted with the current files.</summary>
     /// <param name="check">The last validation, which is repeated if it is outdated.</param>
-    /// <param name="disabled">The servers that must get no client, by backend and name.</param>
-    public HaproxyProbeResult Start(
-        ProgramCall call, HaproxyFilesCheck? check, params IEnumerable<(string, string)> disabled)
+    /// <param name="prepareServers">Writes the <see cref="StateFile"/>.</param>
+    public HaproxyProbeResult Start(ProgramCall call, HaproxyFilesCheck? check, Action prepareServers)
     {
         using (var found = HaproxyProcesses.Find(settings))
         {
@@ -40,7 +41,8 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             }
         }
 
-        PrepareGeneratedFiles(disabled);
+        CreateGeneratedDirectory();
+        prepareServers();
         if (check is not { StillGood: true }) check = Check(call);
         if (check.Problem is { } problem) return new(problem, 0, 0);
         if (unit?.Start(call) is { } started)
@@ -116,7 +118,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
             && MasterSessions.AreUsedUp(before.Master, settings.Socket))
             return before with { Result = NotReloaded(why.Text) };
         // The reload would fail if the command line names a directory that has been deleted.
-        if (!Directory.Exists(settings.Generated.Directory)) PrepareGeneratedFiles();
+        CreateGeneratedDirectory();
         var response = RuntimeSocket.QueryMaster(settings.Socket, call.Left, "reload");
         // From 2.7 on it answers when it is done, with what went wrong; before it just closes.
         if (response.Text.Contains("Success=0", StringComparison.Ordinal))
@@ -126,11 +128,7 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
 
     public HaproxyFilesCheck Check(ProgramCall call, Action<HaproxyFiles>? prepare = null)
     {
-        // The states may have been saved before zero-warning was added.
-        FileErrors.Ignore(() =>
-        {
-            if (!ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.Clear(settings.Generated);
-        });
+        StateFile.ClearIfFatal();
         return HaproxyFilesCheck.Run(settings, programs, environment, call, prepare);
     }
 
@@ -211,19 +209,11 @@ internal sealed partial class HaproxyControl(HaproxySettings settings, ProgramRu
 
     private static int WorkerOf(string info) => (int)HaproxyLoad.Number(info, "Pid");
 
-    private void PrepareGeneratedFiles(params IEnumerable<(string, string)> disabled)
+    // HAProxy must also start on a read-only disk.
+    private void CreateGeneratedDirectory() => FileErrors.Ignore(() =>
     {
-        try
-        {
-            if (Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
-            if (ServerStates.CanBeLoadedBy(settings.Config)) ServerStates.SaveUnchecked(settings.Generated, disabled);
-            else ServerStates.Clear(settings.Generated);
-        }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
-        {
-            // HAProxy must also start on a read-only disk.
-        }
-    }
+        if (Path.Exists(settings.MainPath)) Directory.CreateDirectory(settings.Generated.Directory);
+    });
 
     private string? PrepareSocket()
     {

@@ -23,17 +23,14 @@ internal sealed class HaproxyInstance : IDisposable
     {
         host = new(id, context);
         State = new(host, settings);
-        Overrides = new(host);
-        Operations = new(host, State, Overrides);
-        Rollout = new(host, State, Operations, Overrides, Status);
+        Operations = new(host, State);
+        Rollout = new(host, State, Operations, Status);
         files = new(host, State, Operations);
-        monitor = new(host, State, Operations, Overrides, files);
+        monitor = new(host, State, Operations, files);
         thread = BackgroundThread.Start($"haproxy {id}", monitor.Watch);
     }
 
     public HaproxyState State { get; }
-
-    public ServerOverrides Overrides { get; }
 
     public HaproxyOperations Operations { get; }
 
@@ -47,6 +44,13 @@ internal sealed class HaproxyInstance : IDisposable
 
     public IEnumerable<string> FilePaths => host.FindFiles(Settings).All
         .Where(static file => file.Status is { IsFile: true }).Select(static file => file.Path);
+
+    /// <summary>Sets the server overrides, which outlast each start and reload.</summary>
+    public void Want(ImmutableArray<ServerIntent> intents)
+    {
+        Operations.Servers.Want(intents);
+        host.Wake();
+    }
 
     /// <summary>Sends a command to the worker; null if HAProxy does not run.</summary>
     public SocketResponse? Query(string command) => IsRunning ? host.Control(Settings).Query(command) : null;
@@ -62,7 +66,7 @@ internal sealed class HaproxyInstance : IDisposable
     public HaproxyStatus PeriodicStatus(MonotonicTime now)
     {
         var status = Status((run, of) => periodicSearch.Find(run, of, now));
-        Operations.SaveFailedServers(status);
+        Operations.ObserveServers(status);
         return status;
     }
 

@@ -73,7 +73,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
             instance = byId.GetValueOrDefault(effect.Resource);
         }
 
-        instance?.Overrides.Want(effect.Intents);
+        instance?.Want(effect.Intents);
     }
 
     public ImmutableArray<HaproxyStatus> Status() => [.. All.Select(instance => Complete(instance.Status()))];
@@ -166,7 +166,7 @@ internal sealed class HaproxyInstances(HaproxyContext context) : IAgentClass, ID
             if (byId.TryGetValue(id, out var known)) return known;
             var instance = new HaproxyInstance(id, settings, context);
             byId.Add(id, instance);
-            if (intents.TryGetValue(id, out var wanted)) instance.Overrides.Want(wanted);
+            if (intents.TryGetValue(id, out var wanted)) instance.Want(wanted);
             return instance;
         }
     }

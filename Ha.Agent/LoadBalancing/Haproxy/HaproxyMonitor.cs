@@ -12,12 +12,12 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 /// reload or restart.
 /// </summary>
 internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, HaproxyOperations operations,
-    ServerOverrides overrides, HaproxyFileWatch files)
+    HaproxyFileWatch files)
 {
     private static readonly TimeSpan ShortagePause = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan SuccessorPollInterval = TimeSpan.FromMilliseconds(5);
 
-    // A reload forgets the states of servers, and the former worker may live on for hours.
+    // A reload forgets the states of the user's own servers, and the former worker may live on for hours.
     private static readonly TimeSpan ReloadPollInterval = TimeSpan.FromMilliseconds(25);
 
     private string workers = "";
@@ -57,7 +57,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
         var (now, of) = Hold();
         var due = MonotonicTime.Min(files.NextDeadline(now), now.IsRunning ? nextProbe : MonotonicTime.Never);
         due = MonotonicTime.Min(due, connections.NextDeadline(now));
-        var hasIntents = now.IsRunning && overrides.Exist;
+        var hasIntents = now.IsRunning && (operations.Servers.HasIntents || operations.Servers.IsDue);
         if (hasIntents) due = MonotonicTime.Min(due, LoopClocks.Monotonic + ReloadPollInterval);
         var hasExited = host.AwaitExit(held.Master, held.Worker, due - LoopClocks.Monotonic);
         if (host.IsClosed) return;
@@ -83,7 +83,7 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
 
     private void Turn(ProcessRun now, HaproxySettings of)
     {
-        if (overrides.AreDue && state.IsRunning) overrides.Apply(of, isNew: false);
+        if (operations.Servers.IsDue) operations.ReconcileServersIfIdle();
         if (!now.IsRunning && busy.End()) ReportBusy(null);
         var time = LoopClocks.Monotonic;
         if (now.IsRunning && time >= nextProbe)
@@ -186,7 +186,8 @@ internal sealed class HaproxyMonitor(HaproxyHost host, HaproxyState state, Hapro
     {
         if (state.Run != now) return;
         state.Enter(of, probe);
-        overrides.Apply(of, isNew: true);
+        operations.Servers.NoteNewWorker();
+        operations.ReconcileServersIfIdle();
     }
 
     private void ReportFailure(ProcessRun now, Message detail)

@@ -1,15 +1,13 @@
-using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
 /// <summary>Starts, stops, monitors and reloads one HAProxy, one operation at a time.</summary>
-internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, ServerOverrides overrides)
+internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state)
 {
     private static readonly TimeSpan MaxReload = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan UnitRetryInterval = TimeSpan.FromSeconds(5);
@@ -20,9 +18,13 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
     private readonly Lock operations = new();
     private MonotonicTime nextUnitRead;
     private volatile bool reloading;
-    private int? saved;
+    private int? observed;
+    private MonotonicTime stoppedAt = MonotonicTime.LongAgo;
 
     public bool IsReloading => reloading;
+
+    public ServerKeeper Servers { get; } = new(rejections => host.Post(EventKind.ServerIntentFailed,
+        EventSeverity.Warning, HaproxyMessages.HaproxyOverridesRejected(host.Id, host.Node, rejections)));
 
     public OperationResult Run(AgentCall call, HaproxySettings configured)
     {
@@ -79,25 +81,44 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         }
     }
 
-    /// <summary>Stores what <c>systemctl reload</c> must know of the generated servers, if that has changed.</summary>
-    public void SaveFailedServers(HaproxyStatus status)
+    /// <summary>Reconciles the servers if their states have changed, unless an operation is in progress.</summary>
+    public void ObserveServers(HaproxyStatus status)
     {
-        if (status.Process is not { Pid: var worker } || !operations.TryEnter()) return;
+        if (status.Process is not { Pid: var worker }) return;
+        var states = (
+            from backend in status.Backends
+            from server in backend.Servers
+            select HashCode.Combine(server.Name, server.Address, server.UserWeight, server.Status, server.Admin))
+            .Aggregate(worker, HashCode.Combine);
+        if (observed != states && ReconcileServersIfIdle()) observed = states;
+    }
+
+    /// <returns>False if an operation is in progress, or the worker has not followed.</returns>
+    public bool ReconcileServersIfIdle()
+    {
+        if (!operations.TryEnter()) return false;
         try
         {
-            var states = (
-                from backend in status.Backends
-                where ProxyNames.IsGenerated(backend.Name)
-                from server in backend.Servers
-                select HashCode.Combine(server.Name, server.Address, server.Weight, server.State, server.Admin,
-                    server.Status.StartsWith(ReturningServers.Waiting, StringComparison.Ordinal)))
-                .Aggregate(worker, HashCode.Combine);
-            if (saved != states && TrySaveStates(state.Settings)) saved = states;
+            return state.IsRunning && ReconcileServers(state.Settings);
         }
         finally
         {
             operations.Exit();
         }
+    }
+
+    // The caller holds the operations lock.
+    public bool ReconcileServers(HaproxySettings of, ServerChanges? changes = null)
+    {
+        var control = host.Control(of);
+        return Servers.Reconcile(control.StateFile, command => control.Query(command), changes);
+    }
+
+    // The caller holds the operations lock.
+    public void PrepareServers(HaproxySettings of)
+    {
+        var control = host.Control(of);
+        Servers.PrepareReload(control.StateFile, state.IsRunning ? command => control.Query(command) : null);
     }
 
     public ImmutableArray<FileError> Exclusively(Func<ImmutableArray<FileError>> operation)
@@ -111,15 +132,13 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             }
             finally
             {
-                (reloading, saved) = (false, default);
+                reloading = false;
             }
         }
     }
 
     // The caller holds the operations lock. Unchanged files are not validated again.
-    // The running servers' definitions are needed only if the generated file has been replaced.
-    public HaproxyProbeResult ReloadNow(
-        HaproxyFilesCheck? check, Dictionary<(string, string), string>? definitions = null)
+    public HaproxyProbeResult ReloadNow(HaproxyFilesCheck? check)
     {
         var now = state.Settings;
         var control = host.Control(now);
@@ -132,21 +151,16 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
                 state.Checked(now, check);
             }
 
-            if (check.Hash == state.Current.LoadedHash) definitions ??= ServerStates.ReadDefinitions(now.Generated);
-            var awaitsChecks = definitions is not null && now.HasServices && ServerStates.CanBeLoadedBy(now.Config)
-                && FileErrors.OrDefault(() =>
-                    ServerStates.Save(now.Generated, definitions, control.Query("show servers state").Text));
+            PrepareServers(now);
             var probe = control.Reload(host.OwnCall(MaxReload), check);
             if (!probe.IsHealthy) return probe;
             state.Enter(now, probe, check);
-            overrides.Apply(now, isNew: true);
-            if (awaitsChecks) AwaitFirstChecks(control, now, MaxFirstChecks);
+            AdmitServers(now, MaxFirstChecks);
             return probe;
         }
         finally
         {
-            if (!TrySaveStates(now)) FileErrors.Ignore(() => ServerStates.Clear(now.Generated));
-            (reloading, saved) = (false, default);
+            reloading = false;
         }
     }
 
@@ -171,7 +185,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             if (known.IsRunning && known.Master != probe.Master)
                 requested = host.ReadUnit(call, requested, out _) ?? requested;
             state.Enter(requested, probe);
-            overrides.Apply(requested, isNew: true);
+            ReconcileServers(requested);
             if (!known.IsRunning) Adopt(call, requested);
         }
 
@@ -193,15 +207,6 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
         return of.Command is null ? null : of;
     }
 
-    private bool TrySaveStates(HaproxySettings of)
-    {
-        if (!of.HasServices || !ServerStates.CanBeLoadedBy(of.Config))
-            FileErrors.Ignore(() => ServerStates.Clear(of.Generated));
-        else if (host.Control(of).Query("show servers state") is not { Problem: null } states) return false;
-        else FileErrors.Ignore(() => ServerStates.SaveFailed(of.Generated, states.Text, overrides.Disabled));
-        return true;
-    }
-
     private bool AwaitReload(TimeSpan limit)
     {
         if (!operations.TryEnter(limit > TimeSpan.Zero ? limit : TimeSpan.Zero)) return false;
@@ -213,10 +218,12 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
 
     private OperationResult Stop(ProgramCall call, HaproxySettings of)
     {
+        var wasRunning = state.IsRunning;
         // First, so that the exit is not reported as a failure.
         state.Enter(of, default);
         var stopped = host.Control(of).Stop(call.Left);
         if (stopped.Outcome == OperationOutcome.Succeeded) stopped = host.UnitOf(of)?.Stop(call) ?? stopped;
+        if (wasRunning) stoppedAt = LoopClocks.Monotonic;
         host.Wake();
         return stopped;
     }
@@ -231,33 +238,20 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state, Se
             state.Checked(requested, known);
         }
 
-        var probe = control.Start(call, known, overrides.Disabled);
+        var isRestart = state.IsRunning || LoopClocks.Monotonic < stoppedAt + HaproxyState.MaxRestart;
+        var probe = control.Start(call, known, () => Servers.PrepareStart(control.StateFile, isRestart));
         if (!probe.IsHealthy) return probe.Result;
         state.Enter(requested, probe, known);
-        // Before the first client comes with the address: a server in maintenance must not see it.
-        overrides.Apply(requested, isNew: true);
-        if (ServerStates.HoldsAny(requested.Generated))
-            AwaitFirstChecks(control, requested, Min(MaxFirstChecks, call.Left / 2));
+        AdmitServers(requested, Min(MaxFirstChecks, call.Left / 2));
         return probe.Result;
     }
 
-    // A client that arrived now would find no server of a database.
-    private static void AwaitFirstChecks(HaproxyControl control, HaproxySettings of, TimeSpan limit)
+    // Before the first client comes with the address, who would otherwise find no server of a database.
+    private void AdmitServers(HaproxySettings of, TimeSpan limit)
     {
-        var (until, held) = (LoopClocks.Monotonic + limit, ServerStates.ReadRoleServers(of.Generated));
-        for (; LoopClocks.Monotonic < until; Thread.Sleep(CheckPollInterval))
-        {
-            var waiting = (from backend in StatusText.Backends(control.Query("show stat -1 6 -1").Text)
-                where !backend.IsUp
-                from server in backend.Servers
-                where server is { State: HaproxyServerState.Down, Check.Result: "INI" or "L7OK" }
-                select (Backend: backend.Name, Server: server)).ToList();
-            if (waiting.Count == 0) return;
-            // HAProxy would wait for further checks, as after a failure.
-            foreach (var (backend, server) in waiting.Where(one =>
-                one.Server.Check!.Result == "L7OK" && held.ContainsKey((one.Backend, one.Server.Name))))
-                control.Query($"set server {backend}/{server.Name} health up");
-        }
+        var until = LoopClocks.Monotonic + limit;
+        while (ReconcileServers(of) && Servers.AwaitsPrimary && LoopClocks.Monotonic < until)
+            Thread.Sleep(CheckPollInterval);
     }
 
     /// <summary>The settings for an operation. Monitors and stops keep the command line of what runs.</summary>

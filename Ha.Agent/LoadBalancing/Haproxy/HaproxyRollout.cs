@@ -8,7 +8,7 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 
 /// <summary>Validates and loads the versions of an HAProxy's managed files.</summary>
 internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, HaproxyOperations operations,
-    ServerOverrides overrides, Func<HaproxyStatus> status) : IFileService
+    Func<HaproxyStatus> status) : IFileService
 {
     private volatile string? validatedHash;
 
@@ -61,7 +61,6 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
     {
         if (ProbeIfUnknown() is { } unknown) return ErrorsOf(unknown);
         var (run, of, before, loaded) = state.Current;
-        var definitions = ServerStates.ReadDefinitions(of.Generated);
         var change = run.IsRunning && changes is not null && before is not null
             ? RuntimeChange.Of(changes, of.Generated, before.Files) : null;
         var isCurrent = before is { StillGood: true } && before.Hash == loaded;
@@ -75,7 +74,7 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         }
 
         var errors = change is not null && isCurrent && TryAtRuntime(change, run, of, before!)
-            ? Verify(OperationResult.Succeeded()) : Reload(of, definitions);
+            ? Verify(OperationResult.Succeeded()) : Reload(of);
         if (state.Run is { IsRunning: true } next && next.Worker != run.Worker) revoked.LockOut(next.Worker);
         return errors;
     }
@@ -83,22 +82,20 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
     private bool TryAtRuntime(RuntimeChange change, ProcessRun run, HaproxySettings of, HaproxyFilesCheck before)
     {
         var files = before.Files.Refresh();
-        if (change.Servers.All.Any(server => overrides.Affect(server.Backend, server.Name))
-            || files.Hash() is not { } hash) return false;
+        if (files.Hash() is not { } hash) return false;
         // Whatever interrupts the commands, the worker counts as matching no files.
         state.ChangedAtRuntime(run, LoadedContent.Unknown(hash));
         if (!Send(change, run, of) || !state.ChangedAtRuntime(run, hash)) return false;
         state.Checked(of, before with { Files = files, Hash = hash });
-        if (change.Servers.Added.Count > 0) operations.SaveFailedServers(status());
         return true;
     }
 
     private bool Send(RuntimeChange change, ProcessRun run, HaproxySettings of) =>
-        change.TryApply(command => host.Line.Query(of.Socket, of.CheckTimeout, run.Worker, command));
+        change.TryApply(command => host.Line.Query(of.Socket, of.CheckTimeout, run.Worker, command),
+            servers => operations.ReconcileServers(of, servers));
 
-    private ImmutableArray<FileError> Reload(HaproxySettings of, Dictionary<(string, string), string> definitions)
+    private ImmutableArray<FileError> Reload(HaproxySettings of)
     {
-        ServerStates.Clear(of.Generated);
         var files = host.FindFiles(of);
         var check = files.Hash() is { } hash && hash == validatedHash
             ? new HaproxyFilesCheck(files, hash, Problem: null, DateTimeOffset.UtcNow)
@@ -106,8 +103,11 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
         if (check.Problem is not null) return ErrorsOf(check);
         state.Checked(of, check);
         var (run, _, _, loaded) = state.Current;
-        return !run.IsRunning || loaded == check.Hash || state.NeedsRestart() ? []
-            : Verify(operations.ReloadNow(check, definitions).Result);
+        if (run.IsRunning && loaded != check.Hash && !state.NeedsRestart())
+            return Verify(operations.ReloadNow(check).Result);
+        // A saved state would override the new port of a server.
+        operations.PrepareServers(of);
+        return [];
     }
 
     // A restarted agent undoes its interrupted rollout before the cluster's probe, and must reload what still runs.

@@ -9,7 +9,7 @@ internal sealed class Proxies
     // Bits of srv_admin_state (management.txt, "show servers state"). In maintenance it is by a command (0x01) or
     // through the server that it tracks (0x02). That the file says "disabled" (0x04) stays noted when a command has put
     // it back into traffic.
-    private const int AnyMaintenance = 0x03, AnyDrain = 0x18, ConfiguredMaintenance = 0x04;
+    private const int AnyMaintenance = 0x03, AnyDrain = 0x18;
 
     private const string Unresolved = "MAINT (resolution)";
 
@@ -20,9 +20,6 @@ internal sealed class Proxies
     private readonly Dictionary<string, List<HaproxyServer>> servers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HaproxyTraffic> ownTraffic = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string), HaproxyServerAdmin> states = [];
-
-    /// <summary>The servers that the file disables, regardless of later runtime commands.</summary>
-    public HashSet<(string Backend, string Server)> Disabled { get; } = [];
 
     public ImmutableArray<HaproxyFrontend> Frontends =>
     [
@@ -68,7 +65,6 @@ internal sealed class Proxies
     {
         if (row.NumberOrNone("srv_admin_state") is not { } bits) return;
         var (backend, server) = (row.Text("be_name"), row.Text("srv_name"));
-        if ((bits & ConfiguredMaintenance) != 0) Disabled.Add((backend, server));
         states[(backend, server)] = (bits & AnyMaintenance) != 0 ? HaproxyServerAdmin.Maintenance
             : (bits & AnyDrain) != 0 ? HaproxyServerAdmin.Drain : HaproxyServerAdmin.Ready;
     }

@@ -71,7 +71,7 @@ internal sealed class RevokedClients(HaproxyHost host, HaproxySettings of)
         }
     }
 
-    private bool HasUnrecordedServices() => ServerStates.ReadDefinitions(of.Generated).Count > 0;
+    private bool HasUnrecordedServices() => ServerDefinition.Read(of.Generated).Count > 0;
 
     private List<int> OldWorkers(int current)
     {

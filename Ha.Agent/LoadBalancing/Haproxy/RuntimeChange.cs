@@ -1,5 +1,4 @@
 using Ha.Agent.ManagedFiles.Files;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -16,17 +15,14 @@ internal sealed class RuntimeChange
     private readonly List<GeneratedChange> certificates = [];
     private (string Path, string Key)? ticketKey;
 
-    public ServerChanges Servers { get; private set; } = new();
+    public ServerChanges Servers { get; private set; } = new([], [], []);
 
     /// <summary>Whether HAProxy could reject the files: for a weak key, or a line that names a removed server.
     /// </summary>
     public bool NeedsValidation => certificates.Count + Servers.Removed.Count > 0;
 
     /// <summary>Whether it only rotates the keys of TLS tickets, which no operator has requested.</summary>
-    public bool IsRotation => ticketKey is not null && certificates.Count == 0 && !Servers.All.Any();
-
-    private ILookup<string, string> Leaving => Servers.Reweighted.Where(static server => server.Weight == 0)
-        .Concat(Servers.Removed).ToLookup(static server => server.Backend, static server => server.Name);
+    public bool IsRotation => ticketKey is not null && certificates.Count == 0 && Servers.IsEmpty;
 
     /// <param name="loaded">The files that HAProxy has read.</param>
     /// <returns>Null if a reload is needed.</returns>
@@ -40,14 +36,20 @@ internal sealed class RuntimeChange
     }
 
     /// <param name="query">Sends a command to the worker.</param>
+    /// <param name="reconcile">Gives the servers their states and weights; false if that fails.</param>
     /// <returns>False if the worker has only a part of the change, and must be replaced.</returns>
-    public bool TryApply(Func<string, SocketResponse> query)
+    public bool TryApply(Func<string, SocketResponse> query, Func<ServerChanges, bool> reconcile)
     {
         // Before 3.0, HAProxy frees a deleted server while requests may still refer to it.
         if (Servers.Removed.Count > 0
             && !(Version.TryParse(query("show version").Text.Split('-', '\n')[0], out var version)
                 && version.Major >= 3)) return false;
-        return Commands(query).All(command => query(command.Text) is { Problem: null, Text: var response }
+        return Send(certificates.SelectMany(Replace).Concat(Servers.Added.SelectMany(Add)))
+            && (Servers.IsEmpty || reconcile(Servers)) && Send(Servers.Removed.SelectMany(Remove))
+            && Send(ticketKey is var (path, key) ? [new($"set ssl tls-key {path} {key}", "updated")] : []);
+
+        bool Send(IEnumerable<Command> all) => all.All(command =>
+            query(command.Text) is { Problem: null, Text: var response }
             && (command.Success is null ? response.Trim() is ""
                 : response.Contains(command.Success, StringComparison.Ordinal)));
     }
@@ -65,45 +67,18 @@ internal sealed class RuntimeChange
         return true;
     }
 
-    // Each command has run before the next is requested. Capacity is added before any is taken away.
-    private IEnumerable<Command> Commands(Func<string, SocketResponse> query) =>
-        certificates.SelectMany(Replace)
-            .Concat(Servers.Added.GroupBy(static server => server.Backend).SelectMany(added => Add(added, query)))
-            .Concat(ReturningServers.Release(Leaving, query).Select(static text => new Command(text)))
-            .Concat(Servers.Reweighted.OrderByDescending(static server => server.Weight)
-                .Select(static server => new Command($"set server {server.FullName} weight {server.Weight}")))
-            .Concat(Servers.Removed.SelectMany(Remove))
-            .Concat(ticketKey is var (path, key) ? [new($"set ssl tls-key {path} {key}", "updated")] : []);
-
-    private IEnumerable<Command> Add(IGrouping<string, ServerLine> added, Func<string, SocketResponse> query)
+    private static IEnumerable<Command> Add(ServerDefinition server)
     {
-        // As in a reload, a new server waits for its first check only if an unchanged one serves.
-        var isServed = StatusText.Backends(query($"show stat {added.Key} -1 -1").Text)
-            .SelectMany(static backend => backend.Servers).Any(Serves);
-        foreach (var server in added)
-        {
-            var name = server.FullName;
-            yield return new(
-                $"add server {name} {server.Settings} weight {server.Weight} {PoolDefaults}", "registered");
-            yield return new($"set server {name} state drain");
-            if (server.Options.Contains("check"))
-            {
-                yield return new($"enable health {name}");
-                if (isServed) yield return new($"set server {name} health stopping");
-            }
-
-            yield return new($"set server {name} state ready");
-        }
-
-        bool Serves(HaproxyServer server) => ReturningServers.Serves(server)
-            && !Servers.All.Any(changed => (changed.Backend, changed.Name) == (added.Key, server.Name));
+        yield return new(
+            $"add server {server.Key} {server.Settings} weight {server.Weight} {PoolDefaults}", "registered");
+        if (server.IsChecked) yield return new($"enable health {server.Key}");
     }
 
     // A server with a longer request stays in the worker, which the reload then leaves running.
-    private static Command[] Remove(ServerLine server) =>
+    private static Command[] Remove(ServerDefinition server) =>
     [
-        new($"set server {server.FullName} state maint"), new($"wait 200 srv-removable {server.FullName}", "Done"),
-        new($"del server {server.FullName}", "deleted"),
+        new($"set server {server.Key} state maint"), new($"wait 200 srv-removable {server.Key}", "Done"),
+        new($"del server {server.Key}", "deleted"),
     ];
 
     // An empty line ends the payload.

@@ -27,10 +27,6 @@ internal static class StatusText
 
     public static ImmutableArray<HaproxyBackend> Backends(string response) => Read(response).Proxies.Backends;
 
-    /// <summary>Servers that the file takes out of service (<c>disabled</c>), from <c>show servers state</c>.</summary>
-    public static IReadOnlySet<(string Backend, string Server)> Disabled(string response) =>
-        Read(response).Proxies.Disabled;
-
     private static (SortedDictionary<string, string> Info, Proxies Proxies) Read(string response)
     {
         var info = new SortedDictionary<string, string>(StringComparer.Ordinal);

@@ -99,7 +99,7 @@ internal static class HaproxyAgent
         var control = new HaproxyControl(settings, new ProgramRun(null, null), Environment, line);
         return action switch
         {
-            "start" => control.Start(call, null).Result,
+            "start" => control.Start(call, null, () => ServerKeeper.PrepareAlone(control.StateFile)).Result,
             "stop" => control.Stop(limit),
             "monitor" => Monitor(control, settings, call),
             "reload" => control.Reload(call, out _).Result,

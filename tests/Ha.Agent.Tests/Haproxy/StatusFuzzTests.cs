@@ -53,7 +53,7 @@ public sealed class StatusFuzzTests
             }
 
             Assert.Equal("app", StatusText.Read(text.ToString(), 1, status).Resource);
-            Assert.NotNull(StatusText.Disabled(text.ToString()));
+            Assert.NotNull(ServerState.Parse(text.ToString()));
         }
     }
 }

@@ -1,4 +1,3 @@
-using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
@@ -9,7 +8,6 @@ namespace Ha.Agent.Tests.LoadBalancer;
 public sealed class ReturningServerTests : IDisposable
 {
     private readonly ServiceCluster cluster = new();
-    private readonly ServerIntents intents = new();
     private readonly RunningServices haproxy;
 
     public ReturningServerTests() => haproxy = new(cluster) { AllowsWarnings = true };
@@ -120,7 +118,7 @@ public sealed class ReturningServerTests : IDisposable
         haproxy.Host.Execute(
             "nft", "table ip dns { chain queries { type filter hook input priority 0; udp dport 53 drop; }; }");
 
-        ServerStates.SaveFailed(cluster.Layout, haproxy.Ask("show servers state"), []);
+        haproxy.Reconcile();
         haproxy.ReloadByHand();
 
         Assert.Equal(["9001"], Ports());
@@ -162,13 +160,12 @@ public sealed class ReturningServerTests : IDisposable
 
     private void Disable(params string[] servers)
     {
-        intents.Wanted = [.. servers.Select(static server => new ServerIntent
+        haproxy.Servers.Want(servers.Select(static server => new ServerIntent
         {
             Backend = "ha.app", Server = server, State = HaproxyServerAdmin.Maintenance, Actor = "anna", Reason = "",
             At = default,
-        })];
-        Assert.Empty(intents.Apply(command =>
-            RuntimeSocket.QueryMaster(cluster.Folder.File("s1"), TimeSpan.FromSeconds(30), $"@1 {command}"))!.Value);
+        }));
+        haproxy.Reconcile();
     }
 
     private List<string?> Ports() =>

@@ -67,6 +67,10 @@ internal sealed class RunningServices : IDisposable
 
     public bool AllowsWarnings { get; init; }
 
+    public ServerKeeper Servers { get; } = new(static rejections => Assert.Empty(rejections));
+
+    private ServerStateFile StateFile => new(cluster.Layout, cluster.MainFile);
+
     private static string Echo => "hdr port %[dst_port] hdr client %[src] hdr for %[req.fhdr(x-forwarded-for,1)] "
         + "hdr proto %[req.hdr(x-forwarded-proto)] hdr test %[req.fhdr(x-test)] hdr sni %[ssl_fc_sni] "
         + "hdr cookies %[req.fhdr(cookie)] hdr target %[pathq] hdr version %[req.ver] "
@@ -91,12 +95,14 @@ internal sealed class RunningServices : IDisposable
 
     public void Reload(bool keepsStates = false)
     {
-        var definitions = ServerStates.ReadDefinitions(cluster.Layout);
+        if (keepsStates) Reconcile();
         Assert.Empty(cluster.Generate().Errors);
         Install();
-        if (keepsStates) ServerStates.Save(cluster.Layout, definitions, Ask("show servers state"));
+        if (keepsStates) Servers.PrepareReload(StateFile, Query);
         ReloadByHand();
     }
+
+    public void Reconcile() => Assert.True(Servers.Reconcile(StateFile, Query));
 
     public void ReloadByHand()
     {
@@ -147,6 +153,8 @@ internal sealed class RunningServices : IDisposable
 
         Host.Dispose();
     }
+
+    private SocketResponse Query(string command) => new(Ask(command), Problem: null);
 
     private void Install()
     {

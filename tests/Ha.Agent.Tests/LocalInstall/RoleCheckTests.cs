@@ -68,7 +68,7 @@ public sealed class RoleCheckTests : IDisposable
             [Database with { Servers = [new() { Address = "localhost:9100" }] }],
             new(layout.Directory, layout.Certificate, layout.ServerStateFile)).ToText());
 
-        ServerStates.SaveUnchecked(layout, []);
+        ServerKeeper.PrepareAlone(new(layout, node.Bench.Config));
 
         Assert.Equal(["127.0.0.1", "0"], File.ReadAllLines(layout.ServerStateFile)[1].Split(' ')[4..6]);
     }

@@ -36,7 +36,11 @@ public sealed class RuntimeChangeTests : IDisposable
             if (node.Service is { Mode: ServiceMode.Tcp, Balance: BalanceMethod.First }) node.AwaitChecks();
             var servers = node.Servers;
             if (servers.Any(static server => server is { Weight: > 0, IsBackup: false, Admin: HaproxyServerAdmin.Ready }
-                && server.Address.Contains(":91"))) Assert.Contains(servers, ReturningServers.Serves);
+                && server.Address.Contains(":91")))
+            {
+                Assert.Contains(servers, static server =>
+                    server is { State: HaproxyServerState.Up, Weight: > 0, IsBackup: false });
+            }
         }
 
         var changed = node.ReadState();
@@ -131,38 +135,16 @@ public sealed class RuntimeChangeTests : IDisposable
     {
         node.Service = node.Service with { Servers = [Server(9100) with { Weight = 9 }] };
         Assert.False(node.Install());
-        var overrides = node.Bench.Instances.Find(HaproxyBench.Id)!.Overrides;
-        overrides.Want([new()
+        var haproxy = node.Bench.Instances.Find(HaproxyBench.Id)!;
+        haproxy.Want([new()
         {
             Backend = "ha.shop", Server = "127.0.0.1:9100", Weight = 50, Actor = "anna", At = default, Reason = "",
         }]);
         Wait.Until(() => node.Servers is [{ Weight: 50 }], "the override applies");
 
-        overrides.Want([]);
+        haproxy.Want([]);
 
         Wait.Until(() => node.Servers is [{ Weight: 9 }], "the configured weight applies");
-    }
-
-    [Fact]
-    public void DisabledServer_IsDownInAWorkerThatTheAgentHasNotInstructed()
-    {
-        node.Service = node.Service with { Check = node.Service.Check! with { Interval = "1h" } };
-        node.Install();
-        var overrides = node.Bench.Instances.Find(HaproxyBench.Id)!.Overrides;
-        overrides.Want([new()
-        {
-            Backend = "ha.shop", Server = "127.0.0.1:9100", State = HaproxyServerAdmin.Maintenance, Actor = "anna",
-            At = default, Reason = "",
-        }]);
-        Wait.Until(() => node.Servers is [{ Admin: HaproxyServerAdmin.Maintenance }], "the override applies");
-        var worker = node.Bench.PeriodicStatus().Process!.Pid;
-        overrides.Want([]);
-        Wait.Until(() => node.Servers is [{ Admin: HaproxyServerAdmin.Ready }], "the override ends");
-
-        RuntimeSocket.QueryMaster(node.Bench.Socket, HaproxyBench.Limit, "reload");
-
-        Wait.Until(() => node.Bench.Status().Process is { } next && next.Pid != worker, "a new worker responds");
-        Assert.Equal(HaproxyServerState.Down, node.Servers[0].State);
     }
 
     [Fact]
@@ -178,7 +160,6 @@ public sealed class RuntimeChangeTests : IDisposable
         node.Bench.Run(OperationKind.Stop);
         node.Bench.Run(OperationKind.Start);
 
-        Assert.True(ServerStates.HoldsAny(node.Layout));
         Assert.Contains(node.Servers, static server => server.State == HaproxyServerState.Up);
     }
 
