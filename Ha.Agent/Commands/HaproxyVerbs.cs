@@ -64,10 +64,7 @@ internal static class HaproxyVerbs
         Verb(name, description, (paths, line) =>
         {
             var blank = OperatorCommands.New(CommandKind.SetServer) with { Reason = line.GetValue(Reason) ?? "" };
-            var wait = Limit(line);
-            var code = OperatorCommands.Run(paths, fill(blank, line), wait);
-            if (code == ExitCode.Done && wait is { } limit) ServerReports.AwaitOverride(paths, blank.Id, limit);
-            return code;
+            return OperatorCommands.Run(paths, fill(blank, line), Limit(line));
         }, [.. symbols, Reason, NoWait, Wait, WaitTimeout]);
 
     private static Argument<string> Server()

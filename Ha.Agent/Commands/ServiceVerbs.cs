@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Node.Control;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
@@ -97,36 +97,39 @@ internal static class ServiceVerbs
         var force = Flag("--force", "Drain the server even if no other one is up");
         var all = Flag("--all-services", "Include the other services that use this server");
         yield return Verb("drain", "Stop new traffic to a server, wait until it is idle, and disable it",
-            Drain, [force, all, .. ChangeOptions, name, server]);
+            (paths, line) => Set(paths, line, HaproxyServerAdmin.Drain), [force, all, .. ChangeOptions, name, server]);
         yield return Verb("enable", "Return a server to service once its health check passes",
-            (paths, line) => UntilFailure(Steps(paths, line).Select(static step => step.Enable())),
-            [all, .. ChangeOptions, name, server]);
+            (paths, line) => Set(paths, line, HaproxyServerAdmin.Ready), [all, .. ChangeOptions, name, server]);
 
-        // A rejection must precede the first change.
-        int Drain(AgentPaths paths, ParseResult line)
-        {
-            var (cluster, isForced) = (ControlClient.ReadSnapshot(paths), line.GetValue(force));
-            return UntilFailure(Steps(paths, line).OrderByDescending(step => step.IsIndispensable(cluster, isForced))
-                .Select(step => step.Drain(isForced)));
-        }
-
-        static int UntilFailure(IEnumerable<int> codes) =>
-            codes.FirstOrDefault(static code => code != ExitCode.Done, ExitCode.Done);
-
-        IEnumerable<ServerDeployment> Steps(AgentPaths paths, ParseResult line)
+        int Set(AgentPaths paths, ParseResult line, HaproxyServerAdmin state)
         {
             var (services, id) = (new ServiceCommand(Client(paths, line), dryRun: false), line.GetRequiredValue(name));
-            var uses = ServerDeployment.UsesOf(services.Find(id), line.GetRequiredValue(server), services.All())
-                .ToLookup(use => use.Status.Service.Id == id || line.GetValue(all));
-            if (uses[false].Select(static use => use.Status.Service.Id).Distinct().ToList() is [_, ..] others)
+            var use = Find(services.Find(id), line.GetRequiredValue(server)) ?? throw new CommandException(
+                $"{id} has no server {line.GetValue(server)}; 'ha-agent service show {id}' lists its servers",
+                ExitCode.Refused);
+            var others = services.All().SelectMany(ServerUse.In).Where(other => other.Address == use.Address)
+                .Select(static other => other.Status.Service.Id).Except([id]).ToList();
+            if (others.Count > 0 && !line.GetValue(all))
             {
                 Console.Error.WriteLine($"warning: this changes only {id}, but the server also belongs to "
                     + $"{string.Join(", ", others)}; --all-services includes them");
             }
 
-            return uses[true].Select(use => new ServerDeployment(paths, use, line.GetValue(Reason) ?? "", Limit(line)));
+            return OperatorCommands.Run(paths, OperatorCommands.New(CommandKind.SetServer) with
+            {
+                Reason = line.GetValue(Reason) ?? "", Force = line.GetValue(force),
+                Server = new()
+                {
+                    Resource = use.Status.Resource, Backend = use.Backend.Name, Server = use.Name, State = state,
+                    Graceful = true, AllServices = line.GetValue(all) ? true : null,
+                },
+            }, Limit(line));
         }
     }
+
+    private static ServerUse? Find(ServiceStatus status, string server) =>
+        ServerUse.In(status).FirstOrDefault(use => use.Name == server)
+        ?? ServerUse.In(status).FirstOrDefault(use => use.Server.Address == server);
 
     private static Command Test()
     {
@@ -166,7 +169,7 @@ internal static class ServiceVerbs
                     ?? (line.GetValue(unmatched) ? RequestLogQuery.NoService : RequestLogQuery.AnyService),
                 Text = line.GetValue(search), OnlyFailed = line.GetValue(failed),
                 Server = service is not null && line.GetValue(server) is { } given
-                    ? ServerDeployment.NameOf(service, given) ?? given : line.GetValue(server),
+                    ? Find(service, given)?.Name ?? given : line.GetValue(server),
                 Status = line.GetValue(status) is not { } word ? null : StatusRange.TryParse(word)
                     ?? throw UsageError($"'{word}' is not a status: use a number such as 404, or a class such as 5xx"),
                 Limit = line.GetValue(limit) <= RequestLogQuery.MaxLimit ? line.GetValue(limit)

@@ -35,6 +35,7 @@ internal sealed class HeartbeatFeature : Feature
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
             HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory), MissingAddresses = missingAddresses,
             CanDrain = PacketFilter.Lack is null, VerifiesMoves = true, TriesConfigurations = true,
+            ObservesServers = true,
             Hardware = HostHardware.Read(agent.Routes), EphemeralKey = SessionKey.Create(),
         };
         names = new(settings.Media);

@@ -38,6 +38,8 @@ public static class CommandText
         if (change.ConfiguredWeight) words.Add("its configured weight");
         var until = change.Until is { } end ? $" until {end.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC" : "";
         var resource = change.Resource is null ? "" : $" in {change.Resource}";
+        if (change.Graceful == true)
+            return $"{(change.IsDrain() ? "drain" : "enable")} {change.Backend}/{change.Server}{resource}{until}";
         return $"set server {change.Backend}/{change.Server}{resource} to {string.Join(" and ", words)}{until}";
     }
 

@@ -69,6 +69,9 @@ public sealed record OperatorCommand
     /// <summary>The HAProxy server and its change. Only for <see cref="CommandKind.SetServer"/>.</summary>
     public ServerChange? Server { get; init; }
 
+    /// <summary>Set by the agent: the same change for that server's address in other backends.</summary>
+    public ImmutableArray<ServerChange>? FurtherServers { get; init; }
+
     /// <summary>
     /// The last seen generation of <see cref="Node"/>, which is confirmed as stopped; 0 if the node was never seen.
     /// Only for <see cref="CommandKind.ConfirmOff"/>.

@@ -89,6 +89,16 @@ public sealed record ServerStateChange
     /// </summary>
     public bool? Force { get; init; }
 
+    /// <summary>
+    /// True makes the change a step of a deployment. With the state drain, clients with a cookie move too, and the
+    /// operation succeeds when the server is disabled and has no connections, so that it is safe to restart. With
+    /// ready, it succeeds when the server is healthy. Both include the server in the other paths of its service.
+    /// </summary>
+    public bool? Graceful { get; init; }
+
+    /// <summary>With <see cref="Graceful"/>, true includes the server in all other services.</summary>
+    public bool? AllServices { get; init; }
+
     /// <summary>Has no effect: every change is guarded unless it is forced.</summary>
     public bool? Guarded { get; init; }
 

@@ -69,6 +69,18 @@ public sealed record ServerChange
 
     /// <summary>When the requested state and weight expire, UTC; null for no end time.</summary>
     public DateTimeOffset? Until { get; init; }
+
+    /// <summary>
+    /// True includes the server's address in the other paths of its service, and ends the operation only when the
+    /// server is disabled and has no connections, or for the state ready when it is healthy.
+    /// </summary>
+    public bool? Graceful { get; init; }
+
+    /// <summary>With <see cref="Graceful"/>, true also includes the address in all other services.</summary>
+    public bool? AllServices { get; init; }
+
+    /// <summary>Whether the change takes the server out of service gracefully.</summary>
+    public bool IsDrain() => Graceful == true && State is not (null or HaproxyServerAdmin.Ready);
 }
 
 /// <summary>The configuration of a service on one node.</summary>

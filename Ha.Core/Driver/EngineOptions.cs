@@ -66,6 +66,9 @@ public sealed record EngineOptions
     /// <summary>Whether the driver carries out <see cref="VerifyMove"/>.</summary>
     public bool VerifiesMoves { get; init; }
 
+    /// <summary>Whether the driver ends commands for servers with <see cref="ServerChangeObserved"/>.</summary>
+    public bool ObservesServers { get; init; }
+
     /// <summary>Whether the driver carries out <see cref="TryConfiguration"/>.</summary>
     public bool TriesConfigurations { get; init; }
 

@@ -244,6 +244,9 @@ public sealed class ClusterEngine
             case MoveVerified verified:
                 controller.Commands.Note(verified);
                 break;
+            case ServerChangeObserved observed:
+                controller.Placement.Servers.Note(observed);
+                break;
             case ShutdownRequested shutdown:
                 lifecycle.Stop(shutdown.HostStaysUp);
                 break;

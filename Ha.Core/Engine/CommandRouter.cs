@@ -129,7 +129,8 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         {
             Node = command.Node ?? nodes.LocalName, Server = controller.Placement.Resolve(command.Server),
         };
-        if (commands.All.FirstOrDefault(operation => operation.Command?.Id == command.Id) is { } known)
+        if (commands.All.FirstOrDefault(operation =>
+            operation.Command?.Id == command.Id || ServerCommands.Repeats(command, operation)) is { } known)
             return new CommandAnswer(known.Id, null);
         if ((Refuse(command) ?? fencing.RefuseStandby(command) ?? configuration.Submissions.Refuse(command, proposed))
             is { } rejection)
@@ -165,8 +166,10 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
             return new(RejectionCode.NotReady,
                 $"{nodes.LocalName} is {(nodes.IsLeaving ? "leaving" : "not a member of")} "
                 + "the cluster; use another node, or retry when it has joined");
+        // Drains can last, and must not keep an operator from moving a group.
         if (commands.Forwarded.Count >= MaxForwarded
-            || commands.All.Count(operation => !CommandTracker.IsFinal(operation)) >= MaxForwarded)
+            || commands.All.Count(operation => !CommandTracker.IsFinal(operation)
+                && (operation.Command?.Server?.Graceful is true) == (command.Server?.Graceful is true)) >= MaxForwarded)
             return new(RejectionCode.Busy, $"{MaxForwarded} commands are in progress; retry when one has finished");
         return Command.Of(command) switch
         {

@@ -21,15 +21,19 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
             .ExceptBy(Servers.Select(static server => server.Id), static twin => twin.Id),
     ];
 
-    public CommandPlan Drain() => TakeOut(
-        "Drain", $"No new sessions go to {Names}. Existing sessions finish.", "Drained", HaproxyServerAdmin.Drain);
+    public CommandPlan Drain() => TakeOut("Drain",
+        $"Clients move away from {Names}, also those with a cookie. Requests and connections in progress finish.",
+        StillUsed().Any() ? $"Drained {Name}, but other services still use the same server."
+            : $"Drained {Name}. A restart is now safe.",
+        new() { State = HaproxyServerAdmin.Drain, Graceful = true });
 
-    public CommandPlan Disable() => TakeOut(
-        "Disable", $"No traffic and no health checks go to {Names}.", "Disabled", HaproxyServerAdmin.Maintenance);
+    public CommandPlan Disable() => TakeOut("Disable", $"No traffic and no health checks go to {Names}.",
+        $"Disabled {Name}.", new() { State = HaproxyServerAdmin.Maintenance });
 
+    // Among several servers, one that stays unhealthy must not hold up the others.
     public CommandPlan Enable() => Plan(
         $"Enable {Name}", [$"Traffic goes to {Names} again once the health checks pass."], $"Enabled {Name}.",
-        new() { State = HaproxyServerAdmin.Ready });
+        new() { State = HaproxyServerAdmin.Ready, Graceful = Servers.Length == 1 ? true : null });
 
     /// <summary>Null: the weight of the configuration.</summary>
     public CommandPlan Weigh(int? weight) => weight is { } given
@@ -52,7 +56,7 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
         ? $"{string.Join(", ", names.Take(MaxNames))} and {names.Count - MaxNames} more"
         : names.Count > 1 ? $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}" : names[0];
 
-    private CommandPlan TakeOut(string verb, string effect, string done, HaproxyServerAdmin state)
+    private CommandPlan TakeOut(string verb, string effect, string done, ServerStateChange change)
     {
         var remaining = Remaining();
         var consequences = remaining.Select(backend => backend.Left.Count == 0
@@ -60,8 +64,8 @@ public sealed record ServerPlan(HaproxyOnNodes Haproxy, ImmutableArray<ServerLin
             : $"{List(backend.Left)} {(backend.Left.Count == 1 ? "continues" : "continue")} to serve {backend.Name}.");
         // The agent rejects an outage that the user has not confirmed, as when another server has failed meanwhile.
         var isDisruptive = remaining.Exists(backend => backend.Left.Count == 0);
-        var change = new ServerStateChange { State = state, Force = isDisruptive ? true : null };
-        return Plan($"{verb} {Name}", [effect, .. consequences, .. StillUsed(), Persists], $"{done} {Name}.", change)
+        change = change with { Force = isDisruptive ? true : null };
+        return Plan($"{verb} {Name}", [effect, .. consequences, .. StillUsed(), Persists], done, change)
             with { CanEnd = true, IsDisruptive = isDisruptive };
     }
 

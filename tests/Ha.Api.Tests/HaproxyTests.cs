@@ -90,6 +90,18 @@ public sealed class HaproxyTests
         Assert.Equal(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero), change.Until);
     }
 
+    [Fact]
+    public async Task GracefulDrain_ReachesTheAgent()
+    {
+        await using var api = await ApiApplication.BorrowAsync();
+
+        using var response = await api.Client.PutAsync(State,
+            CommandTests.Json("""{"state":"drain","graceful":true,"allServices":true}"""));
+
+        Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        Assert.True(api.Agent.Commands.Single().Server is { Graceful: true, AllServices: true });
+    }
+
     [Theory]
     [InlineData("""{"state":"slow"}""", "/state")]
     [InlineData("""{"weight":"5"}""", "/weight")]

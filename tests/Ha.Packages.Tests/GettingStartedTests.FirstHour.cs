@@ -37,7 +37,7 @@ public sealed partial class GettingStartedTests
             await page.ClickAsync("#show-shop");
             await page.GetByLabel($"Drain {WebServers.Address(1)} of shop", new() { Exact = true }).ClickAsync();
             await page.Locator("dialog[open] button", new() { HasTextString = "Drain" }).ClickAsync();
-            await Expect(page.Locator("[data-server-state=drain]")).ToBeVisibleAsync();
+            await Expect(page.Locator("[data-server-state=maintenance]")).ToBeVisibleAsync();
             await SaveWideAndNarrowAsync(page, "list");
             await ShowProvidersAndUploadDerAsync(page);
 

@@ -29,6 +29,7 @@ public sealed class HaproxyTextTests
         var plan = new ServerPlan(haproxy, haproxy.Servers[..count]).Drain();
 
         Assert.Equal(isDisruptive, plan.IsDisruptive);
+        Assert.True(((ServerStateChange)plan.Request("", null).Body!).Graceful);
         Assert.Equal(isDisruptive, ((ServerStateChange)plan.Request("", null).Body!).Force == true);
         Assert.Equal(Enumerable.Range(1, count).Select(number => $"api/v1/haproxy/servers/app/web{number}/state"),
             plan.Preceding.Append(plan.Request).Select(request => request("", null).Path));

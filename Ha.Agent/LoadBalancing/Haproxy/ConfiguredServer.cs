@@ -1,3 +1,4 @@
+using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
@@ -7,16 +8,28 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 /// <param name="Weight">Null for the default.</param>
 internal sealed record ConfiguredServer(string Backend, string Name, int? Weight = null, bool IsDisabled = false)
 {
+    /// <summary>Whether disabling it lets its requests finish. Otherwise that may close its connections.</summary>
+    public bool FinishesRequests { get; init; }
+
     /// <summary>Those of the running process. On a cold standby, only the files tell.</summary>
-    public static List<ConfiguredServer> Of(HaproxyStatus haproxy, IEnumerable<string> environment) =>
-        haproxy.Process is null ? Read(HaproxyFiles.Lines(HaproxyFiles.Parsed(haproxy.Configuration.Path)), environment)
-        :
+    public static List<ConfiguredServer> Of(HaproxyStatus haproxy, IEnumerable<string> environment)
+    {
+        var files = HaproxyFiles.Parsed(haproxy.Configuration.Path);
+        if (haproxy.Process is null) return Read(HaproxyFiles.Lines(files), environment);
+        var mayClose = HaproxyFiles.Lines(files.Where(static file =>
+                !file.Contains(GeneratedLayout.DirectoryName, StringComparison.Ordinal)))
+            .Any(static line => line.Contains("shutdown-sessions", StringComparison.Ordinal));
+        return
         [
             .. from backend in haproxy.Backends
                from server in backend.Servers
                select new ConfiguredServer(backend.Name, server.Name, server.UserWeight,
-                   server.State is HaproxyServerState.Drain or HaproxyServerState.Maintenance),
+                   server.State is HaproxyServerState.Drain or HaproxyServerState.Maintenance)
+               {
+                   FinishesRequests = backend.Mode == "http" && !mayClose,
+               },
         ];
+    }
 
     public static List<ConfiguredServer> Read(IEnumerable<string> lines, IEnumerable<string> environment)
     {

@@ -13,14 +13,48 @@ namespace Ha.Agent.LoadBalancing.Services;
 internal sealed class ServerGuard(ClusterSnapshot cluster, Func<string, ServiceDefinition?> findService,
     Func<string, IEnumerable<ConfiguredServer>> readServers)
 {
-    /// <returns>The command with the full names of its server, and the reason against it, if there is one.</returns>
+    private readonly Dictionary<string, List<ConfiguredServer>> loaded = new(StringComparer.Ordinal);
+
+    /// <returns>The command with the full names of its servers, and the reason against it, if there is one.</returns>
     public (OperatorCommand Command, CommandRejection? Rejection) Review(OperatorCommand command)
     {
+        if (command.Server is not { } asked) return (command, null);
+        var (change, rejection) = Review(asked, command.Force);
+        var further = rejection is null && change is { Graceful: true, Resource: not null }
+            ? Twins(change).Select(twin => Review(twin, command.Force)).ToList() : [];
+        return (command with
+        {
+            Server = change, FurtherServers = further.Count == 0 ? null : [.. further.Select(static one => one.Change)],
+        }, rejection ?? further.Find(static one => one.Rejection is not null).Rejection);
+    }
+
+    private static ServerIntent? IntentOf(ResourceSnapshot haproxy, string backend, string server) =>
+        (haproxy.ServerIntents ?? []).FirstOrDefault(intent => intent.Backend == backend && intent.Server == server);
+
+    private static IEnumerable<(string Backend, string Name, HostPort Address)> ServersOf(ServiceDefinition? service) =>
+        service is null ? [] : ServiceBackend.Of(service).SelectMany(static backend => backend.Settings.Servers,
+            static (backend, server) => (backend.Name, ProxyNames.Server(server), HostPort.Parse(server.Address)));
+
+    private IEnumerable<ServerChange> Twins(ServerChange change)
+    {
+        if (ProxyNames.ServiceOf(change.Backend) is not { } id) return [];
+        var address = ServersOf(findService(id))
+            .FirstOrDefault(server => (server.Backend, server.Name) == (change.Backend, change.Server)).Address;
+        return from service in cluster.Services.Where(other => change.AllServices == true && other.Id != id)
+                .Select(static other => (other.Id, other.Resource)).Prepend((Id: id, Resource: change.Resource!))
+            from server in ServersOf(findService(service.Id))
+            where server.Address == address && server.Backend != change.Backend
+            select change with { Resource = service.Resource, Backend = server.Backend, Server = server.Name };
+    }
+
+    private (ServerChange Change, CommandRejection? Rejection) Review(ServerChange asked, bool force)
+    {
         // The engine rejects a command that selects no HAProxy.
-        if (command.Server is not { } asked || FindHaproxy(asked) is not { } haproxy) return (command, null);
+        if (FindHaproxy(asked) is not { } haproxy) return (asked, null);
+        if (!loaded.ContainsKey(haproxy.Id)) loaded[haproxy.Id] = [.. readServers(haproxy.Id)];
         string[] names = ServiceOn(haproxy, asked.Backend) is { } named
             ? [asked.Backend, ProxyNames.Backend(named)] : [asked.Backend];
-        var servers = names.SelectMany(name => Defined(haproxy, name)).Concat(readServers(haproxy.Id))
+        var servers = names.SelectMany(name => Defined(haproxy, name)).Concat(loaded[haproxy.Id])
             .Where(server => names.Contains(server.Backend)).DistinctBy(static server => (server.Backend, server.Name))
             .ToLookup(static server => server.Backend);
         var existing = names.Where(name => servers[name].Any(server => server.Name == asked.Server)).ToList();
@@ -30,17 +64,19 @@ internal sealed class ServerGuard(ClusterSnapshot cluster, Func<string, ServiceD
         if ((reverted ?? existing.FirstOrDefault()) is not { } backend)
         {
             var known = names.SelectMany(name => servers[name]).Select(static server => server.Name).ToList();
-            return (command, new(RejectionCode.UnknownServer, (known.Count == 0
+            return (asked, new(RejectionCode.UnknownServer, (known.Count == 0
                 ? ChangeMessages.ChangeNamesNoBackend(haproxy.Id, asked.Backend)
                 : ChangeMessages.ChangeNamesNoServer(asked.Backend, asked.Server, ValueText.Some([.. known]))).Text));
         }
 
-        var change = asked with { Resource = haproxy.Id, Backend = backend, Guarded = !command.Force };
-        return (command with { Server = change }, Refuse(change, haproxy, servers[backend]));
+        var change = asked with { Resource = haproxy.Id, Backend = backend, Guarded = !force };
+        if (!change.IsDrain()) return (change, Refuse(change, haproxy, servers[backend]));
+        // A draining server still gets its persistent clients, so it is disabled as soon as that closes no connection.
+        var isDisabled = servers[backend].Any(server => server.Name == asked.Server && server.FinishesRequests)
+            || IntentOf(haproxy, backend, asked.Server)?.State == HaproxyServerAdmin.Maintenance;
+        change = change with { State = isDisabled ? HaproxyServerAdmin.Maintenance : HaproxyServerAdmin.Drain };
+        return (change, Refuse(change, haproxy, servers[backend]));
     }
-
-    private static ServerIntent? IntentOf(ResourceSnapshot haproxy, string backend, string server) =>
-        (haproxy.ServerIntents ?? []).FirstOrDefault(intent => intent.Backend == backend && intent.Server == server);
 
     private ResourceSnapshot? FindHaproxy(ServerChange change)
     {
@@ -60,7 +96,10 @@ internal sealed class ServerGuard(ClusterSnapshot cluster, Func<string, ServiceD
     private IEnumerable<ConfiguredServer> Defined(ResourceSnapshot haproxy, string backend) =>
         ServiceOn(haproxy, ProxyNames.ServiceOf(backend)) is not { } service ? []
         : ServiceBackend.Of(service).Where(one => one.Name == backend).SelectMany(static one => one.Settings.Servers)
-            .Select(server => new ConfiguredServer(backend, ProxyNames.Server(server), server.Weight));
+            .Select(server => new ConfiguredServer(backend, ProxyNames.Server(server), server.Weight)
+            {
+                FinishesRequests = service.Mode is null or ServiceMode.Http,
+            });
 
     private CommandRejection? Refuse(
         ServerChange change, ResourceSnapshot haproxy, IEnumerable<ConfiguredServer> servers)

@@ -58,7 +58,8 @@ internal static class HaproxyEndpoints
             .WithDescription(
                 "Drains, disables or enables a server, or changes its weight. The cluster reapplies the override on " +
                 "every node after each start, failover and switchover, until you remove it or 'until' is reached. " +
-                "A service's name stands for its backend. Returns 202 with an operation to poll.")
+                "A service's name stands for its backend. Returns 202 with an operation to poll, which ends when " +
+                "each HAProxy has the change. With 'graceful', a drain ends when the server is safe to restart.")
             .WithMetadata(TakesIdempotencyKey.Yes)
             .WithProblems(CommandSender.Problems)
             .WithProblems(ProblemType.UnknownResource, ProblemType.WrongResourceType, ProblemType.TooManyIntents,
@@ -149,6 +150,7 @@ internal static class HaproxyEndpoints
             {
                 Resource = change.Resource, Backend = backend, Server = server, State = change.State,
                 Weight = change.Weight, ConfiguredWeight = change.ConfiguredWeight == true, Until = change.Until,
+                Graceful = change.Graceful, AllServices = change.AllServices,
             },
             Force = change.Force == true,
         };

@@ -76,6 +76,7 @@ internal sealed class ClusterController
         guard = new ServiceGuard(nodes, running, transition, Cluster);
         handover = new AddressHandover(options, running, Cluster, transition, Commands.Trials);
         Commands.Trials.IsEnabled = options.VerifiesMoves;
+        Commands.AwaitsServers = options.ObservesServers;
         receiver = new ActionReceiver(step, nodes, running, local, membership, fencing);
         orders = new ActionDispatcher(options, step, nodes, local, transition, Commands, handover, receiver);
         driver = new TransitionDriver(step, events, running, transition, Cluster, Commands, orders, reporter);
@@ -278,7 +279,8 @@ internal sealed class ClusterController
             driver.Run(plan, scheduler.Placements, state, guard.Without);
             pace.Trust(driver.IsPlain);
             // A command that is still running either reaches its node, or is rolled back.
-            if (!Commands.All.Exists(static command => command.State == CommandState.Running))
+            if (!Commands.All.Exists(static command =>
+                command is { State: CommandState.Running, Kind: not CommandKind.SetServer }))
                 intents.DropOverriddenPins(scheduler.Placements);
         }
     }

@@ -30,6 +30,9 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     /// <summary>On the coordinator: the command whose services are being rolled out; null if there is none.</summary>
     public string? Tried { get; set; }
 
+    /// <summary>Whether the driver ends the commands for servers (<see cref="ServerCommands"/>).</summary>
+    public bool AwaitsServers { get; set; }
+
     public ChangeWatch Watch => field ??= new(running, switchovers);
 
     /// <summary>Commands that were handed to the coordinator and not answered yet.</summary>
@@ -242,6 +245,7 @@ internal sealed class CommandTracker(EngineStep step, NodeTable nodes, EventLog 
     private List<CommandSnapshot> Running() => [.. All.Where(command =>
         command.State == CommandState.Running && !manual.IsInProgress(command.Id) && !Trials.IsPending(command.Id)
         && sharing.Agreement?.IsInProgress(command.Id) != true
+        && !(AwaitsServers && command.Kind == CommandKind.SetServer)
         && !(command.Command is { Kind: CommandKind.Standby, Node: { } node } && Trials.IsStillNeeded(node)
             && !switchovers.IsRolledBack(command.Id))
         && !(command.Kind is CommandKind.Configure or CommandKind.RollBack

@@ -4,6 +4,8 @@ namespace Ha.Core.Engine.Controller;
 internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, RunningConfiguration running,
     IntentStore intents, KnownCluster cluster, CommandTracker commands, HeartbeatMoves moves, MoveGuard guard)
 {
+    public ServerCommands Servers => field ??= new(step, nodes, running, intents, commands);
+
     public CommandRejection? Refuse(OperatorCommand command) => RefuseInState(command) ?? guard.Refuse(command);
 
     /// <summary>The configuration drift that a forced command overrides; null if there is none.</summary>
@@ -17,9 +19,8 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
     {
         Invariant.Holds(nodes.IsCoordinator);
         commands.NoteStart(id, command);
-        intents.Change(command is Command.SetServer server
-            ? ServerIntentRules.Apply(server, intents.Current, step.Now.Wall)
-            : CommandRules.Apply(command, intents.Current, running.Active.Groups, guard.OtherNodeFor));
+        if (command is Command.SetServer server) Servers.Begin(server);
+        else intents.Change(CommandRules.Apply(command, intents.Current, running.Active.Groups, guard.OtherNodeFor));
     }
 
     public ServerChange? Resolve(ServerChange? change) =>
@@ -40,8 +41,7 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
             Command.Online online => RequireMember(online.Node),
             Command.Takeover takeover => RequireMember(takeover.Node),
             Command.Move move => RefuseMove(move),
-            Command.SetServer server =>
-                ServerIntentRules.Check(server.Change, running.Active.Groups, intents.Current, step.Now.Wall),
+            Command.SetServer server => Servers.Refuse(server),
             _ => null,
         };
     }

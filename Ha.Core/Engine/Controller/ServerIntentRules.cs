@@ -26,6 +26,9 @@ internal static class ServerIntentRules
             return Command.Malformed($"the server name {server}");
         if (change is { State: null, Weight: null, ConfiguredWeight: false })
             return Command.Malformed("a server change requires a state or a weight");
+        if (change.Graceful == true ? change is not { State: not null, Weight: null, ConfiguredWeight: false }
+            : change.AllServices == true)
+            return Command.Malformed("graceful requires a state and no weight, and allServices requires graceful");
         if (change.Weight is < 0 or > ServerIntent.MaxWeight)
         {
             return Command.Malformed(
@@ -44,9 +47,9 @@ internal static class ServerIntentRules
             : null;
     }
 
-    public static ClusterIntents Apply(Command.SetServer command, ClusterIntents intents, DateTimeOffset at)
+    public static ClusterIntents Apply(
+        ServerChange change, Command.SetServer command, ClusterIntents intents, DateTimeOffset at)
     {
-        var change = command.Change;
         var resource = change.Resource!;
         var merged = Merge(Known(change, intents), change, command.Actor, command.Reason, at);
         var others = intents.ServersOf(resource).Where(intent => !IsOf(intent, change));
@@ -78,6 +81,9 @@ internal static class ServerIntentRules
         intents.Servers.Keys.SelectMany(one => intents.ServersOf(one))
             .SelectMany(intent => new[] { intent.Until, intent.WeightUntil }).Min();
 
+    public static ServerIntent? Known(ServerChange change, ClusterIntents intents) =>
+        intents.ServersOf(change.Resource!).FirstOrDefault(intent => IsOf(intent, change));
+
     private static IEnumerable<ResourceDefinition> Haproxies(ImmutableArray<ResourceGroup> groups) =>
         groups.SelectMany(group => group.Resources).Where(resource => resource.IsHaproxy);
 
@@ -103,9 +109,6 @@ internal static class ServerIntentRules
 
     private static bool IsOf(ServerIntent intent, ServerChange change) =>
         intent.Backend == change.Backend && intent.Server == change.Server;
-
-    private static ServerIntent? Known(ServerChange change, ClusterIntents intents) =>
-        intents.ServersOf(change.Resource!).FirstOrDefault(intent => IsOf(intent, change));
 
     private static ServerIntent? Merge(
         ServerIntent? known, ServerChange change, string actor, string reason, DateTimeOffset at)

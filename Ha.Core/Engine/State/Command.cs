@@ -60,7 +60,8 @@ internal abstract record Command
             { Kind: CommandKind.Cleanup } => new Cleanup(wire.Group),
             { Kind: CommandKind.Maintenance, Enabled: { } enabled } => new Maintenance(enabled, wire.Until),
             { Kind: CommandKind.Configure or CommandKind.RollBack } => new Reconfigure(),
-            { Kind: CommandKind.SetServer, Server: { } change } => new SetServer(change, wire.Actor, wire.Reason),
+            { Kind: CommandKind.SetServer, Server: { } change } =>
+                new SetServer([change, .. wire.FurtherServers ?? []], wire.Actor, wire.Reason),
             { Kind: CommandKind.ConfirmOff, Generation: { } seen } => new ConfirmOff(node, seen, wire.Actor),
             { Kind: CommandKind.Fence, Fence: { } action } => new Fence(node, action, wire.Actor),
             { Kind: CommandKind.StartAlone } => new StartAlone(node, wire.Actor, wire.Reason),
@@ -91,7 +92,7 @@ internal abstract record Command
     /// </summary>
     public sealed record Reconfigure : Command;
 
-    public sealed record SetServer(ServerChange Change, string Actor, string Reason) : Command;
+    public sealed record SetServer(ImmutableArray<ServerChange> Changes, string Actor, string Reason) : Command;
 
     public sealed record ConfirmOff(string Node, uint Generation, string Actor) : Command;
 

@@ -28,8 +28,9 @@ public sealed record LiveState(
     public DateTimeOffset ObservedAt =>
         Fresh is { CanAct: false, Age: { } age } ? Now.ClusterNow - age : Now.ClusterNow;
 
-    public CommandSnapshot? Underway { get; } =
-        Cluster.Operations.FirstOrDefault(operation => ProgressAppearance.IsInProgress(operation.State));
+    /// <summary>The drain of a server can last, and blocks no other command.</summary>
+    public CommandSnapshot? Underway { get; } = Cluster.Operations.FirstOrDefault(operation =>
+        ProgressAppearance.IsInProgress(operation.State) && operation.Command?.Server?.Graceful != true);
 
     /// <summary>True if the user can send a command now.</summary>
     public bool CanAct => IsReceiving && May(Right.Operate);

@@ -25,6 +25,12 @@ public sealed class ServerGuardTests
         Servers = [new() { Address = "192.0.2.1:80", Name = "main" }, new() { Address = "b:80", Name = "canary" }],
     };
 
+    private static readonly ServiceDefinition Relay = new()
+    {
+        Id = "relay", Listen = ["192.0.2.100:81"], Mode = ServiceMode.Tcp,
+        Servers = [new() { Address = "192.0.2.1:80" }, new() { Address = "c:80", Name = "spare" }],
+    };
+
     [Theory]
     [InlineData("site/canary", "ha.site")]
     [InlineData("ha.site/canary", "ha.site")]
@@ -83,6 +89,30 @@ public sealed class ServerGuardTests
     public void ServerThatIsDown_CanBeDisabled_AlthoughNoOtherServes() =>
         Assert.Null(Review(Disable("own/a"), down: "own/a").Rejection);
 
+    [Theory]
+    [InlineData(false, "ha.site Maintenance")]
+    [InlineData(true, "ha.site Maintenance, ha.relay Drain")]
+    public void Drain_DisablesAnHttpServerAtOnce_AndCanIncludeOtherServices(bool all, string expected)
+    {
+        var (command, rejection) = Review(Drain("site/main") with { AllServices = all });
+
+        Assert.Null(rejection);
+        Assert.Equal(expected, string.Join(", ", (command.FurtherServers ?? []).Prepend(command.Server!)
+            .Select(static change => $"{change.Backend} {change.State}")));
+    }
+
+    [Fact]
+    public void Drain_IsRejectedAsAWhole_IfAnotherServiceWouldLoseItsLastServer()
+    {
+        var drain = Drain("site/main") with { AllServices = true };
+
+        Assert.Equal(RejectionCode.ServiceWouldStop, Review(drain, down: "ha.relay/spare").Rejection?.Code);
+        Assert.Null(Review(drain, down: "ha.relay/spare", force: true).Rejection);
+    }
+
+    private static ServerChange Drain(string name) =>
+        Disable(name) with { State = HaproxyServerAdmin.Drain, Graceful = true };
+
     private static ServerChange Disable(string name) =>
         new() { Backend = name.Split('/')[0], Server = name.Split('/')[1], State = HaproxyServerAdmin.Maintenance };
 
@@ -106,10 +136,11 @@ public sealed class ServerGuardTests
         var cluster = pair with
         {
             Groups = [pair.Groups[0] with { Resources = [haproxy] }],
+            Services = [new(Site.Id, haproxy.Id, [], 2), new(Relay.Id, haproxy.Id, [], 2)],
             DownServers = down?.Split('/') is not [var pool, var member] ? []
                 : [new("s1", haproxy.Id, pool, member), new("s2", haproxy.Id, pool, member)],
         };
-        return new ServerGuard(cluster, static id => id == Site.Id ? Site : null,
+        return new ServerGuard(cluster, static id => id == Site.Id ? Site : id == Relay.Id ? Relay : null,
                 static _ => ConfiguredServer.Read(OwnFile.Split('\n'), []))
             .Review(OperatorCommands.New(CommandKind.SetServer) with { Server = change, Force = force });
     }

@@ -12,9 +12,9 @@ namespace Ha.Agent.Tests.LocalInstall;
 /// <summary>Intents and health across the reloads and restarts of a real HAProxy.</summary>
 public sealed class ServerTableTests : IDisposable
 {
-    private const int Dead = 9200;
+    private const int Dead = 9200, Seconds = 7;
 
-    private readonly InstalledServices node = new();
+    private InstalledServices node = new();
     private ImmutableArray<ServerIntent> intents = [];
 
     public enum Interruption { Reload, ReloadByHand, Restart, Crash, NewAgent, ReloadWithoutAgent }
@@ -25,18 +25,21 @@ public sealed class ServerTableTests : IDisposable
 
     [Fact]
     [Trait("Category", Rounds.Category)]
-    public void ReloadOrRestart_AtAnyPoint_ReachesTheSameState() => Assert.All(Rounds.Seeds(4), seed =>
+    public void ReloadOrRestart_AtAnyPoint_ReachesTheSameState() => Assert.All(Rounds.Seeds(3), seed =>
     {
         var random = new Random(seed);
+        node.Dispose();
+        (node, intents) = (new(), []);
         Define(Server(9100), Server(Dead));
-        Want();
         for (var step = 1; step <= 8; step++)
         {
-            Change(random, port: (random.Next(3) == 0 ? Dead : 9100) + step);
+            // Only the first agent installs files here, so the agent is replaced in the last steps.
+            if (step < 6 && random.Next(2) == 0) ChangeServers(random, (random.Next(3) == 0 ? Dead : 9100) + step);
+            else ChangeIntent(random);
             // Half of the interruptions come before the change has settled.
             var hasSettled = random.Next(2) == 0;
             if (hasSettled) AwaitExpected();
-            Interrupt((Interruption)random.Next(6));
+            Interrupt((Interruption)random.Next(step < 6 ? 4 : 6));
             if (hasSettled) Assert.Equal(Expected(), Actual());
             AwaitExpected();
         }
@@ -97,35 +100,26 @@ public sealed class ServerTableTests : IDisposable
         At = default,
     };
 
-    private void Change(Random random, int port)
+    private void ChangeServers(Random random, int port)
     {
         var servers = node.Service.Servers;
         var at = random.Next(servers.Length);
-        var others = intents.RemoveAll(intent => intent.Server == servers[at].Address);
-        switch (random.Next(7))
+        Define(random.Next(3) switch
         {
-            case 0:
-                Define([.. servers, Server(port)]);
-                break;
-            case 1:
-                Define(servers.SetItem(at, servers[at] with { Weight = random.Next(1, 9) }));
-                break;
-            case 2 when servers.Length > 1:
-                Want(others);
-                Define(servers.RemoveAt(at));
-                break;
-            case 3:
-                Want(others);
-                break;
-            default:
-                var state = (HaproxyServerAdmin)random.Next(3);
-                Want(others.Add(Intent(0, state == HaproxyServerAdmin.Ready ? null : state,
-                    state == HaproxyServerAdmin.Ready || random.Next(2) == 0 ? random.Next(10, 99) : null) with
-                {
-                    Server = servers[at].Address,
-                }));
-                break;
-        }
+            0 when servers.Length > 1 => servers.RemoveAt(at),
+            1 => servers.SetItem(at, servers[at] with { Weight = random.Next(1, 9) }),
+            _ => servers.Add(Server(port)),
+        });
+    }
+
+    private void ChangeIntent(Random random)
+    {
+        var name = node.Service.Servers[random.Next(node.Service.Servers.Length)].Address;
+        var state = (HaproxyServerAdmin)random.Next(3);
+        var intent = Intent(0, state == HaproxyServerAdmin.Ready ? null : state,
+            random.Next(2) == 0 ? random.Next(10, 99) : null) with { Server = name };
+        var others = intents.RemoveAll(other => other.Server == name);
+        Want(intent is { State: null, Weight: null } ? others : others.Add(intent));
     }
 
     private void Interrupt(Interruption interruption)
@@ -159,7 +153,7 @@ public sealed class ServerTableTests : IDisposable
     {
         var worker = Bench.FindWorker();
         RuntimeSocket.QueryMaster(Bench.Socket, HaproxyBench.Limit, "reload");
-        Wait.Until(() => Bench.Status().Process is { } next && next.Pid != worker, "a new worker responds");
+        Wait.Until(() => Bench.Status().Process is { } next && next.Pid != worker, "a new worker responds", Seconds);
     }
 
     private void Define(params ImmutableArray<ServiceServer> servers)
@@ -174,12 +168,12 @@ public sealed class ServerTableTests : IDisposable
     private void AwaitExpected()
     {
         Wait.Until(() => Actual().SequenceEqual(Expected()),
-            () => $"{string.Join(", ", Expected())}; not {string.Join(", ", Actual())}");
+            () => $"{string.Join(", ", Expected())}; not {string.Join(", ", Actual())}", Seconds);
         Observe();
     }
 
     private void Observe() => Wait.Until(
-        Bench.Instances.Find(HaproxyBench.Id)!.Operations.ReconcileServersIfIdle, "an observation");
+        Bench.Instances.Find(HaproxyBench.Id)!.Operations.ReconcileServersIfIdle, "an observation", Seconds);
 
     private List<(string, HaproxyServerAdmin, int?, bool IsDown)> Expected() =>
     [

@@ -25,6 +25,9 @@ internal static class HaproxyCluster
     public static ScenarioCluster Warm(Func<ConfigurationDocument, ConfigurationDocument> change) =>
         Started("warm.json", change: change);
 
+    /// <summary>The same, where a command for servers runs until the test reports its end.</summary>
+    public static ScenarioCluster ObservingServers() => Started("warm.json", observesServers: true);
+
     /// <summary>Both move together.</summary>
     public static ScenarioCluster Cold() => Started("cold.json");
 
@@ -41,9 +44,9 @@ internal static class HaproxyCluster
         new() { Id = Guid.NewGuid().ToString("N"), Kind = kind, Actor = "anna", Reason = "tried out" };
 
     private static ScenarioCluster Started(string example, FailurePolicy onFail = FailurePolicy.Restart,
-        Func<ConfigurationDocument, ConfigurationDocument>? change = null)
+        Func<ConfigurationDocument, ConfigurationDocument>? change = null, bool observesServers = false)
     {
-        var cluster = new ScenarioCluster();
+        var cluster = new ScenarioCluster { ObservesServers = observesServers };
         var document = Documents.Good(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "examples", example)))
             with
             {

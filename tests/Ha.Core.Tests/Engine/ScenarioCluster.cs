@@ -192,6 +192,8 @@ internal sealed class ScenarioCluster
     public IEnumerable<string> HoldersOf(string resource) =>
         nodes.Values.Where(node => node.Runs(resource)).Select(node => node.Machine);
 
+    public bool ObservesServers { get; init; }
+
     public EngineOptions Options(string name, uint generation) => new()
     {
         LocalNode = name,
@@ -201,6 +203,7 @@ internal sealed class ScenarioCluster
         Directives = this[name].Directives,
         Media = Media,
         VerifiesMoves = true,
+        ObservesServers = ObservesServers,
         Keys = this[name].Keys,
         EphemeralKey = this[name].HasSessionKeys ? Ha.Tests.SimulatedKey.Of($"{name} {generation}") : null,
         Configuration = this[name].History.Current is { } kept
