@@ -110,7 +110,8 @@ internal static class StatusText
 
     public static string Describe(CommandSnapshot operation, DateTimeOffset now) =>
         $"Command: {operation.Title}  {ValueText.Of(operation.State)}, requested by {operation.Actor} "
-            + $"{ValueText.Duration(now - operation.RequestedAt)} ago{Because(operation.Reason)}";
+            + $"{ValueText.Duration(now - operation.RequestedAt)} ago{Because(operation.Reason)}"
+            + (operation.Steps is [{ State: StepState.Running, Detail: { Length: > 0 } wait }] ? $"; {wait}" : "");
 
     /// <summary>A problem in one line, with its duration and its incident if they are known.</summary>
     public static string Describe(VerdictProblem problem, DateTimeOffset now) => problem switch

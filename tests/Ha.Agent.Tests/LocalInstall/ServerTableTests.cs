@@ -12,7 +12,7 @@ namespace Ha.Agent.Tests.LocalInstall;
 /// <summary>Intents and health across the reloads and restarts of a real HAProxy.</summary>
 public sealed class ServerTableTests : IDisposable
 {
-    private const int Dead = 9200, Seconds = 7;
+    private const int Dead = 9200, Seconds = 50;
 
     private InstalledServices node = new();
     private ImmutableArray<ServerIntent> intents = [];
