@@ -34,7 +34,7 @@ internal sealed record ServerPlan(ServerTable Table, List<ServerState> File, Lis
                 .. byKey.Values.GroupBy(static server => server.Key.Backend)
                     .Where(backend => generated.Contains(backend.Key) || overridden.Contains(backend.Key))
                     .SelectMany(backend => Adjust(table, [.. backend], [.. generated[backend.Key]])),
-                // HAProxy's rejection tells the operator that the server is gone.
+                // HAProxy's rejection shows the operator that the server is gone.
                 .. table.Settings.Where(pair => !byKey.ContainsKey(pair.Key))
                     .SelectMany(static pair => Set(pair.Key, pair.Value.State, pair.Value.Weight)),
             ]);
