@@ -96,6 +96,7 @@ internal sealed class HaproxyRollout(HaproxyHost host, HaproxyState state, Hapro
 
     private ImmutableArray<FileError> Reload(HaproxySettings of)
     {
+        host.Control(of).StateFile.Create();
         var files = host.FindFiles(of);
         var check = files.Hash() is { } hash && hash == validatedHash
             ? new HaproxyFilesCheck(files, hash, Problem: null, DateTimeOffset.UtcNow)

@@ -23,6 +23,12 @@ internal sealed record ServerStateFile(GeneratedLayout Layout, string Config)
             File.WriteAllText(Layout.ServerStateFile, ServerState.Header + lines);
     }) is null;
 
+    /// <summary>Precedes a search of HAProxy's files, for which a new file in their directory is a change.</summary>
+    public void Create()
+    {
+        if (!File.Exists(Layout.ServerStateFile)) TryWrite([]);
+    }
+
     /// <summary>For a validation: the states may have been saved before <c>zero-warning</c> was added.</summary>
     public void ClearIfFatal()
     {
