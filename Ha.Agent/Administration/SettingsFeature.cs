@@ -7,6 +7,7 @@ using Ha.Agent.Node.Features;
 using Ha.Agent.Node.State;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
+using Ha.Core.Protocol.Packets;
 
 namespace Ha.Agent.Administration;
 
@@ -127,7 +128,10 @@ internal sealed class SettingsFeature : Feature
                 { Kind = ChangeRejectionKind.Invalid, Detail = $"{first.Pointer}: {first.Detail}", Errors = errors });
         }
 
-        return new(Cluster, settings, change with { Node = change.Node?.ToLowerInvariant() }, RenewKey);
+        return new(Cluster, settings, change with { Node = change.Node?.ToLowerInvariant() }, RenewKey)
+        {
+            UsesCrc = agent.Bootstrap.Keys.Active.Method == AuthenticationMethod.Crc,
+        };
     }
 
     private AuthKeysText? RenewKey() =>

@@ -31,7 +31,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
             PrintWarning(push);
             var snapshot = push?.Snapshot;
             if (snapshot?.Operations.FirstOrDefault(operation => operation.Id == id) is not { } seen) continue;
-            steps.Show(Last = seen);
+            steps.Show((Last = seen).Steps);
             switch (seen.State)
             {
                 case CommandState.Queued:
@@ -96,9 +96,9 @@ internal sealed class StepPrinter(TextWriter output)
     private readonly HashSet<(string Title, DateTimeOffset Begin)> shown = [];
 
     /// <summary>Prints the steps that have ended since the last call.</summary>
-    public void Show(CommandSnapshot operation)
+    public void Show(ImmutableArray<CommandStep> steps)
     {
-        foreach (var step in operation.Steps)
+        foreach (var step in steps)
         {
             if (step.FinishedAt is not { } end || !shown.Add((step.Title, step.StartedAt))) continue;
             var detail = step.Detail.Length > 0 ? $": {step.Detail}" : "";

@@ -1,7 +1,5 @@
 using System.CommandLine;
-using Ha.Agent.Commands.Keys;
 using Ha.Agent.Commands.Nodes;
-using Ha.Agent.Commands.Setup;
 using Ha.Agent.Linux.Hosting;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
@@ -33,10 +31,11 @@ internal static class NodeVerbs
         step.Hidden = true;
         yield return step;
 
-        var from = Valued("--from", "HOST", "Fetch the key from this node; prompts for the code printed there");
-        var port = Integer("--port", "N", "Use this TCP port for the key exchange", Invitation.Port);
+        // One node changes all, so --from only waits for another node's renewal, and no port is opened.
+        var from = new Option<string>("--from") { Hidden = true };
+        var port = new Option<int>("--port") { Hidden = true };
         yield return Family("key", "Manage the cluster's authentication key",
-            Verb("renew", "Rotate the key on all nodes without interrupting heartbeats",
-                (paths, line) => KeyCommand.Run(paths, line.GetValue(from), line.GetValue(port)), from, port));
+            Verb("renew", "Rotate the key on all nodes without interrupting heartbeats; run this on one node",
+                (paths, line) => KeyCommand.Run(paths, onlyFollows: line.GetValue(from) is not null), from, port));
     }
 }

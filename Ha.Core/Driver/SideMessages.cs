@@ -26,6 +26,9 @@ public sealed class SendSideMessage(string? peer, string topic, string text) : C
     /// </summary>
     public bool IsConfidential => declared?.Confidentiality == TopicConfidentiality.AgentsOnly;
 
+    /// <summary>Whether it is sent with a crc key too, because its topic replaces that key.</summary>
+    public bool WorksWithCrc => declared == PeerTopics.Settings;
+
     /// <summary>The limit of its topic, in characters.</summary>
     public int MaxLength => declared?.MaxLength ?? PeerTopic.DefaultMaxLength;
 

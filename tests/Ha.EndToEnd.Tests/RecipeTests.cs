@@ -79,6 +79,24 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
         Assert.Contains("\"7min\"", S1.Cli("config", "show").Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void CrcKeyIsReplaced_ASecondRenewalIsRejected_AndNoClientNotices()
+    {
+        BuildPair(machines: 2, keys: "auth 1\n1 crc\n");
+        var began = LabClock.Now;
+
+        using var first = S2.Node.Start("ha-agent", "key", "renew");
+        WaitUntil(() => S1.Node.Read("/etc/ha.d/authkeys") != S2.Node.Read("/etc/ha.d/authkeys"), "nothing begins");
+        Assert.NotEqual(0, S1.Cli("key", "renew").ExitCode);
+        Assert.True(first.WaitForExit(TimeSpan.FromMinutes(3)));
+
+        Assert.True(first.ExitCode == 0, first.StandardOutput.ReadToEnd() + first.StandardError.ReadToEnd());
+        Assert.Matches("^auth 2\n2 sha256 [0-9a-f]{64}\n$", S1.Node.Read("/etc/ha.d/authkeys"));
+        Assert.Equal(S1.Node.Read("/etc/ha.d/authkeys"), S2.Node.Read("/etc/ha.d/authkeys"));
+        AssertServedAllTheTime(began);
+        Assert.DoesNotContain(S1.Events.Concat(S2.Events), static one => one.Kind == EventKind.NodeDead);
+    }
+
     // Each was changed while it did not hear the other.
     private void Disagree()
     {
@@ -99,12 +117,13 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
     }
 
     // Two of the machines are a cluster with the reference files, the third has nothing but its programs.
-    private void BuildPair(int machines)
+    private void BuildPair(int machines, string? keys = null)
     {
         Build(Unhurried, machines);
         foreach (var node in Cluster.Nodes)
         {
             ServiceControl.Install(node.Node);
+            if (keys is not null) node.Node.Write("/etc/ha.d/authkeys", keys, ClusterFiles.SecretMode);
             // As Debian's resource-agents has it made at each boot.
             node.Node.Run("mkdir", "-p", "/run/resource-agents");
         }

@@ -14,9 +14,6 @@ internal sealed record AuthKeysText(string Known, string Used, string Alone)
     private const int SecretBytes = 32;
     private const int HighestId = 15;
 
-    /// <summary>Whether the current key is crc, which nodes that sign with a secret reject.</summary>
-    public required bool IsFromCrc { get; init; }
-
     /// <param name="present">The current file, which must be valid.</param>
     /// <returns>Null if no key number is free.</returns>
     public static AuthKeysText? Renew(string present)
@@ -26,16 +23,12 @@ internal sealed record AuthKeysText(string Known, string Used, string Alone)
         var id = Enumerable.Range(1, HighestId).FirstOrDefault(one => keys.TrueForAll(words => IdOf(words) != one));
         if (id == 0) return null;
         var auth = Array.FindIndex(lines, static line => Tokens(line) is ["auth", ..]);
-        var active = Tokens(lines[auth])[1];
         var key = $"{id} sha256 {Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes))}";
         string[] known = [.. lines, key];
         string[] used = [.. known];
         used[auth] = $"auth {id}";
         return new AuthKeysText(Text(known), Text(used),
-            Text([.. used.Where(line => line == key || IdOf(Tokens(line)) is null)]))
-        {
-            IsFromCrc = keys.Exists(words => words[0] == active && words is [_, "crc", ..]),
-        };
+            Text([.. used.Where(line => line == key || IdOf(Tokens(line)) is null)]));
     }
 
     private static string Text(string[] lines) => string.Join('\n', lines) + "\n";

@@ -17,7 +17,7 @@ internal sealed class ChangeCoordinator(
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Enough for a reboot, and for a node to restore a file with which it could not rejoin.</summary>
-    private static readonly TimeSpan SilenceLimit = TimeSpan.FromMinutes(3);
+    public static readonly TimeSpan SilenceLimit = TimeSpan.FromMinutes(3);
 
     private readonly string file = Path.Join(paths.StateDirectory, AgentPaths.SettingsDirectory, "change.json");
     private readonly Lock gate = new();

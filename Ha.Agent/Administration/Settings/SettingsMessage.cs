@@ -30,6 +30,9 @@ internal sealed record SettingsStep(
 {
     /// <summary>The next authkeys. It travels only as <see cref="SettingsCall.Keys"/>.</summary>
     public string? AuthKeys { get; init; }
+
+    /// <summary>The step ends at once, and takes effect when the agent of this other node restarts.</summary>
+    public string? Follows { get; init; }
 }
 
 /// <param name="Number">The position of the step in its change.</param>

@@ -20,6 +20,9 @@ internal sealed class SettingsPlanner(
     private readonly bool isRunning = cluster.Nodes.Any(node => node.Name == request.Node
         && node.State is not (NodeState.Unknown or NodeState.Left or NodeState.Dead));
 
+    /// <summary>Whether the present key is crc, with which the messages of a change are clear text.</summary>
+    public bool UsesCrc { get; init; }
+
     public string Title => request.Kind switch
     {
         SettingsChangeKind.Rename => $"Rename the cluster to {request.Name}",
@@ -104,6 +107,11 @@ internal sealed class SettingsPlanner(
     {
         if (settings.Changes.FirstOrDefault(static change => change.State == CommandState.Running) is { } running)
             return $"Another change is in progress ({running.Title}). Retry when it has ended.";
+        if (cluster.Nodes.FirstOrDefault(static node => node.Product == NodeProduct.Heartbeat) is { } old
+            && old.Name != request.Node)
+            return $"Node {old.Name} runs Heartbeat. Finish the migration first, or edit the files of each node.";
+        if (UsesCrc && request.Kind != SettingsChangeKind.RenewKey && settings.Nodes.Length > 1)
+            return "The cluster key uses crc, which cannot encrypt. Renew the key first.";
         foreach (var name in settings.Nodes.SelectMany(static node => node.Members).Distinct())
         {
             if (name == request.Node && !isRunning) continue;
@@ -117,10 +125,7 @@ internal sealed class SettingsPlanner(
             }
 
             if (settings.MissingNodes.Contains(name))
-            {
-                return $"Node {name} does not respond. Retry if it is restarting. Otherwise upgrade it, or replace a "
-                    + "crc key with 'ha-agent key renew'.";
-            }
+                return $"Node {name} does not respond. Retry if it is restarting. Otherwise upgrade it.";
         }
 
         if (cluster.Groups.SelectMany(static group => group.Resources).Select(static resource => resource.Vip?.Address)
@@ -169,10 +174,21 @@ internal sealed class SettingsPlanner(
     {
         var texts = renewKey() ?? throw new RejectedException(
             ChangeRejectionKind.Conflict, "authkeys is full (15 keys). Remove the keys that no node signs with.");
-        (string What, string Text)[] phases =
-            [("Accept the new key", texts.Known), ("Sign with it", texts.Used), ("Remove the old key", texts.Alone)];
-        return [.. phases.SelectMany((phase, number) => Apply(phase.What, static _ => true)
-            .Select(step => step with { Phase = number, AuthKeys = phase.Text }))];
+        var signing = Phase(1, "Sign with it", texts.Used);
+        // A node that signs with a secret rejects crc, so all must switch together: the others follow this one.
+        if (UsesCrc)
+        {
+            signing = [.. from step in signing
+                let isOwn = step.Node == cluster.Node
+                orderby isOwn
+                select isOwn ? step : step with { Follows = cluster.Node }];
+        }
+
+        return [.. Phase(0, "Accept the new key", texts.Known), .. signing,
+            .. Phase(2, "Remove the old key", texts.Alone)];
+
+        List<SettingsStep> Phase(int phase, string what, string text) =>
+            Apply(what, static _ => true).ConvertAll(step => step with { Phase = phase, AuthKeys = text });
     }
 
     private List<SettingsStep> Leave() => !isRunning ? []

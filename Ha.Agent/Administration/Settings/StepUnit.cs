@@ -1,6 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Node.Loop;
 using Ha.Agent.Node.State;
 using Ha.Core.Primitives;
 
@@ -30,8 +29,6 @@ internal sealed class StepUnit(AgentPaths paths)
     /// <summary>Starts a step unless it has been started, and returns its state.</summary>
     public StepResult Run(StepOrder order)
     {
-        if (!SystemdNotice.IsSupervised || paths with { Node = null } != AgentPaths.Default)
-            return StepResult.Failed($"The agent of {order.Step.Node} is not the package's service; edit its ha.cf");
         try
         {
             lock (gate) return Advance(order);
@@ -65,6 +62,8 @@ internal sealed class StepUnit(AgentPaths paths)
         }
 
         if (isActive) return StepResult.Running;
+        if (paths with { Node = null } != AgentPaths.Default || !HostServices.IsActive(HostServices.Own[0]))
+            return StepResult.Failed($"The agent of {order.Step.Node} is not the package's service; edit its files");
         File.Delete(resultFile);
         StateFile.Replace(
             orderFile, JsonSerializer.SerializeToUtf8Bytes(order, SettingsJson.Default.StepOrder), PrivateFile.Mode);

@@ -139,7 +139,9 @@ internal sealed class SettingsStepCommand(AgentPaths paths, StepOrder order, Act
     private void Install(string name, string text)
     {
         var previous = new FileChange(paths, files.Node, name, files.Read(name));
-        Validated(name, text).Write();
+        var next = Validated(name, text);
+        if (order.Step.Follows is { } leader) AwaitRestartOf(leader);
+        next.Write();
         var failure = RestartCommand.Run(paths) != ExitCode.Done ? $"the agent did not rejoin with the new {name}"
             : order.Step is { Action: StepAction.Apply, Request.Timers: not null } && !IsStable()
                 ? "the nodes lost contact under the new timers" : null;
@@ -149,6 +151,19 @@ internal sealed class SettingsStepCommand(AgentPaths paths, StepOrder order, Act
         if (RestartCommand.IsPossible) RestartCommand.Run(paths);
         else HostServices.Control("start", HostServices.Own[0]);
         throw new SetupException(failure);
+    }
+
+    // A node that still signs with crc receives the heartbeats with the new key, which it already lists.
+    private void AwaitRestartOf(string leader)
+    {
+        long? Generation() =>
+            ControlClient.TryReadSnapshot(paths)?.Nodes.FirstOrDefault(node => node.Name == leader)?.Generation;
+        var before = Generation() ?? throw new SetupException($"the agent does not report the state of {leader}");
+        report(StepResult.Done);
+        for (var clock = Stopwatch.StartNew(); (Generation() ?? before) == before; Thread.Sleep(Pause))
+        {
+            if (clock.Elapsed > ChangeCoordinator.SilenceLimit) throw new SetupException($"{leader} has not switched");
+        }
     }
 
     private bool IsStable()

@@ -126,7 +126,7 @@ internal sealed class ClusterTransport
         var isReachable = side.Peer is null ? nodes.AnyListens()
             : to is { IsAlive: true, Product: NodeProduct.HaAppliance };
         if (!isReachable) return;
-        if (side.IsConfidential && (to is null || !Sender.Encrypts)) return;
+        if (side.IsConfidential && (to is null || !(Sender.Encrypts || side.WorksWithCrc))) return;
         Sender.Send(
             ClusterMessageTypes.Side, new SideMessage(side.Topic, side.Text), EngineJson.Default.SideMessage, to);
     }

@@ -18,7 +18,9 @@ public sealed class RollingChangeTests
     private static readonly SettingsChangeRequest Rename = new() { Kind = SettingsChangeKind.Rename, Name = "shop" };
 
     private readonly Dictionary<string, HeartbeatTimers> timers = Names.ToDictionary(name => name, _ => Usual);
+    private ImmutableArray<SettingsChange> changes = [];
     private string? offline;
+    private bool usesCrc;
 
     [Fact]
     public void Timers_NeverMakeANodeLookDead_AndTheOutcomeIsTrue_WhicheverStepsFail()
@@ -70,6 +72,27 @@ public sealed class RollingChangeTests
 
         static string SigningKey(string file) => file.Split('\n')
             .Single(line => line.Split(' ')[0] == file.Split('\n')[0].Split(' ')[1]);
+    }
+
+    [Fact]
+    public void CrcKey_PermitsOnlyItsRenewal_InWhichTheOthersSwitchWithTheCoordinator()
+    {
+        usesCrc = true;
+
+        var steps = Plan(new() { Kind = SettingsChangeKind.RenewKey }, "auth 1\n1 crc\n");
+
+        Assert.Equal([("s3", "s1"), ("s2", "s1"), ("s1", null)],
+            steps.Where(step => step.Phase == 1).Select(step => (step.Node, step.Follows)));
+        Assert.DoesNotContain(steps, step => step is { Phase: not 1, Follows: not null });
+        Assert.Throws<RejectedException>(() => Plan(Rename));
+    }
+
+    [Fact]
+    public void RunningChange_PreventsARenewalOfTheKey()
+    {
+        changes = [Run(Rename, _ => true).Progress with { State = CommandState.Running }];
+
+        Assert.Throws<RejectedException>(() => Plan(new() { Kind = SettingsChangeKind.RenewKey }));
     }
 
     [Fact]
@@ -139,8 +162,8 @@ public sealed class RollingChangeTests
             pair.Nodes[1] with { Name = name, State = name == offline ? NodeState.Dead : NodeState.Online });
         var settings = Names.Where(name => name != offline)
             .Select(name => new NodeSettings(name, "linux-ha", timers[name], [.. Names], new("", 0, 0)));
-        return new SettingsPlanner(pair with { Nodes = [.. nodes] }, new([.. settings], [], []), request,
-            () => AuthKeysText.Renew(keys)).Steps();
+        return new SettingsPlanner(pair with { Nodes = [.. nodes] }, new([.. settings], [], changes), request,
+            () => AuthKeysText.Renew(keys)) { UsesCrc = usesCrc }.Steps();
     }
 
     // The coordinator restarts after each step.

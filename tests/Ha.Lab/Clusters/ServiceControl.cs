@@ -4,13 +4,15 @@ namespace Ha.Lab.Clusters;
 
 /// <summary>
 /// <c>systemctl</c> on a node, as far as it concerns <c>packaging/systemd/ha-agent.service</c>: the agent is started
-/// again 100 ms after a failure, never given up, but not after exit code 0 or 6. Nodes of the lab run no systemd.
+/// again 100 ms after a failure, never given up, but not after exit code 0 or 6. It also starts
+/// <c>ha-settings.service</c>. Nodes of the lab run no systemd.
 /// </summary>
 public static class ServiceControl
 {
     private const string Script = """
         #!/bin/bash
         on=/run/systemd/ha-agent.on socket=/run/ha-appliance/agent.sock words=() now= property=
+        step=/run/systemd/ha-settings.on
         for word in "$@"; do
             case "$word" in
             --property=*) property=${word#*=} ;;
@@ -44,6 +46,10 @@ public static class ServiceControl
             ActiveState) if [ -e $on ]; then echo active; else echo inactive; fi ;;
             UnitFileState) echo enabled ;;
             esac ;;
+        "show ha-settings.service") if [ -e $step ]; then echo active; else echo inactive; fi ;;
+        "start ha-settings.service")
+            touch $step
+            setsid bash -c "/run/lab/ha-agent/ha-agent settings-step; rm $step" >>/run/agent.out 2>&1 </dev/null & ;;
         "show "*) [ $property != LoadState ] || echo not-found ;;
         "is-active ha-agent"*) [ -e $on ] ;;
         "kill ha-agent"*) kill -KILL "$(agent)" ;;
