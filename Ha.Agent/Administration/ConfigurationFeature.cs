@@ -53,7 +53,8 @@ internal sealed class ConfigurationFeature : Feature
             balancer.Merger.Restrict, balancer.Generator.Risks.Review, agent.Reports.OfDocument);
         agents = new(inventory, safety.Fences.Agents, safety.Fences.Tester, Current);
         stored = new(agent.Store);
-        appliance = new(balancer.Appliance, new(commands, balancer, agent.View.Cluster));
+        var steps = new ChangeSteps(commands, balancer, agent.View.Cluster);
+        appliance = new(balancer.Appliance, steps, new(agent.Paths, steps, () => agent.Store.Current));
     }
 
     public override void Register(FeatureRoutes routes)

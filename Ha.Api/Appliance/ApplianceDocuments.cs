@@ -11,10 +11,10 @@ namespace Ha.Api.Appliance;
 
 /// <summary>
 /// Exports and applies the whole appliance, for REST and the command line. The agent's sections are applied first,
-/// because only they can fail after validation.
+/// because only they can fail after validation. The others are on disk meanwhile, so that they follow after a crash.
 /// </summary>
 internal sealed class ApplianceDocuments(
-    AgentClient agent, IEnumerable<IDeclaredSettings> sections, Administrators administrators)
+    AgentClient agent, IEnumerable<IDeclaredSettings> sections, Administrators administrators, PendingApplies pending)
 {
     private const int ChangesPerEntry = 20;
 
@@ -48,18 +48,61 @@ internal sealed class ApplianceDocuments(
         return answer.Rejection is { } why ? new(Rejection: why with { Errors = file.Locate(why.Errors) }) : answer;
     }
 
+    /// <summary>Completes an interrupted document if the agent has committed its first step.</summary>
+    /// <returns>Why the cluster does not match the document; null if it does.</returns>
+    public async Task<ChangeRejection?> ResumeAsync(PendingApply apply, AuditNote note)
+    {
+        var caller = new ClaimsPrincipal(new ClaimsIdentity(Rights.Claims(apply.Actor, apply.Rights)));
+        var reply = apply.IsCommitted ? null : await SendAsync(new() { Id = apply.Id }, caller);
+        if (reply?.Rejection is { } rejection) return rejection;
+
+        return Store(apply, caller, note, isLate: true) ?? (reply?.Applied?.Warnings is [_, ..] missing
+            ? new() { Kind = ChangeRejectionKind.Conflict, Detail = string.Join("; ", missing) } : null);
+    }
+
     private async Task<ApplianceAnswer> ApplyAsync(
         ApplianceDocument document, ApplyOptions options, ClaimsPrincipal caller, AuditNote note)
     {
-        var plan = Plan(document, options, caller);
+        var plan = Plan(document, new(caller, options.Prune));
         if (plan.Denial is { } denial) return new(Rejection: denial);
 
+        var apply = Describe(document, options, plan);
+        try
+        {
+            var answer = await RunAsync(document, plan, apply, note);
+            pending.Delete(apply.Id);
+            return answer;
+        }
+        catch (AgentUnavailableException error) when (error.Fault != AgentFault.NoResponse)
+        {
+            pending.Delete(apply.Id);
+            throw;
+        }
+        finally
+        {
+            pending.Release(apply.Id);
+        }
+    }
+
+    private async Task<ApplianceAnswer> RunAsync(
+        ApplianceDocument document, SettingsPlan plan, PendingApply apply, AuditNote note)
+    {
+        var (options, caller) = (apply.Options, plan.Caller);
         var review = new RiskReview(agent.State.Snapshot?.ConfigurationVersion ?? "", [.. plan.Risks]);
         var isUnconfirmed = !options.DryRun && !review.Permits(options.Confirmation);
         // After an error, the agent still validates, so that one run lists all of them. The same holds for risks.
+        var isDryRun = options.DryRun || isUnconfirmed || plan.Review.Errors.Count > 0;
+        if (!isDryRun && pending.Store(apply) is { } fault && plan.Steps.Count > 0)
+        {
+            return new(Rejection: new()
+            {
+                Kind = ChangeRejectionKind.Unavailable, Detail = $"ha-api cannot write ({fault}); nothing was changed",
+            });
+        }
+
         var reply = await SendAsync(new(
             document with { Users = null, SignIn = null, AdmittedNetworks = null, Receivers = null, Alerts = null },
-            options with { DryRun = options.DryRun || isUnconfirmed || plan.Review.Errors.Count > 0 }), caller);
+            options with { DryRun = isDryRun }) { Id = apply.Id }, caller);
         if (plan.Review.Errors.Count > 0) plan.Review.Errors.AddRange(reply.Rejection?.Errors ?? []);
         if ((plan.Review.Rejection ?? reply.Rejection) is { } rejection) return new(Rejection: rejection);
 
@@ -68,8 +111,12 @@ internal sealed class ApplianceDocuments(
         if (isUnconfirmed) return new(Rejection: ChangeRejection.Of(review));
 
         note.Parts.AddRange(applied.Changes.Chunk(ChangesPerEntry).Select(NoteOf));
-        if (!options.DryRun && own.Changed && Store(document, options, caller, note) is { } failure)
-            return new(Rejection: failure);
+        if (!options.DryRun && own.Changed)
+        {
+            pending.Store(apply with { IsCommitted = true });
+            if (Store(apply, caller, note, isLate: false) is { } failure) return new(Rejection: failure);
+        }
+
         return new(Result: new([.. applied.Changes.Select(ApplianceMasks.Hide), .. own.Changes],
             [.. applied.Kept, .. own.Kept], applied.Warnings)
         {
@@ -77,15 +124,43 @@ internal sealed class ApplianceDocuments(
         });
     }
 
+    private PendingApply Describe(ApplianceDocument document, ApplyOptions options, SettingsPlan plan) => new(
+        Guid.NewGuid().ToString("N"),
+        new()
+        {
+            Users = document.Users?.Select(user => user with
+            {
+                Password = null, PasswordHash = plan.PasswordHashes.GetValueOrDefault(user.Name, user.PasswordHash!),
+            }).ToImmutableArray(),
+            SignIn = document.SignIn, AdmittedNetworks = document.AdmittedNetworks, Receivers = document.Receivers,
+            Alerts = document.Alerts,
+        },
+        options, plan.Caller.Identity!.Name!, Rights.Of(plan.Caller), plan.PasswordHashes, BasisOf(plan));
+
+    private Dictionary<string, string> BasisOf(SettingsPlan plan)
+    {
+        if (plan.Steps.Count == 0) return [];
+
+        var present = ApplianceText.ToTree(sections.Aggregate(
+            new ApplianceDocument(), (partial, section) => section.Export(partial, plan.Caller, withSecrets: true)));
+        return plan.Review.Changes.Select(static change => change.Name).Distinct().ToDictionary(static name => name,
+            name => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{Find(name.Split('/', 2))}"))));
+
+        JsonNode? Find(string[] path) => present[path[0]] is JsonArray items
+            ? items.FirstOrDefault(item => (string?)(item is JsonObject ? item["name"] : item) == path[1])
+            : present[path[0]]?[path[1]];
+    }
+
     // Plans again, because the objects may have changed during the rollout.
-    private ChangeRejection? Store(
-        ApplianceDocument document, ApplyOptions options, ClaimsPrincipal caller, AuditNote note)
+    private ChangeRejection? Store(PendingApply apply, ClaimsPrincipal caller, AuditNote note, bool isLate)
     {
         using var scope = administrators.Gate.EnterScope();
         try
         {
-            var plan = Plan(document, options, caller);
+            var plan = Plan(apply.Document, new(caller, apply.Options.Prune) { PasswordHashes = apply.PasswordHashes });
             if ((plan.Denial ?? plan.Review.Rejection) is { } rejection) return Incomplete(rejection.Errors);
+            // What others have changed during the interruption is newer than the document.
+            if (isLate && BasisOf(plan).Except(apply.Basis).Any()) return Incomplete([]);
 
             foreach (var (part, store) in plan.Steps)
             {
@@ -107,9 +182,8 @@ internal sealed class ApplianceDocuments(
         };
     }
 
-    private SettingsPlan Plan(ApplianceDocument document, ApplyOptions options, ClaimsPrincipal caller)
+    private SettingsPlan Plan(ApplianceDocument document, SettingsPlan plan)
     {
-        var plan = new SettingsPlan(caller, options.Prune);
         foreach (var section in sections) section.Plan(document, plan);
         var removed = plan.RemovedAdministrators;
         // An invalid user is missing from the plan, and may be the new administrator.

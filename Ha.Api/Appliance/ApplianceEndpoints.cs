@@ -1,6 +1,7 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
+using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
@@ -29,6 +30,7 @@ internal static class ApplianceEndpoints
         .AddSingleton<IDeclaredSettings, DeclaredUsers>().AddSingleton<IDeclaredSettings, DeclaredProvider>()
         .AddSingleton<IDeclaredSettings, DeclaredAlertSettings>().AddSingleton<IDeclaredSettings, DeclaredReceivers>()
         .AddSingleton<IDeclaredSettings, DeclaredNetworks>()
+        .AddSingleton<PendingApplies>().AddRunning<InterruptedApplies>()
         .AddSingleton<ApplianceDocuments>().AddHostedService<CommandSocket>();
 
     public static void MapAppliance(this RouteGroupBuilder api)

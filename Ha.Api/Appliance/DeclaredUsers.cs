@@ -49,7 +49,9 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
         var fencing = user.Fencing ?? stored?.Access.Fencing ?? Rights.Has(plan.Caller, Right.Fence);
         var hash = user.Password is { } password
             && (stored is null || !Passwords.Matches(stored.Password.Value, password))
-            ? Passwords.Hash(password) : null;
+            ? Passwords.Hash(password) : plan.PasswordHashes.GetValueOrDefault(user.Name);
+        if (hash == stored?.Password.Value) hash = null;
+        if (hash is not null) plan.PasswordHashes[user.Name] = hash;
         var next = stored is null ? store.NewByName(user.Name, hash ?? user.PasswordHash!, user.Role, fencing)
             : hash is null ? stored : stored.WithPassword(hash, isReset: true, store.Now);
         if (stored is null && user.AuthenticatorKey is { } key) next = next.WithTotp(key, isReset: true, store.Now);

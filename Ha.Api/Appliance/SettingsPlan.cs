@@ -29,6 +29,9 @@ internal sealed class SettingsPlan(ClaimsPrincipal caller, bool prunes)
     /// <summary>For each changed object, how many more administrators it had than it will have.</summary>
     public List<(string Pointer, int Count)> RemovedAdministrators { get; } = [];
 
+    /// <summary>The new passwords, by the names of their users. An earlier plan may supply them.</summary>
+    public Dictionary<string, string> PasswordHashes { get; init; } = [];
+
     public List<ChangeRisk> Risks { get; } = [];
 
     public ChangeRejection? Denial { get; private set; }

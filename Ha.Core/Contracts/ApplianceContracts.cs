@@ -18,6 +18,9 @@ public sealed record ApplyOptions(bool DryRun = false, bool Prune = false, bool 
 public sealed record ApplianceRequest(
     ApplianceDocument? Document = null, ApplyOptions? Options = null, bool WithSecrets = false)
 {
+    /// <summary>Names the change of a document. Without one, it asks for the end of that interrupted change.</summary>
+    public string? Id { get; init; }
+
     /// <summary>The change to undo, in place of a document.</summary>
     public UndoRequest? Undo { get; init; }
 }

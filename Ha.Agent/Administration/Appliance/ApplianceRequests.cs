@@ -9,7 +9,8 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.Administration.Appliance;
 
 /// <summary>The control method <c>appliance</c>. It handles one document or undo at a time.</summary>
-internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps steps) : IDisposable
+internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps steps, ChangeRecovery recovery)
+    : IDisposable
 {
     /// <summary>Long enough for a node that has just been set up, or for the same document on another node.</summary>
     private static readonly TimeSpan RetryLimit = TimeSpan.FromSeconds(30), RetryDelay = TimeSpan.FromSeconds(2);
@@ -54,6 +55,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         {
             var reply = Respond(call, call.Request.Appliance ?? new());
             if (reply.Rejection?.Kind is not (ChangeRejectionKind.Outdated or ChangeRejectionKind.Unavailable)
+                || call.Request.Appliance is { Document: null, Id: not null }
                 || steps.Sets.Overview.Cluster.Maintenance || clock.Elapsed > RetryLimit
                 || call.Cancellation.WaitHandle.WaitOne(RetryDelay)) return reply;
         }
@@ -65,6 +67,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         {
             return request.Undo is { } undo ? Undo(call, undo, request.Options ?? new())
                 : request.Document is { } document ? Apply(call, document, request.Options ?? new())
+                : request.Id is { } id ? call.Reply with { Applied = recovery.Conclude(id, call.Cancellation) }
                 : call.Reply with { Appliance = planner.Export(request.WithSecrets) };
         }
         catch (RejectedException rejected)
@@ -92,6 +95,8 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
     private ControlReply Run(ControlCall call, AppliancePlan plan, ApplyOptions options, ApplianceDocument? document)
     {
         var change = new ApplianceChange(steps, plan, call, options);
+        var id = options.DryRun || plan is { Next: null, Files: [] } ? null : call.Request.Appliance?.Id;
+        if (id is not null) recovery.Store(BegunChange.Of(id, plan, steps.Sets));
         try
         {
             return call.Reply with
@@ -105,6 +110,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         }
         catch (RejectedException rejected)
         {
+            if (id is not null) recovery.Forget();
             var why = rejected.Rejection;
             return call.Reply with
             {
