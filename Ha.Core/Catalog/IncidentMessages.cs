@@ -8,6 +8,8 @@ public static class IncidentMessages
 
     public static Message OutageClusterDown() => Message.Of($"no node of the cluster was serving");
 
+    public static Message OutageOnPurpose(string service) => Message.Of($"{service} was stopped for planned work");
+
     /// <summary>A group has stopped without a transition. The reason is that of its placement.</summary>
     public static Message OutageGroupStopped(string service, string reason) =>
         Message.Of($"{service} was stopped{(reason.Length > 0 ? $": {reason}" : "")}");

@@ -57,9 +57,15 @@ internal sealed class SightReadings(TimeProvider clock)
             isReached |= copy.Address.Series.HasAnswered || copy.Host.Series.HasAnswered;
         }
 
-        if (served is not null)
+        // The service has closed the port on purpose, which this node learns a moment later.
+        if (state.Sight == Sight.Failed && state.Port != 0 && Array.IndexOf(vip.Ports, state.Port) < 0)
         {
-            state.ServedAt = served.Address.Series.AnsweredAt;
+            Set(state, Sight.Blind, on: null, state.ServedAt);
+            (state.Port, state.ServedAt) = (0, MonotonicTime.LongAgo);
+        }
+        else if (served is not null)
+        {
+            (state.ServedAt, state.Port) = (served.Address.Series.AnsweredAt, served.Address.Port);
             Set(state, Sight.Served, served.Peer.Node, state.ServedAt);
         }
         else if (holder is { AddressSight: Sight.Failed } && isReached)
@@ -107,6 +113,9 @@ internal sealed class SightReadings(TimeProvider clock)
         public Sight Sight { get; set; }
 
         public string? On { get; set; }
+
+        /// <summary>The port that has answered last.</summary>
+        public ushort Port { get; set; }
 
         public MonotonicTime RoundAt { get; set; }
 

@@ -221,9 +221,13 @@ internal sealed class IncidentRevision(
     {
         var kind = !outage.IsPlanned ? IncidentKind.Failure
             : drills.Exists(drill => drill.Contains(outage.From)) ? IncidentKind.Drill : IncidentKind.Switchover;
-        // Planned work that fails soon was a failure from its start.
-        var isConfirmed = now - (outage.To ?? outage.From)
-            >= (outage is { IsPlanned: true, To: null } ? Outages.StartAllowance + Unconfirmed : Unconfirmed);
+        var isConfirmed = now - (outage.To ?? outage.From) >= outage switch
+        {
+            // Planned work that fails soon was a failure from its start.
+            { To: null, IsPlanned: true } => Outages.StartAllowance + Unconfirmed,
+            { To: null, Service: null } => Lasting,
+            _ => Unconfirmed,
+        };
         var host = FindOpen(subject, other => Suits(other, kind));
         if (host < 0 && isConfirmed) host = Open(subject, kind, outage.From);
         if (host < 0) return;

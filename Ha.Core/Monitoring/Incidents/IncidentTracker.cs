@@ -26,6 +26,7 @@ public sealed class IncidentTracker
 
     private readonly string localNode;
     private readonly ObservationLog log;
+    private readonly AnsweredClients clients;
     private readonly AddressRecorder addresses;
     private readonly ServiceRecorder services;
     private readonly GroupCauses causes;
@@ -48,7 +49,8 @@ public sealed class IncidentTracker
     public IncidentTracker(string localNode)
     {
         (this.localNode, log, writer) = (localNode, new(localNode), new(localNode));
-        (addresses, services, causes) = (new(log), new(log), new(log));
+        (clients, services, causes) = (new(log), new(log), new(log));
+        addresses = new(log, clients);
     }
 
     /// <summary>Increases whenever an incident changes, and when a service is first observed.</summary>
@@ -180,7 +182,9 @@ public sealed class IncidentTracker
     public IReadOnlyList<ShellReported> Update(DateTimeOffset now)
     {
         NoteAlive(now);
+        var mayRefute = hasInput || readings.Count > 0;
         while (latest is not null && readings.TryDequeue(out var reading)) addresses.Observe(latest, reading);
+        hasInput |= mayRefute && clients.Refute(localNode);
         if (latest is not { View: { } view } cluster) return [];
         if (hasInput) (activeUntil, hasInput) = (now + Activity, false);
         IsIdle = now > activeUntil && !isClosing;

@@ -3,9 +3,8 @@ using Ha.Core.Monitoring.Health;
 namespace Ha.Core.Monitoring.Observations;
 
 /// <summary>Appends to the log what the local node sees of each virtual IP, and of each group that has none.</summary>
-internal sealed class AddressRecorder(ObservationLog log)
+internal sealed class AddressRecorder(ObservationLog log, AnsweredClients clients)
 {
-    private readonly AnsweredClients clients = new(log);
     private Dictionary<(string Check, string Node), DateTimeOffset> failingChecks = [];
 
     /// <summary>Whether this node cannot know what the other nodes run.</summary>
@@ -62,7 +61,6 @@ internal sealed class AddressRecorder(ObservationLog log)
 
     public void Observe(ClusterSnapshot cluster, GroupCauses causes, DateTimeOffset now)
     {
-        clients.Refute(cluster.Node);
         failingChecks = cluster.Checks.SelectMany(static check => check.Nodes
                 .Where(static on => on.State is CheckState.Failing or CheckState.Unhealthy)
                 .Select(on => (check.Id, on.Node)))

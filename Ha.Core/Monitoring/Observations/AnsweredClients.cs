@@ -21,8 +21,10 @@ internal sealed class AnsweredClients(ObservationLog log)
         periods.Add(period);
     }
 
-    public void Refute(string localNode)
+    /// <returns>Whether a period has been appended.</returns>
+    public bool Refute(string localNode)
     {
+        var hasRefuted = false;
         foreach (var track in log.Others.Where(track => answered.ContainsKey(track.Subject)).ToList())
         {
             foreach (var run in track.Runs.Where(run => run.Kind == RunKind.Failed && run.On == localNode))
@@ -31,9 +33,12 @@ internal sealed class AnsweredClients(ObservationLog log)
                 if (doubted.From >= doubted.To || log.Find(track.Subject) is not { } own
                     || own.CompleteFrom > doubted.To
                     || own.Periods(RunKind.Served, localNode).Any(doubted.Meets)) continue;
-                foreach (var first in answered[track.Subject].Where(doubted.Meets).Take(1))
-                    log.Put(track.Subject, new(RunKind.Served, localNode, first.From, first.To));
+                if (answered[track.Subject].Find(doubted.Meets) is var first && first == default) continue;
+                log.Put(track.Subject, new(RunKind.Served, localNode, first.From, first.To));
+                hasRefuted = true;
             }
         }
+
+        return hasRefuted;
     }
 }

@@ -44,13 +44,12 @@ internal sealed class GroupCauses(ObservationLog log)
         if (!IsInTransition(cluster, now)) transitionKind = RunKind.Remark;
         var fault = handover.IsInterrupted ? FaultOf(cluster, group, handover, now) : null;
         var stop = handover.IsInterrupted ? StopOf(cluster, group, handover, now) : null;
-        if (Deliberate.IsStopped(cluster, group) && stop is not null)
-            (fault, stop) = (null, stop with { Kind = RunKind.Ordered });
+        // The text is always the same, so that the run lasts through a reboot.
+        if (handover.IsInterrupted && Deliberate.IsStopped(cluster, group))
+            (fault, stop) = (null, Of(RunKind.Ordered, OutageOnPurpose(ServiceName.Of(group)).Text, now));
         foreach (var kind in (RunKind[])[RunKind.Fault, RunKind.Ordered, RunKind.Failover, RunKind.Remark])
         {
             var run = kind == RunKind.Fault ? fault : kind == stop?.Kind ? stop : null;
-            // Planned work keeps its first text, and so lasts through a reboot.
-            if (run is { Kind: RunKind.Ordered }) run = log.OpenRun(subject, kind) ?? run;
             log.Set(subject, kind, run, now);
             // No snapshot need follow a move that has ended.
             if (handover is { Holder: not null, Fault: null }) log.Set(subject, kind, next: null, now);
