@@ -48,6 +48,9 @@ public static class FailoverCandidateMessages
     public static Message CandidatePortFailing(string node, IReadOnlyList<string> port, string detail) =>
         Message.Of($"{node} would not serve port{(port.Count == 1 ? "" : "s")} {port:and}: {detail:text}");
 
+    public static Message CandidateClosed(string node, string address) =>
+        Message.Of($"clients could not connect to {address} on {node}, which a firewall may block");
+
     public static Message CandidateCheckFailing(string node, string check) =>
         Message.Of($"health check {check} is failing on {node}");
 }

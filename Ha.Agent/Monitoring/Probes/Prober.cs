@@ -152,8 +152,8 @@ internal sealed class Prober : IDisposable
         }
 
         handshakes.Receive(NeedsHandshakes ? CaptureScope.Handshakes : CaptureScope.Nothing);
-        sightings.Publish(map.Addresses);
         Readings.Record(map.Addresses, now);
+        sightings.Publish(map.Addresses);
         // Counted from here, so that a stall of this thread shortens no probe's time.
         roundAt = LoopClocks.Monotonic + (map.Addresses.Count > 0 ? ProbeSeries.Round : IdleInterval);
     }

@@ -126,7 +126,8 @@ internal sealed class ServiceWatch : IDisposable
             var targets = sources.Planner.Plan(cluster, prober.Now());
             prober.Probe(targets);
             sources.Prober?.Expect(targets);
-            if (round % RoundsPerStatus == 0) Inspect(cluster);
+            // A service that has lost a server may lose the last one, and that outage is dated by these readings.
+            if (round % RoundsPerStatus == 0 || !servers.Own.IsEmpty) Inspect(cluster);
             Publish(new Observations(backends.All(cluster), servers.All(cluster), findings.All(cluster),
                 [.. backends.Incomplete(cluster).Union(servers.Incomplete(cluster))]));
         }

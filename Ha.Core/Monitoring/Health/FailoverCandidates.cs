@@ -46,8 +46,8 @@ public static class FailoverCandidates
             ?? clones.Prepend(group)
                 .Select(part => Files(part, group.ActiveOn, node.Name) ?? Servers(cluster, part, group, node.Name))
                 .FirstOrDefault(static found => found is not null)
-            ?? Listeners(cluster, group, node.Name) ?? Provider(cluster, group, node.Name)
-            ?? MissingRoutes.OfStandby(cluster, group, node.Name)
+            ?? Listeners(cluster, group, node.Name) ?? Closed(group, node.Name)
+            ?? Provider(cluster, group, node.Name) ?? MissingRoutes.OfStandby(cluster, group, node.Name)
             ?? MissingRoutes.WithSmallerMtu(cluster, group, node.Name)
             ?? clones.Prepend(group).Select(part => Checks(cluster, part, node.Name))
                 .FirstOrDefault(static found => found is not null)
@@ -181,6 +181,13 @@ public static class FailoverCandidates
             first.Problem!))
         {
             NeedsRepair = true, Remedy = RemedyCheckService([node]),
+        };
+
+    private static FailoverCandidate? Closed(GroupSnapshot group, string node) =>
+        group.Unreachable?.FirstOrDefault(closed => closed.Node == node) is not { } found ? null
+        : new(node, CandidateClosed(node, found.Address))
+        {
+            NeedsRepair = true, CanBeForced = true, Remedy = RemedyCheckService([node]),
         };
 
     private static FailoverCandidate? Provider(ClusterSnapshot cluster, GroupSnapshot group, string node) =>

@@ -8,6 +8,7 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Agent.Tests.Resources;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Monitoring.Observations;
 
 namespace Ha.Agent.Tests.Service;
 
@@ -38,6 +39,24 @@ public sealed class ProberTests : IDisposable
 
         Assert.False(holder.Service.Poll(0, SelectMode.SelectRead));
         Assert.False(standby.Service.Poll(0, SelectMode.SelectRead));
+    }
+
+    [Fact]
+    public void HolderDropsConnectionsForAWhile_TheReadingsDateTheFailureFromBeforeItWasFound()
+    {
+        Start(Four, Port);
+
+        holder.Filter("input", "meta l4proto tcp drop");
+        var filteredAt = DateTimeOffset.UtcNow;
+        standby.Await("s1", Sight.Failed, Sight.Failed);
+        holder.Change("nft", "delete table inet wall");
+        standby.Await("s1", Sight.Served, Sight.Served);
+
+        List<Reading> seen = [];
+        while (standby.Prober.Readings.Take() is { } reading) seen.Add(reading);
+        Assert.Equal((Sight.Served, "s1"), (seen[^1].Sight, seen[^1].On));
+        var failure = seen.FindLast(static one => one is { Sight: Sight.Failed, On: "s1" });
+        Assert.InRange(failure.From, seen[0].From.AddMilliseconds(-1), filteredAt);
     }
 
     [Theory]
@@ -122,6 +141,24 @@ public sealed class ProberTests : IDisposable
         holder.See(NodeState.Dead, ResourceState.Started);
         standby.Host.Execute("ip", "addr", "add", $"{Four}/24", "dev", "eth0");
         Wait.Until(() => holder.Of("s1").IsUnresolved && holder.Of("s2").Address == Sight.Served, "the sightings");
+    }
+
+    [Fact]
+    public void HolderDropsConnectionsForAWhile_TheReadingsDateTheFailureFromBeforeItWasFound()
+    {
+        Start(Four, Port);
+
+        holder.Filter("input", "meta l4proto tcp drop");
+        var filteredAt = DateTimeOffset.UtcNow;
+        standby.Await("s1", Sight.Failed, Sight.Failed);
+        holder.Change("nft", "delete table inet wall");
+        standby.Await("s1", Sight.Served, Sight.Served);
+
+        List<Reading> seen = [];
+        while (standby.Prober.Readings.Take() is { } reading) seen.Add(reading);
+        Assert.Equal((Sight.Served, "s1"), (seen[^1].Sight, seen[^1].On));
+        var failure = seen.FindLast(static one => one is { Sight: Sight.Failed, On: "s1" });
+        Assert.InRange(failure.From, seen[0].From.AddMilliseconds(-1), filteredAt);
     }
 
     [Theory]
