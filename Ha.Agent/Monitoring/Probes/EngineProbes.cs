@@ -30,6 +30,7 @@ internal sealed class EngineProbes : IDisposable
     private readonly Func<IReadOnlyList<ManagedAddress>> managed;
     private readonly Action isolated;
     private (ProbedAddress Vip, UInt128 Target)? awaited;
+    private ProbedAddress? connected;
     private bool isAgentSilent;
     private bool hasUnansweredRequest;
     private int next;
@@ -41,8 +42,7 @@ internal sealed class EngineProbes : IDisposable
         (this.view, this.map, this.wire, this.routes) = (view, map, wire, routes);
         (this.managed, this.isolated) = (managed, isolated);
         Neighbours = map.NewSearch(ArpPriority.Probe);
-        Connections = new(() => Report(new AddressPeers(view.Cluster).HasFailedService()
-            ? ProbeAim.Host : ProbeAim.Service));
+        Connections = new(NoteProcess);
     }
 
     public NeighbourSearch Neighbours { get; }
@@ -162,7 +162,15 @@ internal sealed class EngineProbes : IDisposable
             or { Phase: AddressPhase.Draining, Left.IsRedirected: true })) return;
         var address = ClientConnection.AddressOf(vip.Address);
         if (address.IsIPv6LinkLocal) address.ScopeId = vip.Link.Device.Index;
+        connected = vip;
         Connections.Open(new(address, copy.Address.Port == 0 ? vip.Ports[0] : copy.Address.Port), now);
+    }
+
+    // After an early takeover, this node itself answers the connections that are still open.
+    private void NoteProcess()
+    {
+        if (connected is { IsHeld: true }) return;
+        Report(new AddressPeers(view.Cluster).HasFailedService() ? ProbeAim.Host : ProbeAim.Service);
     }
 
     private void AskNeighbours(List<NetworkInterface> links, MonotonicTime now)
