@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ha.Agent.Linux.Hosting;
 using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 using static Ha.Agent.Commands.Symbols;

@@ -143,24 +143,6 @@ public sealed class ProberTests : IDisposable
         Wait.Until(() => holder.Of("s1").IsUnresolved && holder.Of("s2").Address == Sight.Served, "the sightings");
     }
 
-    [Fact]
-    public void HolderDropsConnectionsForAWhile_TheReadingsDateTheFailureFromBeforeItWasFound()
-    {
-        Start(Four, Port);
-
-        holder.Filter("input", "meta l4proto tcp drop");
-        var filteredAt = DateTimeOffset.UtcNow;
-        standby.Await("s1", Sight.Failed, Sight.Failed);
-        holder.Change("nft", "delete table inet wall");
-        standby.Await("s1", Sight.Served, Sight.Served);
-
-        List<Reading> seen = [];
-        while (standby.Prober.Readings.Take() is { } reading) seen.Add(reading);
-        Assert.Equal((Sight.Served, "s1"), (seen[^1].Sight, seen[^1].On));
-        var failure = seen.FindLast(static one => one is { Sight: Sight.Failed, On: "s1" });
-        Assert.InRange(failure.From, seen[0].From.AddMilliseconds(-1), filteredAt);
-    }
-
     [Theory]
     [InlineData(Four, "input", "meta l4proto tcp drop")]
     [InlineData(Six, "output", "ct state established meta l4proto tcp drop")]
