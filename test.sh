@@ -25,6 +25,8 @@
 #                                  that many series of changes without a reload, compared with a reload
 #   ./test.sh merges [20000] [--from N]
 #                                  that many seeds of changes during partitions, crashes and full disks
+#   ./test.sh mutations [1000] [--from N]
+#                                  that many mistyped changes, rehearsed with HAProxy under a client's traffic
 #   ./test.sh keepalived [200] [--from N]
 #                                  that many generated pairs, whose owners are compared with keepalived's
 #   ./test.sh reachability [88] [--from N]
@@ -101,6 +103,24 @@ exit_with_result() {
     if "$@"; then echo "1 passed, 0 failed" && exit 0; fi
     echo "0 passed, 1 failed"
     exit 1
+}
+
+# run_mutations [COUNT] [--from SEED] : the seeded test of rehearsals. It mostly waits, so four parts run side by side.
+run_mutations() {
+    local count=1000 from=1 times part run runs=() bad=0
+    read_seeds "$@"
+    times=$(((count + 79) / 80))
+    need_dotnet
+    need_root
+    step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
+    for part in 0 1 2 3; do
+        HA_PROPERTY_FROM=$((10#$from + part * times * 20)) HA_PROPERTY_TIMES=$times \
+            run_tests $((times * 60 + 300)) Ha.Agent.Tests MutationTests &
+        runs+=($!)
+    done
+    for run in "${runs[@]}"; do wait "$run" || bad=$((bad + 1)); done
+    echo "$((4 - bad)) passed, $bad failed"
+    exit $((bad > 0))
 }
 
 # run_merges [COUNT] [--from SEED] : the seeded test of acknowledged changes, on all processors.
@@ -199,6 +219,7 @@ applications) run_applications ;;
 faults) run_troubles "${@:2}" ;;
 keepalived) run_pairs "${@:2}" ;;
 merges) run_merges "${@:2}" ;;
+mutations) run_mutations "${@:2}" ;;
 leaks) run_model PathLeakTests 20 "${@:2}" ;;
 model) run_model ServiceOracleTests 20 "${@:2}" ;;
 reachability) run_reachability "${@:2}" ;;

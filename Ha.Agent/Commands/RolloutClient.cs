@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -15,7 +16,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 
     public string? Reason { get; init; }
 
-    /// <summary>Whether to follow a rollout to its end, and not only through its validation.</summary>
+    /// <summary>Whether to follow a rollout to its end, and not only through its rehearsal.</summary>
     public bool Wait { get; init; }
 
     public TimeSpan Timeout { get; init; }
@@ -24,6 +25,9 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
 
     /// <summary>Whether the user has asked for the values that are not known to be safe.</summary>
     public bool WithSecrets { get; init; }
+
+    /// <summary>Whether to skip the rehearsal.</summary>
+    public bool Force { get; init; }
 
     public Confirmation? Confirmation { get; init; }
 
@@ -59,7 +63,9 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     public int Report(IReadOnlyList<FileError> errors)
     {
         foreach (var error in errors) Errors.WriteLine(FilesText.Error(error));
-        return errors.Count == 0 ? ExitCode.Done : ExitCode.Configuration;
+        if (!IsRegression(errors)) return errors.Count == 0 ? ExitCode.Done : ExitCode.Configuration;
+        Errors.WriteLine(RehearsalMessages.RehearsalRemedy().Text);
+        return ExitCode.Refused;
     }
 
     /// <summary>Follows the rollout that a change has started; the result is the exit code.</summary>
@@ -90,7 +96,7 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     {
         if (request.Files?.Action != FileAction.Rollout) sinceRequest.Restart();
         using var agent = ControlClient.Connect(RuntimeDirectory);
-        return agent.Request(request);
+        return agent.Request(Force ? request with { Force = true } : request);
     }
 
     public static ControlReply Accepted(ControlReply reply) =>
@@ -121,11 +127,13 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
         }
     }
 
-    // No node applies a change before all nodes have validated it.
+    // The first node applies a change when all have validated it, and rehearses it.
     private bool IsAccepted(Rollout rollout) => !Wait && rollout.Errors.IsEmpty
         && !rollout.Steps.Any(static step => step.State == StepState.Failed)
-        && rollout.Steps.Any(static step =>
-            step is { Action: RolloutAction.Apply, State: StepState.Running or StepState.Succeeded });
+        && rollout.Steps.Any(static step => step is { Action: RolloutAction.Apply, State: StepState.Succeeded });
+
+    private static bool IsRegression(IReadOnlyList<FileError> errors) =>
+        errors.Count > 0 && errors.All(static error => error.IsRegression == true);
 
     private static bool FailedValidation(Rollout rollout) => rollout.Errors.Any(static error => error.Path is not null)
         || rollout.Steps.Any(static step => step is { Action: RolloutAction.Validate, State: StepState.Failed });
@@ -140,6 +148,10 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
             RolloutState.Succeeded => (ExitCode.Done,
                 $"version {rollout.Version} is live on all online nodes ({ValueText.Duration(elapsed)})"),
             RolloutState.Rejected when rollout.Changed == true => (ExitCode.Failed, "the change is live, but unsaved"),
+            RolloutState.Rejected when IsRegression(rollout.Errors) => (ExitCode.Refused,
+                "the change was rejected, and has reached no client"),
+            RolloutState.RolledBack when IsRegression(rollout.Errors) => (ExitCode.Refused,
+                "the change made a site worse, and was undone"),
             RolloutState.Rejected => (FailedValidation(rollout) ? ExitCode.Configuration : ExitCode.Failed,
                 "the change was rejected, and no node was changed"),
             RolloutState.RolledBack => (ExitCode.Failed, "the change failed and was rolled back"),

@@ -38,10 +38,12 @@ internal static class Verbs
         Flag("--secrets", "Show all values. Default: *** for each that is not known to be safe");
 
     public static readonly Option<bool> DryRun =
-        Flag("--dry-run", "Validate on all nodes and print the effect; change nothing");
+        Flag("--dry-run", "Validate and rehearse the change, and print its effect; clients see nothing");
 
     public static readonly Option<bool> Yes =
         Flag("--yes", "Confirm a change that lets more people in. Default: ask on a terminal, or else reject it");
+
+    private static readonly Option<bool> SkipRehearsal = Flag("--force", "Proceed even if a site would get worse");
 
     // Draining ends only when the last client has disconnected.
     private static readonly Option<int> DrainTimeout =
@@ -66,7 +68,7 @@ internal static class Verbs
 
     public static Option[] ChangeOptions => [Reason, NoWait, Wait, WaitTimeout];
 
-    public static Option[] RolloutOptions => [.. ChangeOptions, AsJson];
+    public static Option[] RolloutOptions => [SkipRehearsal, .. ChangeOptions, AsJson];
 
     /// <summary>Those of a change of services or access lists.</summary>
     public static Option[] ServiceChangeOptions => [DryRun, Yes, .. RolloutOptions];
@@ -112,6 +114,7 @@ internal static class Verbs
             Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = !line.GetValue(NoWait),
             Timeout = TimeSpan.FromSeconds(line.GetValue(WaitTimeout)), Json = line.GetValue(AsJson),
             WithSecrets = line.GetValue(WithSecrets), Confirmation = Confirmed(line),
+            Force = line.GetValue(SkipRehearsal),
         };
 
     private static AgentPaths Paths(ParseResult line) => new(line.GetValue(ConfigDirectory)!,

@@ -1,4 +1,3 @@
-using Ha.Agent.Checks;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Programs;
@@ -39,7 +38,7 @@ internal sealed class HaproxyFeature : Feature
             Evacuate = resource => NewEvacuation().Run(resource),
         });
         Host = new(agent.Node, Instances, agent.Programs, agent.Environment.Variables, agent.View.Configuration,
-            agent.View.Cluster) { Http = new HttpCheck(agent.Environment, agent.Programs, Environment.ProcessPath!) };
+            agent.View.Cluster);
         Instances.Configure(Resources);
     }
 

@@ -52,7 +52,7 @@ internal sealed class LoadBalancerFeature : Feature
         var canEncrypt = agent.Bootstrap.Keys.Active.Method != AuthenticationMethod.Crc;
         var blobs = new BlobStore(Path.Combine(state, StoreDisk.Blobs));
         Files = new FileSets(new(agent.Node, state, canEncrypt), blobs,
-            new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal)),
+            new LocalFiles(local, blobs, Path.Combine(state, StoreDisk.Journal), SendRequests),
             () => store.Current.Current, agent.Inputs.TryPost, agent.Reports.Warn);
         editor = new(() => store.State, agent.Commands.SubmitAsync, local.Cluster, TimeProvider.System);
         Certificates = new ManagedCertificates(new()
@@ -162,7 +162,8 @@ internal sealed class LoadBalancerFeature : Feature
 
     /// <summary>Has all members validate the services of a configuration.</summary>
     public Task<ImmutableArray<FileError>> CheckAsync(ConfigurationDocument proposed, ControlCall call) =>
-        RunAsync((request, _) => Files.Check(editor.Current, proposed, request.Command?.Files), call);
+        RunAsync((request, _) => Files.Check(editor.Current, proposed, request.Command?.Files,
+            request.Command?.Force == true), call);
 
     /// <summary>A service as it is rendered; null if there is none with that id.</summary>
     public ServiceDefinition? FindService(string id) =>
@@ -191,6 +192,11 @@ internal sealed class LoadBalancerFeature : Feature
 
     private Task<T> RunAsync<T>(Func<ControlRequest, string, T> respond, ControlCall call) => Task.Factory.StartNew(
         () => respond(call.Request, call.Actor), call.Cancellation, TaskCreationOptions.HideScheduler, requestThreads);
+
+    private ImmutableArray<UrlObservation> SendRequests(
+        IReadOnlyList<UrlRequest> requests, ImmutableArray<ServiceDefinition> ports) => testRequests
+        .SendAsync(requests, new(editor.InUse with { Services = ports }), CancellationToken.None)
+        .GetAwaiter().GetResult();
 
     private TimeSpan Merge()
     {

@@ -100,6 +100,9 @@ public sealed record ControlRequest()
     /// <summary>For command and services: accepts the risks of the change. It is not passed to other nodes.</summary>
     public Confirmation? Confirmation { get; init; }
 
+    /// <summary>For files, services and certificates: proceeds even if a site would get worse.</summary>
+    public bool? Force { get; init; }
+
     /// <summary>For tell.</summary>
     public PeerMessage? Message { get; init; }
 

@@ -105,6 +105,9 @@ public sealed record HaproxyServerCheck(
     /// <summary>The <see cref="Result"/> of a UDP or DNS check, which the agent runs.</summary>
     public const string ByAgent = "AGENT";
 
+    /// <summary>Whether the result is a success. The server's state can lag behind it.</summary>
+    public bool HasPassed() => Result is "L4OK" or "L6OK" or "L7OK" or "L7OKC";
+
     /// <summary>For example <c>status 200 in 1 ms</c>. An unknown result is shown verbatim.</summary>
     public string Summarize() => Result switch
     {

@@ -38,7 +38,7 @@ public enum RolloutState
     /// <summary>The change is committed and live on all online nodes, or it changed nothing.</summary>
     Succeeded = 1,
 
-    /// <summary>It failed before any node was changed.</summary>
+    /// <summary>It failed before any node was changed, or its rehearsal on a standby did.</summary>
     Rejected = 2,
 
     /// <summary>It failed, and the nodes restored the previous version.</summary>
@@ -86,6 +86,9 @@ public sealed record FileError
 
     /// <summary>The cause, and the remedy if there is one.</summary>
     public required string Message { get; init; }
+
+    /// <summary>True if the change is valid, but makes a site worse. Forcing it skips that comparison.</summary>
+    public bool? IsRegression { get; init; }
 }
 
 /// <summary>Why a request for files, services or certificates was rejected without a rollout.</summary>

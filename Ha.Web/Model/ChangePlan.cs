@@ -20,7 +20,7 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
     /// <summary>The servers of a service after a trial of its health check.</summary>
     public ImmutableArray<HaproxyServer> Servers { get; init; } = [];
 
-    /// <summary>Validation errors, which prevent the change.</summary>
+    /// <summary>Validation errors, which prevent the change, or regressions, which need force.</summary>
     public ImmutableArray<FileError> Errors { get; init; } = [];
 
     /// <summary>The differences, if they are known already.</summary>
@@ -45,6 +45,10 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
 
     /// <summary>Whether a form shows invalid fields and edit conflicts, so that they close the dialog.</summary>
     public bool HasForm { get; init; }
+
+    /// <summary>Whether there are errors, and the only cause is that a site would get worse.</summary>
+    public static bool CanForce(ImmutableArray<FileError> errors) =>
+        !errors.IsEmpty && errors.All(static error => error.IsRegression == true);
 }
 
 /// <summary>How a <see cref="ChangePlan"/> ended.</summary>

@@ -56,9 +56,23 @@ public sealed class FilesCommandTests
     public async Task OnlyNoWait_ReturnsWhileARolloutIsBeingApplied(string option, int expected)
     {
         await using var agent = new ScriptedAgent(Reply(RolloutState.Running), Reply(ChangeRejectionKind.Unavailable),
-            Reply(RolloutState.Running, Step(RolloutAction.Apply, StepState.Running)), Reply(RolloutState.RolledBack));
+            Reply(RolloutState.Running, Step(RolloutAction.Apply, StepState.Succeeded)),
+            Reply(RolloutState.RolledBack));
 
         Assert.Equal(expected, agent.Run($"files overwrite {option}").Code);
+    }
+
+    [Fact]
+    public async Task Regression_IsARejection_AndForceReachesTheAgent()
+    {
+        var rejected = Reply(RolloutState.Rejected);
+        var worse = new FileError { Node = "s2", Message = "gave 200, and would give 503", IsRegression = true };
+        await using var agent = new ScriptedAgent(
+            rejected with { Rollout = rejected.Rollout! with { Errors = [worse] } }, Reply(RolloutState.Succeeded));
+
+        Assert.Equal(ExitCode.Refused, agent.Run("files rollback").Code);
+        Assert.Equal(ExitCode.Done, agent.Run("files rollback --force").Code);
+        Assert.Equal([null, true], agent.Requests.Select(static request => request.Force));
     }
 
     [Fact]

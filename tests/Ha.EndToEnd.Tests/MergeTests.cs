@@ -90,7 +90,7 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
 
         var results = await Task.WhenAll(Enumerable.Range(0, 20).Select(number => Task.Factory.StartNew(
             () => Lab.Nodes[number % 2].Try(LoadBalancerClient.Timeout,
-                "ha-agent", "service", "add-server", "web", $"192.168.1.11:{9000 + number}", "--no-wait"),
+                "ha-agent", "service", "add-server", "web", $"192.168.1.11:{9000 + number}", "--force", "--no-wait"),
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)));
 
         Assert.All(results, static result => Assert.True(result.ExitCode == 0, result.Output));

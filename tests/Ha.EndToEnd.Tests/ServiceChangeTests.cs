@@ -39,6 +39,42 @@ public sealed class ServiceChangeTests(ITestOutputHelper output) : ClusterScenar
         AssertServed(ports);
     }
 
+    [Fact]
+    public void Mistakes_AreRejected_AlsoByADryRunAndWithoutAStandby_UnlessTheyAreForced()
+    {
+        const string Site = "192.168.1.100:8081", Typo = "service set site --server 192.168.1.2:8009";
+        const string Other = "service add other --file /run/other.json --server 192.168.1.2:80";
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Failback);
+        new LoadBalancerClient(S1.Node).WaitUntilCurrent();
+        S1.Node.Write("/run/other.json", $$"""
+            { "id": "other", "listen": ["{{Site}}"], "hosts": ["other.test"],
+              "frontendLines": ["http-request deny unless { req.hdr(x-ha-probe) -m found }"] }
+            """);
+        Expect(0, $"service add site --listen {Site} --server 192.168.1.2:80");
+        Expect(0, "service set site --compression on --dry-run");
+        Expect(0, "service set site --compression on");
+        var workers = S1.Node.Processes("haproxy");
+
+        foreach (var line in (string[])[Typo, $"{Typo} --dry-run", Other, $"{Other} --dry-run"]) Expect(4, line);
+        Assert.Empty(S1.Node.Processes("haproxy").Except(workers));
+
+        S2.Node.Die();
+        LabClock.WaitUntil(
+            () => S1.Snapshot is { View.Members.Length: 1, Transition: null }, Soon, static () => "s2 is a member");
+        foreach (var line in (string[])[Typo, Other]) Expect(4, line);
+        AssertServed([Site]);
+        Expect(0, $"{Typo} --force");
+        Expect(0, "service set site --server 192.168.1.2:80");
+        AssertServed([Site]);
+
+        void Expect(int code, string line)
+        {
+            var result = S1.Cli(line.Split(' '));
+            Print($"# {line}\n{result}");
+            Assert.Equal(code, result.ExitCode);
+        }
+    }
+
     private void AssertServed(string[] ports) =>
         Assert.All(ports, port => Assert.Equal("hello", SiteResponse.Get(Cluster.Lab, $"http://{port}/").Body));
 }

@@ -71,7 +71,7 @@ public sealed class ApplyTests : PackageScenario
         for (var round = 0; round < rounds; round++)
         {
             var document = Generate(random, round);
-            Apply(Changed, document, "--prune", "--yes");
+            Apply(Changed, document, "--prune", "--yes", "--force");
             var (state, export) = (State(), S2.Run("ha-agent", "export"));
 
             Apply(Unchanged, document, "--prune");

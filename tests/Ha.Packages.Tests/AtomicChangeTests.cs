@@ -33,7 +33,9 @@ public sealed class AtomicChangeTests : PackageScenario
             { "id": "other", "listen": ["{{Vip}}:81"], "hosts": ["other.test"],
               "frontendLines": ["http-request deny unless { req.hdr(x-ha-probe) -m found }"] }
             """);
-        AssertExit(1, S2, $"service add other --file {Edited} --server 192.168.1.2:80 --wait");
+        AssertExit(4, S2, $"service add other --file {Edited} --server 192.168.1.2:80 --wait");
+        AssertExit(4, S2, $"service add other --file {Edited} --server 192.168.1.2:80 --dry-run");
+        AssertExit(4, S2, "service set shop --server 192.168.1.2:8009 --wait");
         Assert.Equal(before, S2.Run("ha-agent", "config", "show"));
         Assert.Equal("hello", Shop());
 
@@ -115,7 +117,7 @@ public sealed class AtomicChangeTests : PackageScenario
         S2.Shell("systemctl stop ha-agent; printf 'global\\n zero-warning\\n' >>/etc/haproxy/haproxy.cfg; "
             + "systemctl start ha-agent");
         Eventually(() => Shop(82) == "hello", S2.StatusText);
-        AssertExit(0, S2, "service add-server shop 192.168.1.2:81 --wait");
+        AssertExit(0, S2, "service add-server shop 192.168.1.2:81 --force --wait");
 
         static JsonNode Live(Server on) => JsonNode.Parse(on.Run("ha-agent", "haproxy", "--json"))!["live"]![0]!;
 
@@ -220,7 +222,7 @@ public sealed class AtomicChangeTests : PackageScenario
             S1.StatusText);
 
         S1.Host.Write(Edited, original);
-        AssertExit(1, S1, $"files put {Own} {Edited} --wait");
+        AssertExit(4, S1, $"files put {Own} {Edited} --wait");
 
         Assert.Equal(200, SiteResponse.Get(Lab, $"http://{Vip}:82/").Status);
         Assert.All(Both, static server => Assert.Contains("frontend inner", server.Host.Read(Own)));

@@ -34,7 +34,7 @@ public sealed class LoadedNodeTests : PackageScenario
 
         Assert.NotEqual(before.Fingerprint, Request("web2").Fingerprint);
         Assert.Empty(active.Processes("haproxy").Except(workers));
-        client.Put(site with { Servers = [.. serving, new() { Address = "192.168.1.77:80" }] });
+        client.Put(site with { Servers = [.. serving, new() { Address = "192.168.1.77:80" }] }, force: true);
         Assert.Contains("192.168.1.77", active.Host.Read("/etc/haproxy/ha-appliance/server-state"));
         Handshake("-sess_out");
         LabClock.Pause(TimeSpan.FromSeconds(5)); // the standby's copy of the connections is not observable

@@ -33,6 +33,9 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
     private static readonly string[] Omitted =
         ["--acme", "ntfy.sh", "lb.example.com", "@sso.json", "ha-agent setup", "--follow"];
 
+    // These give a working site a server that the lab lacks.
+    private static readonly string[] Absent = ["192.168.1.3:80", "192.168.1.20:4180", "192.168.1.21:8000"];
+
     [Fact]
     public void EveryExample_Succeeds()
     {
@@ -69,7 +72,7 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
            from line in block.Replace("\\\n", "", StringComparison.Ordinal).Split('\n')
            where line.Split(' ')[0] is "ha-agent" or "ha-api" or "curl" or "journalctl"
                && !Omitted.Any(word => line.Contains(word, StringComparison.Ordinal))
-           select line,
+           select Absent.Any(word => line.Contains(word, StringComparison.Ordinal)) ? $"{line} --force" : line,
     ];
 
     private void Type(string command)

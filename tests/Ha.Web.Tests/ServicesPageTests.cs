@@ -109,6 +109,22 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
     }
 
     [Fact]
+    public async Task ChangeThatMakesASiteWorse_ShowsTheEvidence_AndIsForcedOnlyByItsOwnButton()
+    {
+        var worse = new FileError { Node = "s2", Message = "gave 200, and would give 503", IsRegression = true };
+        Balancer.Preview = Balancer.Preview with { Errors = [worse] };
+        await StartAsync("/services/shop/edit");
+
+        await Page.ClickAsync("#service-review");
+        await Expect("#change").ToContainTextAsync(worse.Message);
+        await Expect("#change-apply").ToHaveCountAsync(0);
+        await Page.ClickAsync("#change-force");
+
+        await Expect("#change-rollout").ToHaveAttributeAsync("data-state", "succeeded");
+        Assert.Equal("PUT /api/v1/services/shop?force=true", Assert.Single(Balancer.Changes).Request);
+    }
+
+    [Fact]
     public async Task Removal_IsFollowedOnAnotherNodeWhenTheApiFails()
     {
         Balancer.Rollout = Rollout(RolloutState.Running, StepState.Running);

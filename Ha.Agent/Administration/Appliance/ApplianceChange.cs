@@ -26,7 +26,8 @@ internal sealed class ApplianceChange
         (this.steps, this.plan, this.call, this.options) = (steps, plan, call, options);
         var tried = plan.Next is null ? [] : ConfigurationTrial.SetsOf(plan.Present, plan.Next);
         attached = plan.Files.FindAll(change => tried.Contains(change.Set));
-        separate = plan.Files.FindAll(change => !tried.Contains(change.Set));
+        separate = plan.Files.FindAll(change => !tried.Contains(change.Set))
+            .ConvertAll(change => change with { IsRehearsed = !options.Force });
         before = plan.Files.ToDictionary(static change => change.Set, change => steps.Sets.Committed(change.Set));
     }
 
@@ -41,7 +42,7 @@ internal sealed class ApplianceChange
         if (plan.Files.Count > 0 || (plan.Next is { } next && ServiceTopology.ServicesDiffer(plan.Present, next)))
             RejectedException.ThrowIf(steps.Sets.Unavailable());
 
-        var command = plan.Next is null ? null : Command(plan.Next, attached.ConvertAll(Watching));
+        var command = plan.Next is null ? null : Command(plan.Next, attached);
         // The first rollout validates before it changes anything.
         var review = command is not null && options.DryRun ? steps.Check(call, command) : null;
         foreach (var change in separate.Skip(command is null && !options.DryRun ? 1 : 0)) steps.Check(change);
@@ -120,17 +121,6 @@ internal sealed class ApplianceChange
         {
             Definition = change.Definition is null ? null : before[change.Set]?.Definition,
         };
-    }
-
-    // A user's file can affect any service, and a new service may replace one of its frontends.
-    private FileChange Watching(FileChange change)
-    {
-        if (!change.Edits.Any(static edit => edit.File?.Origin == FileOrigin.User)) return change;
-
-        var ports = plan.Present.Services.SelectMany(static service => service.Listen).ToHashSet();
-        var added = plan.Next!.Services.Where(service => !ports.Overlaps(service.Listen));
-        var unchanged = ServiceEquality.Unchanged(plan.Present, plan.Next).Values;
-        return change with { Watched = WatchedService.Of(added.Concat(unchanged)) };
     }
 
     private OperatorCommand Command(ConfigurationDocument document, List<FileChange> files) => new()

@@ -42,6 +42,9 @@ internal sealed class ProbeSocket(AddressFamily family, SocketType type, Protoco
             BitConverter.GetBytes(atProcess ? ForwardRules.ProcessProbeSize : ForwardRules.KernelProbeSize));
     }
 
+    /// <summary>Replaces what is left of the timeout.</summary>
+    public void EndIn(TimeSpan left) => timeout = Stopwatch.GetElapsedTime(began) + left;
+
     public void Connect(EndPoint to)
     {
         if (BeginConnect(to)) return;

@@ -24,7 +24,10 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             if (message.Action == CertificateAction.DnsProviders)
                 return reply with { DnsProviders = LegoProviders.Describe(RequireLego(), message.Name) };
             var (edits, warnings) = Edit(message);
-            var result = sources.Submit(edits.ToChange(sources.Blobs, actor, message.Reason ?? ""));
+            var result = sources.Submit(edits.ToChange(sources.Blobs, actor, message.Reason ?? "") with
+            {
+                IsRehearsed = request.Force != true && message.Action != CertificateAction.Renew,
+            });
             return reply with
             {
                 Rollout = result.Rollout is { } rollout && !warnings.IsEmpty

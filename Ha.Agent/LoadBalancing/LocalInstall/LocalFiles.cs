@@ -1,15 +1,19 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.LocalInstall;
 
 /// <summary>Validates, installs and restores versions of file sets on this node.</summary>
 /// <param name="journals">The directory of the <see cref="UndoJournal"/>s.</param>
-internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string journals) : ILocalFiles
+internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string journals, RequestSender send) : ILocalFiles
 {
+    private const int MaxEvidence = 5;
+
     private readonly DiskFiles disk = new(blobs);
 
     public ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed) => Guarded(() =>
@@ -25,28 +29,27 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
         return StagedView.TryRun(writes, disk, view => errors = validate(view)) ? errors : [];
     });
 
-    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target,
-        ImmutableArray<WatchedService>? watched = null) => Guarded(() =>
+    public ImmutableArray<FileError> Foresee(FileSetDefinition definition, RehearsalPlan plan) => Guarded(() =>
     {
-        var hasEdits = target.Files.Except(previous?.Files ?? []).Any(static file => file.Origin == FileOrigin.User);
-        var haproxy = HaproxyOf(target.Definition);
-        var frontends = hasEdits && haproxy is { IsRunning: true }
-            ? new FrontendComparison(haproxy.Settings, host.Environment) : null;
-        var services = watched is [_, ..] others && haproxy is { IsRunning: true }
-            ? new ServiceComparison(others, haproxy.Status, IsActive(target.Definition) ? host.Http : null) : null;
-        var writes = WritesOf(previous, target);
-        var errors = haproxy?.Rollout.Load(Write, hasEdits ? null : GeneratedChanges(target, writes))
-            ?? ServiceOf(target).Load(Write);
-        return errors.IsEmpty
-            && (frontends?.FindRegression(haproxy!.Status) ?? services?.FindRegression()) is { } regression
-            ? [new() { Node = host.Node, Message = regression }] : errors;
+        if (HaproxyOf(definition) is not { Settings: var settings } haproxy) return [];
+        var servers = new ServerRehearsal(
+            new(host.Programs), new(settings, settings.Generated, settings.EnvironmentWith(host.Environment)));
+        return Regressions(
+            new Rehearsal(plan, host, haproxy, send).FindForeseen().Concat(servers.FindWorse(plan.Servers)));
+    });
 
-        bool Write()
-        {
-            UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
-            // An adopted edit is on disk already, but the service may not have loaded it.
-            return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
-        }
+    public ImmutableArray<FileError> Apply(
+        FileSetContent? previous, FileSetContent target, RehearsalPlan? plan = null) => Guarded(() =>
+    {
+        if (plan is null || HaproxyOf(target.Definition) is not { IsRunning: true } haproxy)
+            return Install(previous, target);
+        var rehearsal = new Rehearsal(plan, host, haproxy, send);
+        rehearsal.Begin(IsActive(target.Definition));
+        var errors = Install(previous, target);
+        if (!errors.IsEmpty || !rehearsal.FindsWorse()) return errors;
+        // Only the previous files can show that the change is the cause.
+        if (Restore(target, previous) is { IsEmpty: false } stuck) return stuck;
+        return rehearsal.Confirm() is [_, ..] evidence ? Regressions(evidence) : Install(previous, target);
     });
 
     public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous) => Guarded(() =>
@@ -109,6 +112,27 @@ internal sealed class LocalFiles(LocalServices host, BlobStore blobs, string jou
             ? settings.Generated : null;
 
     public bool IsActive(FileSetDefinition definition) => host.Serves(definition.Resource);
+
+    private ImmutableArray<FileError> Install(FileSetContent? previous, FileSetContent target)
+    {
+        var hasEdits = target.Files.Except(previous?.Files ?? []).Any(static file => file.Origin == FileOrigin.User);
+        var writes = WritesOf(previous, target);
+        return HaproxyOf(target.Definition)?.Rollout.Load(Write, hasEdits ? null : GeneratedChanges(target, writes))
+            ?? ServiceOf(target).Load(Write);
+
+        bool Write()
+        {
+            UndoJournal.Of(journals, target.Name).Install(target, writes, disk);
+            // An adopted edit is on disk already, but the service may not have loaded it.
+            return writes.Count > 0 || (hasEdits && previous is { Files.IsEmpty: false });
+        }
+    }
+
+    private ImmutableArray<FileError> Regressions(IEnumerable<string> evidence) =>
+    [
+        .. evidence.Distinct(StringComparer.Ordinal).Take(MaxEvidence)
+            .Select(text => new FileError { Node = host.Node, Message = text, IsRegression = true }),
+    ];
 
     private HaproxyInstance? HaproxyOf(FileSetDefinition definition) =>
         definition.Resource is { } resource ? host.Haproxies.Find(resource) : null;

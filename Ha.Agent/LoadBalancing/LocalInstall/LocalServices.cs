@@ -1,4 +1,3 @@
-using Ha.Agent.Checks;
 using Ha.Agent.Linux.Programs;
 using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Core.Configuration;
@@ -13,9 +12,6 @@ namespace Ha.Agent.LoadBalancing.LocalInstall;
 internal sealed record LocalServices(string Node, HaproxyInstances Haproxies, ProgramRun Programs,
     IReadOnlyList<string> Environment, Func<ActiveConfiguration> Configuration, Func<ClusterSnapshot?> Cluster)
 {
-    /// <summary>Requests a service as a client; null if services are compared only by their health checks.</summary>
-    public ICheckKind? Http { get; init; }
-
     /// <summary>The nodes on which a resource runs. One that is starting may have read its files already.</summary>
     public IEnumerable<string> NodesRunning(string resource) => StatesOf(resource)
         .Where(static on => on.State is ResourceState.Started or ResourceState.Starting).Select(static on => on.Node);

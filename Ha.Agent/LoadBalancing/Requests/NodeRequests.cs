@@ -17,8 +17,6 @@ internal sealed class NodeRequests(string node, Func<ClusterSnapshot?> cluster,
     /// <summary>Each child process occupies a thread of the fixed pool.</summary>
     private const int MaxProcesses = 2;
 
-    private static readonly TimeSpan PeerLimit = RequestAttempt.Limit * 2;
-
     private readonly ConcurrentDictionary<(string Node, string Id), TaskCompletionSource<UrlObservation[]>> awaited =
         new();
 
@@ -109,7 +107,8 @@ internal sealed class NodeRequests(string node, Func<ClusterSnapshot?> cluster,
         var waiting = awaited[(peer, id)] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
-            var results = waiting.Task.WaitAsync(PeerLimit, clock, cancel);
+            var limit = plans.Max(static plan => plan.Request.Limit ?? RequestAttempt.Limit);
+            var results = waiting.Task.WaitAsync(limit * 2, clock, cancel);
             return Tell(peer, new(id, plans, Results: null)) is { } problem
                 ? Blind(plans.Length, SentNotRun(problem)) : await results;
         }

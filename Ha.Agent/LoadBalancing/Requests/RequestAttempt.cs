@@ -27,6 +27,8 @@ internal sealed class RequestAttempt(PlannedRequest plan)
 
     private string SocketPath => TestRequestLines.SocketOf(new(plan.Request.Address, plan.FirstPort));
 
+    private TimeSpan Timeout => plan.Request.Limit ?? Limit;
+
     private bool IsDirect => plan.Request.Node is not null;
 
     public static UrlObservation Blind(Message cause) => new() { Sight = Sight.Blind, Cause = cause.Text };
@@ -34,8 +36,8 @@ internal sealed class RequestAttempt(PlannedRequest plan)
     public UrlObservation Run()
     {
         using var socket = IsDirect
-            ? new ProbeSocket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified, Limit)
-            : ProbeSocket.Tcp(Target, Limit);
+            ? new ProbeSocket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified, Timeout)
+            : ProbeSocket.Tcp(Target, Timeout);
         var seen = Connect(socket) ?? Exchange(socket);
         if (seen.Sight != Sight.Failed && certificate is CertificateValidity.WrongName or CertificateValidity.Expired)
         {
@@ -88,11 +90,12 @@ internal sealed class RequestAttempt(PlannedRequest plan)
             using var stream = new TlsProbe.SocketStream(socket);
             using var tls = plan.UsesTls ? new SslStream(stream) : null;
             tls?.AuthenticateAsClient(TlsOptions());
+            if (!plan.IsHttp && plan.Request.Hold is { } hold) socket.EndIn(hold);
             return plan.IsHttp ? Get((Stream?)tls ?? stream) : Hold((Stream?)tls ?? stream);
         }
         catch (Exception e) when (e is SocketException or IOException or TimeoutException or AuthenticationException)
         {
-            return Failed(e.GetBaseException() is TimeoutException ? SentTimedOut(Limit)
+            return Failed(e.GetBaseException() is TimeoutException ? SentTimedOut(Timeout)
                 : SentBroken(e.GetBaseException().Message.TrimEnd('.')));
         }
     }

@@ -7,7 +7,14 @@ namespace Ha.Agent.LoadBalancing.Requests;
 /// <param name="Address">The virtual IP.</param>
 /// <param name="Node">The node whose HAProxy gets it; null: it goes through the virtual IP, from another node.</param>
 /// <param name="Client">The address that a node's HAProxy sees; null for one that no list names.</param>
-internal sealed record UrlRequest(string Url, string Address, string? Node = null, string? Client = null);
+internal sealed record UrlRequest(string Url, string Address, string? Node = null, string? Client = null)
+{
+    /// <summary>Shortens <see cref="RequestAttempt.Limit"/>.</summary>
+    public TimeSpan? Limit { get; init; }
+
+    /// <summary>How long a TCP connection must stay open; by default until the limit.</summary>
+    public TimeSpan? Hold { get; init; }
+}
 
 /// <summary>A request with what the services say about its port, so that its sender needs no configuration.</summary>
 internal sealed record PlannedRequest(UrlRequest Request, bool UsesTls, bool IsHttp)

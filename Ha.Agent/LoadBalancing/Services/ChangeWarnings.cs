@@ -37,9 +37,7 @@ internal sealed class ChangeWarnings(ServiceHost host, ServiceGenerator files)
     public IEnumerable<string> OfServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next) =>
         ForwardingRisks.Of(service, old.Services.FirstOrDefault(known => known.Id == service.Id))
             .Concat(OfRenaming(service, ReviewOf(old, next).PredecessorOf(service)))
-            .Concat(OfProxiedServers(service, old, next)).Concat(
-                OfUncheckedServers(service, old, next).ToList() is [_, ..] failing
-                    ? failing : OfProtocol(service, old, next));
+            .Concat(OfProxiedServers(service, old, next));
 
     /// <summary>Compares services with the state of their servers in the cluster.</summary>
     public ServerReview ReviewOf(ServiceTopology old, ServiceTopology next)
@@ -61,50 +59,6 @@ internal sealed class ChangeWarnings(ServiceHost host, ServiceGenerator files)
         service.Certificates.IsEmpty || old.Services.Any(known => known.Id == service.Id
             && known.Certificates.SequenceEqual(service.Certificates) && known.Hosts.SequenceEqual(service.Hosts))
             ? [] : files.WarningsOf(next, next.HaproxyOf(service)!)?.Of(service) ?? [];
-
-    // New servers await their first check only while an earlier, checked one serves.
-    private IEnumerable<string> OfUncheckedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
-    {
-        if (ReviewOf(old, next).PredecessorOf(service) is not { Servers.IsEmpty: false } earlier
-            || !ServicePreviews.CanBeChecked(service)) return [];
-        var areAllUnchecked = !ServicePreviews.CanBeChecked(earlier)
-            || !earlier.Servers.Any(was => service.Servers.Any(server => TargetOf(server) == TargetOf(was)));
-        var checkedAsBefore = service with
-        {
-            Check = earlier.Check, ServerAuthorities = earlier.ServerAuthorities, SendProxy = earlier.SendProxy,
-            ServerProtocol = earlier.ServerProtocol,
-        };
-        var resource = next.HaproxyOf(service)!;
-        if ((!areAllUnchecked && ServiceEquality.AreEqual(service, checkedAsBefore))
-            || host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return [];
-        var results = host.CheckServers(haproxy, service, files.ContextOf(next, haproxy, content));
-        var failing = results.Where(static server => server.State == HaproxyServerState.Down).ToList();
-        if (failing.Count > 0 && failing.Count == results.Length) return [ServicePreviews.NoServerPasses(host.Node)];
-        return from server in failing
-               where areAllUnchecked
-               select $"Server {server.Name} fails its health check, but gets clients for one interval, because "
-                   + $"HAProxy has checked no server of {service.Id} yet. Repair or drain it first.";
-
-        static ServiceServer TargetOf(ServiceServer server) => server with { Weight = null, Backup = null };
-    }
-
-    // A TCP check passes even if the servers understand no request.
-    private IEnumerable<string> OfProtocol(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
-    {
-        var resource = next.HaproxyOf(service)!;
-        if (service is not { Mode: null or ServiceMode.Http, Servers.IsEmpty: false }
-            || old.Services.FirstOrDefault(known => known.Id == service.Id) is not { Servers.IsEmpty: false } earlier
-            || ProtocolOf(earlier) == ProtocolOf(service)
-            || host.Haproxy(resource) is not { } haproxy || host.Committed(resource) is not { } content) return [];
-        var request = new ServerCheck { Type = ServerCheckType.Http, Status = "200-399,401-599" };
-        return host.CheckServers(haproxy, service with { Check = request }, files.ContextOf(next, haproxy, content))
-            .Where(static server => server.State == HaproxyServerState.Down).Take(1).Select(static server =>
-                $"Server {server.Name} fails a request with the new protocol, so clients will get errors. Check its "
-                + "TLS, HTTP/2 and PROXY protocol.");
-
-        static (ServerProtocol?, ProxyProtocol?, ServerTls?) ProtocolOf(ServiceDefinition of) =>
-            (of.ServerProtocol, of.SendProxy, of.Servers[0].Tls);
-    }
 
     private IEnumerable<string> OfProxiedServers(ServiceDefinition service, ServiceTopology old, ServiceTopology next)
     {

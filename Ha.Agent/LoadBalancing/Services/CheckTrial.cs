@@ -17,21 +17,31 @@ internal sealed class CheckTrial(ProgramRun programs)
 
     private static readonly TimeSpan NameTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan DefaultInterval = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>The servers with their results; empty if HAProxy does not start. Blocks.</summary>
-    public ImmutableArray<HaproxyServer> Run(LocalHaproxy haproxy, ServiceDefinition service, RenderContext context)
+    public ImmutableArray<HaproxyServer> Run(LocalHaproxy haproxy, ServiceDefinition service, RenderContext context) =>
+        RunAll(haproxy, [service], context)[0];
+
+    /// <summary>The same for several services at once, in their order.</summary>
+    public List<ImmutableArray<HaproxyServer>> RunAll(
+        LocalHaproxy haproxy, List<ServiceDefinition> services, RenderContext context)
     {
-        // A server with a DNS name waits one interval for its first check.
-        if (service.Check is { Interval: { } interval } check && DurationText.TryParse(interval) > DefaultInterval)
-            service = service with { Check = check with { Interval = null } };
+        services = [.. services.Select(static (service, index) => service with
+        {
+            Id = $"trial{index}",
+            // A server with a DNS name waits one interval for its first check.
+            Check = service.Check is { Interval: { } every } check && DurationText.TryParse(every) > DefaultInterval
+                ? check with { Interval = null } : service.Check,
+        })];
         var directory = Directory.CreateTempSubdirectory("ha-check-").FullName;
         try
         {
             var (config, socket) = (Path.Join(directory, "check.cfg"), Path.Join(directory, "socket"));
-            var rendered = ServiceRenderer.RenderChecks(
-                service, context with { Directory = directory, ServerStateFile = "/dev/null" });
-            foreach (var (path, content) in rendered.Files)
+            var rendered = services.ConvertAll(service => ServiceRenderer.RenderChecks(
+                service, context with { Directory = directory, ServerStateFile = "/dev/null" }));
+            var sections = rendered.SelectMany(static one => one.Sections).Select(static section => section.Text);
+            foreach (var (path, content) in rendered.SelectMany(static one => one.Files))
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(path)!);
                 File.WriteAllText(path, content);
@@ -45,15 +55,16 @@ internal sealed class CheckTrial(ProgramRun programs)
                     maxconn 10
                     max-spread-checks 1
                     stats socket '{socket}' level user
-                {rendered.ToText()}
+                {string.Join('\n', sections.Distinct(StringComparer.Ordinal))}
                 """);
-            ImmutableArray<HaproxyServer> servers = [];
+            ImmutableArray<HaproxyBackend> backends = [];
             programs.Run(new(OperationKind.Probe, 2 * Limit, child =>
             {
-                servers = AwaitResults(child.Id, socket);
+                backends = AwaitResults(child.Id, socket);
                 child.Kill();
             }), haproxy.Settings.Binary, ["-q", "-db", "-f", config], haproxy.Environment, "check");
-            return servers;
+            return services.ConvertAll(service => backends.Where(backend => backend.Name == ProxyNames.Backend(service))
+                .SelectMany(static backend => backend.Servers).Select(WithState).ToImmutableArray());
         }
         finally
         {
@@ -64,23 +75,28 @@ internal sealed class CheckTrial(ProgramRun programs)
     // Before its first check, HAProxy reports a server as up.
     private static bool IsPending(HaproxyServer server) => server.Check is { Result: "INI" };
 
-    private static ImmutableArray<HaproxyServer> AwaitResults(int process, string socket)
+    // HAProxy changes the state only after several checks, or a moment after it shows the result.
+    private static HaproxyServer WithState(HaproxyServer server) =>
+        server.Check is not { } check || check.HasPassed() || server.IsReplica ? server : server with
+        {
+            State = HaproxyServerState.Down, Status = "DOWN",
+            Check = IsPending(server) ? check with { Result = "L7TOUT" } : check,
+        };
+
+    private static ImmutableArray<HaproxyBackend> AwaitResults(int process, string socket)
     {
-        ImmutableArray<HaproxyServer> servers = [];
+        ImmutableArray<HaproxyBackend> backends = [];
         var clock = Stopwatch.StartNew();
         while (clock.Elapsed < Limit && RunningProcess.CommandLine(process).Length > 0)
         {
             Thread.Sleep(PollInterval);
             if (StatusText.Backends(RuntimeSocket.QueryMaster(socket, Limit - clock.Elapsed, "show stat").Text)
-                is not [var backend]) continue;
-            servers = backend.Servers;
-            if (!servers.Any(server => IsPending(server)
+                is not [_, ..] read) continue;
+            backends = [.. read];
+            if (!backends.SelectMany(static backend => backend.Servers).Any(server => IsPending(server)
                 || (server.Check?.Result == HaproxyServerCheck.Unresolved && clock.Elapsed < NameTimeout))) break;
         }
 
-        return [.. servers.Select(static server => !IsPending(server) ? server : server with
-        {
-            State = HaproxyServerState.Down, Status = "DOWN", Check = server.Check! with { Result = "L7TOUT" },
-        })];
+        return backends;
     }
 }

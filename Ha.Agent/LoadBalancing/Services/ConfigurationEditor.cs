@@ -58,8 +58,9 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
     /// <summary>Applies a change, and returns when this node has stored it.</summary>
     /// <param name="plan">Derives the next configuration from the current one, and keeps its version.</param>
     /// <param name="id">Names the rollout of the change.</param>
+    /// <param name="force">Skips the rehearsal.</param>
     public async Task<EditResult> ApplyAsync(
-        Func<ConfigurationDocument, EditPlan> plan, string actor, string reason, string? id = null)
+        Func<ConfigurationDocument, EditPlan> plan, string actor, string reason, string? id = null, bool force = false)
     {
         var (turn, began) = (new TaskCompletionSource(), clock.GetTimestamp());
         await Interlocked.Exchange(ref last, turn.Task);
@@ -78,7 +79,8 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
                 if (proposed.Hash == hash) return await ConfirmAsync(basis) with { IsUnchanged = true };
                 while (Current.Version == basis.Version && Conflict is null)
                 {
-                    var command = Command(proposed, basis.Version, [hash], actor, reason) with { EditId = id };
+                    var command = Command(proposed, basis.Version, [hash], actor, reason)
+                        with { EditId = id, Force = force };
                     if (await SubmitAsync(command, proposed, basis.Version) is { } failure) return failure;
                 }
 

@@ -27,7 +27,7 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
 
     /// <summary>Usually returns after the adoption, so that the caller's next request sees the change.</summary>
     public async Task<ChangeResult> ApplyAsync(
-        string set, Func<ConfigurationDocument, EditPlan> plan, string actor, string reason)
+        string set, Func<ConfigurationDocument, EditPlan> plan, string actor, string reason, bool isForced = false)
     {
         if (Unfinished >= RecentRollouts.MaxQueued)
         {
@@ -36,7 +36,8 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
         }
 
         var (edit, limit) = (host.NewId(), Task.Delay(ResponseLimit, editor.Clock));
-        var (id, result) = (RecentRollouts.IdOfTrial(set, edit), editor.ApplyAsync(plan, actor, reason, edit));
+        var id = RecentRollouts.IdOfTrial(set, edit);
+        var result = editor.ApplyAsync(plan, actor, reason, edit, isForced);
         lock (gate)
         {
             if (edits.Count == MaxKept) edits.RemoveAt(0);

@@ -30,6 +30,8 @@ internal sealed class ServiceGenerator(
 
     public RiskGuard Risks => field ??= new(host, this);
 
+    public static string? FindSystemAuthorities() => AuthorityBundles.FirstOrDefault(File.Exists);
+
     /// <summary>The generated files of a set, or why a service conflicts with its other files.</summary>
     public Generation Generate(ConfigurationDocument document, FileSetContent proposed)
     {
@@ -146,7 +148,7 @@ internal sealed class ServiceGenerator(
             Acme = AcmeOf(topology, haproxy, content, user),
             TranslatedAddresses = topology.TranslatedAddresses,
             Certificates = CertificatesOf(content, layout),
-            SystemAuthorities = AuthorityBundles.FirstOrDefault(File.Exists),
+            SystemAuthorities = FindSystemAuthorities(),
         };
     }
 

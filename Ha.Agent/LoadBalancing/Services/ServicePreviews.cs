@@ -15,11 +15,11 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
     /// <summary>Each can take seconds.</summary>
     private const int MaxCheckedBackends = 2;
 
-    public static bool CanBeChecked(ServiceDefinition service) =>
+    private static bool CanBeChecked(ServiceDefinition service) =>
         service is { Maintenance: not true, Servers.IsEmpty: false } && service.Check?.Type != ServerCheckType.None
         && ForwardedService.AgentCheckOf(service) is null;
 
-    public static string NoServerPasses(string node) => $"No server passes the health check from {node}, so clients "
+    private static string NoServerPasses(string node) => $"No server passes the health check from {node}, so clients "
         + "will get errors. Check the servers, and the check's path, statuses and interval.";
 
     /// <summary>The preview; null while the files of the service's HAProxy are unknown. Blocks.</summary>
@@ -49,7 +49,7 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
         {
             service = kept;
             warnings = warnings.Concat(files.WarningsOf(next, resource)?.Of(service) ?? []).Concat(SelinuxWarning());
-            if (errors.IsEmpty && CanBeChecked(service))
+            if (errors.All(static error => error.IsRegression == true) && CanBeChecked(service))
             {
                 var results = ServiceBackend.Of(service).Take(MaxCheckedBackends)
                     .Select(backend => host.CheckServers(haproxy, backend.Settings, context)).ToList();
@@ -73,8 +73,8 @@ internal sealed class ServicePreviews(ServiceHost host, ServiceGenerator files)
             // The detail can quote a raw line or a server's response.
             Servers = !isRestricted ? servers : [.. servers.Select(static server =>
                 server with { Check = server.Check is { } check ? check with { Detail = "" } : null })],
-            Errors = isRestricted
-                ? [.. errors.Select(static error => error with { Message = SecretParameters.Hidden })] : errors,
+            Errors = [.. errors.Select(error => isRestricted && error.IsRegression != true
+                ? error with { Message = SecretParameters.Hidden } : error)],
         };
 
         ImmutableArray<ServiceDefinition> Visible(ServiceTopology topology) =>

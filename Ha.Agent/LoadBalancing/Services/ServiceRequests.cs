@@ -35,8 +35,8 @@ internal sealed class ServiceRequests(
         {
             if (request.Action == ServiceAction.TestUrl) return urls.Respond(request.Test, editor.InUse, reply);
             if (editor.Conflict is { } conflict) return reply with { Rejection = conflict };
-            return request.Preview ? await PreviewAsync(request, reply)
-                : await ChangeAsync(request, control.Confirmation, actor, reply);
+            return request.Preview ? await PreviewAsync(request, control.Force == true, reply)
+                : await ChangeAsync(request, control, actor, reply);
         }
         catch (RejectedException rejected)
         {
@@ -95,7 +95,7 @@ internal sealed class ServiceRequests(
     }
 
     private async Task<ControlReply> ChangeAsync(
-        ServiceRequest request, Confirmation? confirmation, string actor, ControlReply reply)
+        ServiceRequest request, ControlRequest control, string actor, ControlReply reply)
     {
         var document = editor.Current;
         var topology = new ServiceTopology(document);
@@ -108,11 +108,12 @@ internal sealed class ServiceRequests(
             if (plan.Proposed?.Reading.Document is not { } next) return plan;
             var risks = files.Risks.ReviewWithoutRemovals(current, next);
             IEnumerable<ChangeRisk> All() => risks.Risks.Concat(files.Risks.OfRemovals(current, next));
-            if (!risks.Permits(confirmation)) return new(null, ChangeRejection.Of(risks with { Risks = [.. All()] }));
+            if (!risks.Permits(control.Confirmation))
+                return new(null, ChangeRejection.Of(risks with { Risks = [.. All()] }));
             review = () => [.. All().Select(static risk => risk.Text).Union(
                 FileErrors.OrDefault(() => changeWarnings.Find(request, current, next).ToList()) ?? [])];
             return plan;
-        }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request));
+        }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request), control.Force == true);
         // Servers may respond slowly, so they are asked beside the rollout, unless the change is still queued.
         var warnings = review?.Invoke();
         var change = await applying;
@@ -137,7 +138,7 @@ internal sealed class ServiceRequests(
         return plan.Rejection is null && host.Unavailable() is { } unavailable ? new(null, unavailable) : plan;
     }
 
-    private async Task<ControlReply> PreviewAsync(ServiceRequest request, ControlReply reply)
+    private async Task<ControlReply> PreviewAsync(ServiceRequest request, bool isForced, ControlReply reply)
     {
         if (!await previewTurn.WaitAsync(PreviewQueueTimeout))
             return Unavailable(reply, "other previews are in progress; retry");
@@ -157,6 +158,7 @@ internal sealed class ServiceRequests(
                 Preview = preview with
                 {
                     Risks = risks, BaseVersion = version, Warnings = [.. warnings],
+                    Errors = preview.Errors.RemoveAll(error => isForced && error.IsRegression == true),
                     Service = request.Service is null ? null : ServiceMasks.Hide(Subject(request, after)!),
                 },
             };

@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Files;
@@ -11,14 +12,16 @@ internal interface ILocalFiles
     /// <summary>Checks what <see cref="Apply"/> would leave on disk, without touching the live files.</summary>
     ImmutableArray<FileError> Validate(FileSetContent? previous, FileSetContent proposed);
 
+    /// <summary>The regressions that show without an installation, such as a server that does not work.</summary>
+    ImmutableArray<FileError> Foresee(FileSetDefinition definition, RehearsalPlan plan);
+
     /// <summary>
     /// Installs a version, reloads the service if it runs here and needs it, and verifies the service. Idempotent.
     /// A drifted file is replaced only if it differs between the versions, or if <paramref name="previous"/> lacks it.
     /// Generated files that <paramref name="target"/> lacks are deleted; files of users stay on disk.
     /// </summary>
-    /// <param name="watched">The services that must work afterwards if they did before.</param>
-    ImmutableArray<FileError> Apply(
-        FileSetContent? previous, FileSetContent target, ImmutableArray<WatchedService>? watched = null);
+    /// <param name="plan">What must not be worse afterwards.</param>
+    ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target, RehearsalPlan? plan = null);
 
     /// <summary>
     /// Undoes <c>Apply(previous, failed)</c>, whether it succeeded, failed or never began, also after a restart.

@@ -1,5 +1,6 @@
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
@@ -25,8 +26,12 @@ internal sealed record FileChange(string Set, string Author, string Reason, Immu
     /// <summary>As <see cref="HistoryEntry.PartOf"/>.</summary>
     public string? PartOf { get; init; }
 
-    /// <summary>The services that must work after the change if they did before it.</summary>
-    public ImmutableArray<WatchedService>? Watched { get; init; }
+    /// <summary>Whether it must make no site worse. What is forced, or the cluster's own change, is not tried.
+    /// </summary>
+    public bool IsRehearsed { get; init; }
+
+    /// <summary>What the nodes try for that. The coordinator derives it.</summary>
+    public RehearsalPlan? Rehearsal { get; init; }
 
     /// <summary>
     /// The change that a dry run validates.

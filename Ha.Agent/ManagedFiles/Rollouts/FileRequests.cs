@@ -24,7 +24,7 @@ internal sealed class FileRequests(
                 FileAction.Get => reply with { Files = Get(request) },
                 FileAction.History => reply with { Files = History(request) },
                 FileAction.Diff => reply with { Files = request.Node is null ? Diff(request) : Drift(request) },
-                FileAction.Validate => reply with { Files = Validate(new RequestedChange(sets, request, actor)) },
+                FileAction.Validate => reply with { Files = Validate(new(sets, request, actor), control.Force) },
                 FileAction.Rollout => reply with { Rollout = Find(request) },
                 FileAction.Add => Submit(static change => change.Add()),
                 FileAction.Put => Submit(static change => change.Put()),
@@ -47,7 +47,7 @@ internal sealed class FileRequests(
         ControlReply Submit(Func<RequestedChange, FileChange> build)
         {
             RejectedException.ThrowIf(sets.Unavailable());
-            var change = build(new RequestedChange(sets, request, actor));
+            var change = build(new RequestedChange(sets, request, actor)) with { IsRehearsed = control.Force != true };
             var warnings = WarningsOf(change);
             var (rollout, rejection) = sets.Submit(change);
             if (rollout is not null && !warnings.IsEmpty) rollout = rollout with { Warnings = warnings };
@@ -130,9 +130,9 @@ internal sealed class FileRequests(
         return new() { Differences = FileComparison.Of(sets.Blobs, before, set.ReadDisk(set.Node, paths)) };
     }
 
-    private FileReply Validate(RequestedChange requested)
+    private FileReply Validate(RequestedChange requested, bool? force)
     {
-        var (change, committed) = (requested.Put(), requested.Set.Content);
+        var (change, committed) = (requested.Put() with { IsRehearsed = force != true }, requested.Set.Content);
         var proposed = FileEdits.Apply(committed, change.Edits);
         if (FileEdits.CheckLimits(proposed) is { } excess)
             throw new RejectedException(ChangeRejectionKind.TooLarge, excess);

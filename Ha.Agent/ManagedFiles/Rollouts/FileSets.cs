@@ -159,7 +159,7 @@ internal sealed class FileSets : IDisposable
         }
     }
 
-    /// <summary>Has all members validate a change, as its rollout would. Blocks.</summary>
+    /// <summary>Has all members validate a change, and a standby rehearse it, as its rollout would. Blocks.</summary>
     public ImmutableArray<FileError> Check(FileChange change)
     {
         var (queued, rejection) = Submit(new(change.Set, change.Author, "", []) { Checked = change });
@@ -173,14 +173,14 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>Has all members validate the services of a configuration, as its trial would. Blocks.</summary>
-    public ImmutableArray<FileError> Check(
-        ConfigurationDocument active, ConfigurationDocument proposed, ImmutableArray<StagedFiles>? staged)
+    public ImmutableArray<FileError> Check(ConfigurationDocument active, ConfigurationDocument proposed,
+        ImmutableArray<StagedFiles>? staged, bool isForced = false)
     {
         if (staged is null && !ServiceTopology.ServicesDiffer(active, proposed)) return [];
 
         var blob = Blobs.Add(ConfigurationText.Write(proposed));
         return [.. ConfigurationTrial.SetsOf(active, proposed)
-            .SelectMany(set => Check(ChangeOf(set, staged) with { Configuration = blob }))];
+            .SelectMany(set => Check(ChangeOf(set, staged) with { Configuration = blob, IsRehearsed = !isForced }))];
     }
 
     /// <summary>Stores a change, for a command that applies it together with a configuration.</summary>

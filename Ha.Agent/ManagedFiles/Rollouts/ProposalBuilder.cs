@@ -1,5 +1,7 @@
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
@@ -7,11 +9,16 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 /// <summary>The revision that a change leads to. Without a revision and without errors, nothing changes.</summary>
 /// <param name="Change">The blob of the change.</param>
 /// <param name="Errors">Why the change is impossible.</param>
-internal sealed record Proposal(Revision? Revision, string Change, ImmutableArray<FileError> Errors);
+internal sealed record Proposal(Revision? Revision, string Change, ImmutableArray<FileError> Errors)
+{
+    /// <summary>As <see cref="RehearsalPlan.SendsRequests"/>.</summary>
+    public bool SendsRequests { get; init; }
+}
 
 /// <summary>Applies a change to the committed version, and generates files. It runs as a scheduled task.</summary>
-internal sealed class ProposalBuilder(
-    RolloutContext context, Revision? head, FileSetContent? committed, DateTimeOffset now)
+/// <param name="active">The configuration before the change; null while the members disagree about it.</param>
+internal sealed class ProposalBuilder(RolloutContext context, Revision? head, FileSetContent? committed,
+    DateTimeOffset now, ConfigurationDocument? active)
 {
     private const int MaxChangedPaths = 50;
     private const int MaxChangedCharacters = 4000;
@@ -82,9 +89,6 @@ internal sealed class ProposalBuilder(
             var generation = context.Effects.Generate(configuration, after);
             if (!generation.Errors.IsDefaultOrEmpty) return Without(generation.Errors);
             after = WithGenerated(after, generation.Files);
-            if (change.Edits.Any(static edit => edit.File?.Origin == FileOrigin.User) && !decision.IsAutomatic
-                && !RecentRollouts.IsTrial(rolloutId))
-                change = change with { Watched = WatchedService.Of(configuration.Services) };
         }
 
         if (FileEdits.CheckLimits(after) is { } excess) return Without(context.Error(excess));
@@ -93,6 +97,8 @@ internal sealed class ProposalBuilder(
         if (!isForced && after.Files.SequenceEqual(before.Files)
             && (change.Definition is null || context.Store.Add(after) == head?.Manifest)) return Without();
 
+        if (haproxy is not null && change.IsRehearsed)
+            change = change with { Rehearsal = PlanRehearsal(change, before, after, configuration) };
         var revision = (head ?? new Revision([], [], 0, now)) with
         {
             Configuration = configuration?.Version ?? head?.Configuration,
@@ -114,10 +120,31 @@ internal sealed class ProposalBuilder(
             && !next.Unused(after).Exists(value => FileEdits.IsOfUser(after, value));
         revision = revision with { Values = next.Pack(after), Conflict = isResolved ? null : revision.Conflict };
         return new Proposal(context.Store.Add(Append(revision, rolloutId, change, before, after)),
-            context.Store.Add(change with { Edits = [] }, RolloutJson.Default.FileChange), []);
+            context.Store.Add(change with { Edits = [] }, RolloutJson.Default.FileChange), [])
+        {
+            // HAProxy may restart for its first generated files, which a dry run must not cause.
+            SendsRequests = change.Rehearsal is { SendsRequests: true } && HasServices(before) == HasServices(after),
+        };
     }
 
     private static Proposal Without(params ImmutableArray<FileError> errors) => new(null, "", errors);
+
+    private static bool HasServices(FileSetContent content) =>
+        content.Files.Any(static file => file.Origin == FileOrigin.Services);
+
+    private RehearsalPlan? PlanRehearsal(
+        FileChange change, FileSetContent before, FileSetContent after, ConfigurationDocument? configuration)
+    {
+        var written = after.Files.Except(before.Files).ToList();
+        var paths = written.Select(static file => file.Path).ToHashSet(StringComparer.Ordinal);
+        var layout = context.Local.LayoutOf(change.Set);
+        return RehearsalPlan.Of(ServicesIn(active), ServicesIn(configuration ?? active),
+            hasUserFiles: written.Exists(static file => file.Origin == FileOrigin.User),
+            name => layout is not null && paths.Contains(layout.Certificate(name)));
+
+        ImmutableArray<ServiceDefinition> ServicesIn(ConfigurationDocument? document) =>
+            document is null ? [] : new ServiceTopology(document).ServicesOf(change.Set);
+    }
 
     // No operator has seen the other side's certificates while their merge waits for a retry.
     private IEnumerable<FileValue> Unmerged() => head is not { IsMerging: true } ? []

@@ -16,6 +16,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     private readonly string? _base = replica.Head?.Hash;
     private readonly ImmutableArray<string> _members = context.Cluster.Members;
     private readonly OrderedDictionary<(string Node, RolloutAction Action), StepState> _steps = [];
+    private ImmutableArray<string> _standbys = [];
     private Phase _phase;
     private MonotonicTime _deadline = context.Now + StepLimit;
     private Task<Proposal>? _proposal;
@@ -45,10 +46,12 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
     /// <summary>Whether all members run the proposal, and this node has stored it.</summary>
     public bool IsCommitted => _phase == Phase.Confirming;
 
+    private bool IsDryRun => RecentRollouts.IsCheck(_outcome.Id);
+
     /// <summary>Fails the rollout, unless it is committed or has failed.</summary>
     public void Cancel(string cause)
     {
-        if (_phase < Phase.Confirming) Fail([context.Error(cause)]);
+        if (_phase < Phase.Confirming) Withdraw([context.Error(cause)]);
     }
 
     /// <summary>Advances as far as the members' states allow.</summary>
@@ -62,7 +65,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
         }
         catch (Exception error) when (error is AggregateException || RevisionStore.IsFailure(error))
         {
-            Fail([context.Error(error)]);
+            Withdraw([context.Error(error)]);
         }
 
         if (_phase == Phase.Confirming) Confirm();
@@ -87,7 +90,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
         if (_proposal is null && prepare() is { } build) _proposal = context.Run(build);
         if (_proposal is not { IsCompleted: true })
         {
-            if (context.IsDue(_deadline)) Fail([TimedOut(context.Node)]);
+            if (context.IsDue(_deadline)) Withdraw([TimedOut(context.Node)]);
         }
         else if (_proposal.Result is { Revision: { } revision } proposal)
         {
@@ -96,7 +99,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
             Enter(Phase.Validating);
         }
         else if (_proposal.Result.Errors.IsEmpty) Enter(Phase.Confirming);
-        else Fail(_proposal.Result.Errors);
+        else Withdraw(_proposal.Result.Errors);
     }
 
     private bool HaveFinished(RolloutAction action)
@@ -108,21 +111,16 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
         }
 
         if (NodesIn(action, StepState.Running).Count > 0) return false;
-        if (!_outcome.Errors.IsEmpty) Fail([]);
+        if (!_outcome.Errors.IsEmpty) Withdraw([]);
         return _outcome.Errors.IsEmpty;
     }
 
     private void PlanApplication()
     {
-        if (RecentRollouts.IsCheck(_outcome.Id))
-        {
-            Order = null;
-            Enter(Phase.Confirming);
-            return;
-        }
-
-        foreach (var node in _members.OrderBy(node => ProgressOf(node)?.IsActive))
-            _steps[(node, RolloutAction.Apply)] = StepState.Pending;
+        _standbys = [.. _members.Where(node => ProgressOf(node) is { IsActive: false })];
+        // A dry run is installed only to be asked, and only where no client is.
+        var appliers = !IsDryRun ? _standbys.Union(_members) : _standbys.Take(_proposal!.Result.SendsRequests ? 1 : 0);
+        foreach (var node in appliers) _steps[(node, RolloutAction.Apply)] = StepState.Pending;
         Enter(Phase.Applying);
     }
 
@@ -134,6 +132,12 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
             _steps[(node, RolloutAction.Apply)] = StepState.Running;
             Order = Order! with { Appliers = Order.Appliers.Add(node) };
             Enter(Phase.Applying);
+            return;
+        }
+
+        if (IsDryRun)
+        {
+            Withdraw([]);
             return;
         }
 
@@ -158,7 +162,7 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
         };
     }
 
-    private void Fail(ImmutableArray<FileError> errors)
+    private void Withdraw(ImmutableArray<FileError> errors)
     {
         AddErrors(errors);
         foreach (var node in NodesIn(RolloutAction.Apply, StepState.Pending))
@@ -179,7 +183,16 @@ internal sealed class RolloutRun(Rollout queued, string orderId, Func<Func<Propo
         }
 
         if (NodesIn(RolloutAction.Restore, StepState.Running).Count > 0) return;
-        var wasApplied = _steps.Keys.Any(static step => step.Action == RolloutAction.Restore);
+        if (_outcome.Errors.IsEmpty)
+        {
+            Enter(Phase.Confirming);
+            Confirm();
+            return;
+        }
+
+        var isRehearsal = _outcome.Errors.All(static error => error.IsRegression == true);
+        var wasApplied = _steps.Keys.Any(step =>
+            step.Action == RolloutAction.Restore && !(isRehearsal && _standbys.Contains(step.Node)));
         _outcome = _outcome with
         {
             State = wasApplied ? RolloutState.RolledBack : RolloutState.Rejected,

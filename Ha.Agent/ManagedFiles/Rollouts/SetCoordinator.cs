@@ -69,18 +69,15 @@ internal sealed class SetCoordinator(
     private RolloutRun? NextTrial(ConfigurationTrial? open)
     {
         if (open is null || !open.Sets.Contains(replica.Name) || open.Results.ContainsKey(replica.Name)) return null;
-        var (request, queued, builder) = ((_trial = open).Request, open.Queued(replica.Name), NewBuilder());
+        var (request, queued) = ((_trial = open).Request, open.Queued(replica.Name));
+        var builder = NewBuilder(request.Active);
         var staged = request.Command.Files?.FirstOrDefault(files => files.Set == replica.Name);
         var run = Begin(queued, () =>
         {
             if (staged is not null && !transfer.Fetch(staged.Node, queued.Id, BlobsOf(staged.Change))) return null;
 
             var change = staged is null ? Generating(request.Proposed) : ChangeOf(staged.Change);
-            change = change with
-            {
-                Watched = request.Command.Force ? null
-                    : change.Watched ?? WatchedService.Of(request.Active, request.Proposed),
-            };
+            change = change with { IsRehearsed = !request.Command.Force };
             // Unlike a merge, a rollback must not bring a deleted certificate back.
             return request.Command.Kind == CommandKind.RollBack
                 ? () => builder.Build(queued.Id, change, request.Proposed)
@@ -196,7 +193,8 @@ internal sealed class SetCoordinator(
             .Select(static file => file.Hash);
     }
 
-    private ProposalBuilder NewBuilder() => new(context, replica.Head, replica.Content, context.Time.Wall);
+    private ProposalBuilder NewBuilder(ConfigurationDocument? active = null) =>
+        new(context, replica.Head, replica.Content, context.Time.Wall, active ?? context.Cluster.Configuration);
 
     private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
     {

@@ -1,5 +1,6 @@
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
@@ -31,15 +32,17 @@ internal sealed class SetInstaller(string name, RolloutContext context)
         return [];
     }
 
-    /// <summary>Checks that a proposed revision is valid here and would destroy no edit.</summary>
+    /// <summary>Checks that a revision is valid here, would destroy no edit, and has working servers.</summary>
     public ImmutableArray<FileError> Validate(RolloutOrder order, FileSetContent? committed, out bool isActive)
     {
         var target = Store.ReadContent(Store.ReadRevision(order.Revision).Manifest);
         var change = Store.Read(order.Change, RolloutJson.Default.FileChange);
         isActive = context.Local.IsActive(target.Definition);
         var installed = Store.FindContent(_state.Manifest);
-        return FindProtected(installed, committed, target, change) is { IsEmpty: false } edits ? edits : context.Local
+        if (FindProtected(installed, committed, target, change) is { IsEmpty: false } edits) return edits;
+        var errors = context.Local
             .Validate(WithoutOverwritten(installed, target, change.OverwritesAll, change.Overwrite), target);
+        return errors.IsEmpty && change.Rehearsal is { } plan ? context.Local.Foresee(target.Definition, plan) : errors;
     }
 
     /// <summary>Installs a proposed revision so that it can be undone.</summary>
@@ -50,10 +53,13 @@ internal sealed class SetInstaller(string name, RolloutContext context)
         var revision = Store.ReadRevision(order.Revision);
         var (installed, target) = (Store.FindContent(_state.Manifest), Store.ReadContent(revision.Manifest));
         var change = Store.Read(order.Change, RolloutJson.Default.FileChange);
+        var rolloutId = revision.History[0].RolloutId;
+        // The clients may have arrived since the validation.
+        if (RecentRollouts.IsCheck(rolloutId) && context.Local.IsActive(target.Definition)) return [];
         if (FindProtected(installed, committed, target, change) is { IsEmpty: false } edits) return edits;
         var previous = WithoutOverwritten(installed, target, change.OverwritesAll, change.Overwrite);
         foreach (var path in FindEndangered(previous, target)) Store.Disk.Preserve(path);
-        return Install(previous, target, revision.Manifest, revision.History[0].RolloutId, change.Watched);
+        return Install(previous, target, revision.Manifest, rolloutId, change.Rehearsal);
     }
 
     /// <summary>
@@ -107,11 +113,11 @@ internal sealed class SetInstaller(string name, RolloutContext context)
     }
 
     private ImmutableArray<FileError> Install(FileSetContent? previous, FileSetContent target, string manifest,
-        string? rolloutId, ImmutableArray<WatchedService>? watched = null)
+        string? rolloutId, RehearsalPlan? plan = null)
     {
         var attempt = new Attempt(previous is null ? null : Store.Add(previous), manifest, rolloutId);
         Save(_state with { Attempt = attempt });
-        var errors = context.Local.Apply(previous, target, watched);
+        var errors = context.Local.Apply(previous, target, plan);
         if (errors.IsEmpty) Save(_state with { Attempt = attempt with { IsVerified = true } });
         return errors;
     }

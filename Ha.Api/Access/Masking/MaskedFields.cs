@@ -49,8 +49,10 @@ internal static class MaskedFields
         {
             if (property.Get is not { } get) continue;
             var rule = Rule(type.Type, property.Name, mask);
+            // The evidence of a rehearsal has only what a client or a reader of the service sees.
             if (property.PropertyType == typeof(string))
-                property.Get = owner => get(owner) is string text ? rule(owner, text) : null;
+                property.Get = owner => get(owner) is not string text ? null
+                    : owner is FileError { IsRegression: true } ? text : rule(owner, text);
             else if (property.PropertyType == typeof(ImmutableArray<string>))
                 property.Get = owner => ((ImmutableArray<string>)get(owner)!).Select(text => rule(owner, text))
                     .ToImmutableArray();

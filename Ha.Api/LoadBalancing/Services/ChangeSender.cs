@@ -20,6 +20,8 @@ internal sealed class ChangeSender(
     {
         var note = AuditNote.Of(context);
         note.Reason = query.Reason;
+        request = query.AppliedTo(request);
+        if (request.Force == true) note.Set("force", AuditNote.Word(true));
         var actor = context.User.Identity!.Name!;
         var key = context.Request.Headers.ContainsKey(TakesIdempotencyKey.Header)
             ? KeyReading.From(context.Request, actor, Fingerprint(request)) : KeyReading.None;
@@ -60,12 +62,14 @@ internal sealed class ChangeSender(
     private static ProblemResult Failure(Rollout rollout, SecretMask? mask)
     {
         var (type, outcome) = rollout.State == RolloutState.Rejected
-            ? (ProblemType.RolloutRejected, "The change was rejected, and no node was changed.")
+            ? (ProblemType.RolloutRejected, "The change was rejected, and has reached no client.")
             : (ProblemType.RolledBack, "The change failed, and the previous version was restored.");
         if (rollout.Errors is [var first, ..])
         {
             var file = first.Path is null ? "" : $" {first.Path}:{(first.Line is { } line ? $"{line}:" : "")}";
-            outcome += $" {first.Node}:{file} {(mask is null ? first.Message : SafeValues.Mask)}";
+            outcome += first.IsRegression == true
+                ? $" {first.Node}: {first.Message}. Correct the change, or repeat it with force=true."
+                : $" {first.Node}:{file} {(mask is null ? first.Message : SafeValues.Mask)}";
         }
 
         return new(type, outcome) { Rollout = rollout };

@@ -136,7 +136,7 @@ internal static class ServiceEndpoints
             note.Target = change.IsOfList() ? AuditTargets.AccessList(change.Id) : AuditTargets.Service(change.Id);
         if (change.Preview)
         {
-            var reply = await agent.DryRunAsync(request, context.RequestAborted);
+            var reply = await agent.DryRunAsync(query.AppliedTo(request), context.RequestAborted);
             if (reply.Preview is not { } preview) return AgentQueues.ProblemOf(reply);
             // The agent renders a restricted preview from masked services. The general mask would hide most lines.
             return TypedResults.Bytes(

@@ -5,6 +5,8 @@ internal sealed class Entrance(ServiceBackend backend, string prefix)
 {
     public ServiceDefinition Service => backend.Owner;
 
+    public ServiceBackend Backend => backend;
+
     public string Prefix => prefix;
 
     public ServiceZone Zone => field ??= backend.ZoneOf(prefix);

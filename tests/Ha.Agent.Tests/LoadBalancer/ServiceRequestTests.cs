@@ -183,17 +183,6 @@ public sealed class ServiceRequestTests : IDisposable
         Assert.Single(Preview(Site("shop")).Warnings);
         Assert.Empty(Preview(service with { Maintenance = true }).Servers);
 
-        cluster.Put(Site("replaced", 81, 9001, 9002) with { Maintenance = true });
-        Assert.Single(Preview(Site("replaced", 81, 9001, 9002)).Warnings);
-        cluster.Put(Site("replaced", 81, 9003));
-        Assert.Single(Preview(Site("replaced", 81, 9001, 9002)).Warnings);
-        Assert.Empty(Preview(Site("replaced", 81, 9001, 9003)).Warnings);
-        Assert.All([Site("replaced", 81), Site("replaced", 81) with { SendProxy = ProxyProtocol.V2 }], next =>
-            Assert.Single(cluster.Send(new() { Action = ServiceAction.Put, Service = next }).Rollout!.Warnings ?? []));
-
-        var blind = Site("replaced", 81) with { Check = new() { Type = ServerCheckType.None } };
-        Assert.Single(Preview(blind with { ServerProtocol = ServerProtocol.Http2 }).Warnings);
-
         Directory.CreateDirectory(cluster.Folder.File("selinux/booleans"));
         File.WriteAllText(cluster.Folder.File("selinux/enforce"), "1");
         File.WriteAllText(cluster.Folder.File("selinux/booleans/haproxy_connect_any"), "0 0");

@@ -33,7 +33,8 @@ internal sealed class InstalledServices : IDisposable
         Bench.WriteConfiguration(more: "bind 127.0.0.1:9100-9199");
         blobs = new(store.File("blobs"));
         local = new(new("s1", Bench.Instances, new ProgramRun(null, null), ["LANG=C"],
-            static () => ProbedCluster.Configured(), static () => null), blobs, store.File("journals"));
+            static () => ProbedCluster.Configured(), static () => null), blobs, store.File("journals"),
+            static (_, _) => []);
         foreach (var host in Hosts) Renew(host);
         for (var count = 0; count < 3; count++) Rotate();
         Assert.Equal(OperationOutcome.Succeeded, Bench.Run(OperationKind.Start).Outcome);

@@ -357,14 +357,15 @@ public sealed class LocalFilesTests : IDisposable
         local.CheckDefinition(new() { Directories = [directory], Validate = ["true"], Reload = ["true"] }));
 
     private LocalFiles Open() => new(new LocalServices("s1", bench.Instances, new ProgramRun(null, null), ["LANG=C"],
-        static () => ProbedCluster.Configured(), static () => null), blobs, outside.File("journals"));
+        static () => ProbedCluster.Configured(), static () => null), blobs, outside.File("journals"),
+        static (_, _) => []);
 
     private void Start() => Assert.Equal(OperationOutcome.Succeeded, bench.Run(OperationKind.Start).Outcome);
 
     private ImmutableArray<FileError> Validate(FileSetContent set) => bench.Host.Run(() => local.Validate(null, set));
 
     private ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target) =>
-        bench.Host.Run(() => local.Apply(previous, target));
+        bench.Host.Run(() => local.Apply(previous, target, new([], [], [], HasUserFiles: true)));
 
     private FileSetContent WithPage() => Set(
         ("haproxy.cfg", $"{Defaults}frontend web\n  bind 127.0.0.1:8080\n"

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Rollouts;
@@ -12,6 +13,9 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
 {
     public const string Set = "lb";
     public const string Main = "/etc/lb/main.cfg", Other = "/etc/lb/other.cfg", Generated = "/etc/lb/generated.cfg";
+
+    /// <summary>A line that loads, but makes a site worse.</summary>
+    public const string Harmful = "harmful";
 
     private static readonly FileSetContent Empty = new(Set, new() { Resource = Set, Directories = ["/etc/lb"] }, []);
 
@@ -49,8 +53,9 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
             .Except(proposed.Files.Select(static file => file.Path)).Except(Files.Keys)
             .Select(path => new FileError { Node = node, Path = path, Message = "missing" })];
 
-    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target,
-        ImmutableArray<WatchedService>? watched = null)
+    public ImmutableArray<FileError> Foresee(FileSetDefinition definition, RehearsalPlan plan) => [];
+
+    public ImmutableArray<FileError> Apply(FileSetContent? previous, FileSetContent target, RehearsalPlan? plan = null)
     {
         Changing();
         var before = previous?.Files ?? [];
@@ -60,7 +65,8 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
         _undo.Clear();
         foreach (var path in changes.Keys) _undo[path] = Files.GetValueOrDefault(path);
         Write(changes);
-        return Find(target, Unloadable);
+        var worse = plan is null ? [] : Find(target, Harmful);
+        return [.. Find(target, Unloadable), .. worse.Select(static error => error with { IsRegression = true })];
     }
 
     public ImmutableArray<FileError> Restore(FileSetContent failed, FileSetContent? previous)

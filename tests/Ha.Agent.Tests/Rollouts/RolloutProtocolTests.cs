@@ -64,6 +64,37 @@ public sealed class RolloutProtocolTests
         _cluster.AssertEverywhere(null);
     }
 
+    [Theory]
+    [InlineData(FakeService.Harmful, false, RolloutState.Rejected)]
+    [InlineData(FakeService.Harmful, true, RolloutState.Rejected)]
+    [InlineData("two", true, RolloutState.Succeeded)]
+    public void Rehearsal_AndDryRun_ReachOnlyTheStandby(string text, bool isDryRun, RolloutState outcome)
+    {
+        _cluster.Put(1, "one");
+        var changed = new HashSet<string>();
+        foreach (var machine in _cluster.Machines) machine.Service.Changing = () => changed.Add(machine.Name);
+        var change = SimulatedCluster.Writing(_cluster[1], text, Main) with { IsRehearsed = true };
+
+        var rollout = _cluster.Finish(_cluster[1], isDryRun ? change with { Edits = [], Checked = change } : change);
+
+        Assert.Equal((outcome, false), (rollout.State, rollout.Changed));
+        Assert.Equal("s2", Assert.Single(changed));
+        _cluster.AssertEverywhere("one");
+    }
+
+    [Theory]
+    [InlineData(true, RolloutState.RolledBack, "one")]
+    [InlineData(false, RolloutState.Succeeded, FakeService.Harmful)]
+    public void HarmWithoutAStandby_IsUndone_UnlessItIsForced(bool isRehearsed, RolloutState outcome, string text)
+    {
+        _cluster.Put(1, "one");
+        _cluster[2].Service.Serves = true;
+        var change = SimulatedCluster.Writing(_cluster[1], FakeService.Harmful, Main);
+
+        Assert.Equal(outcome, _cluster.Finish(_cluster[1], change with { IsRehearsed = isRehearsed }).State);
+        _cluster.AssertEverywhere(text);
+    }
+
     [Fact]
     public void SilentMember_FailsTheRolloutAfterTheStepLimit()
     {

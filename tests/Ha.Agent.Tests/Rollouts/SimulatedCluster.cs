@@ -145,7 +145,8 @@ internal sealed class SimulatedCluster
     public string Submit(SimulatedMachine machine, FileChange change)
     {
         var blob = new RevisionStore(machine).Add(change, RolloutJson.Default.FileChange);
-        var submission = new Submission($"r{++_ids}", change.Set, blob);
+        var submission = new Submission(
+            change.Checked is null ? $"r{++_ids}" : RecentRollouts.IdOfCheck($"{++_ids}"), change.Set, blob);
         Assert.True(machine.Agent!.Recent.TrySubmit(submission, Now));
         Step(machine);
         return submission.Id;

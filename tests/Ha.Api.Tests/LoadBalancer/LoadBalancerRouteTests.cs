@@ -181,6 +181,17 @@ public sealed class LoadBalancerRouteTests : IClassFixture<SharedApi>
         Assert.Contains($"s2: {MainFile}:12:", problem.Detail, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("DELETE services/shop", null)]
+    [InlineData("DELETE services/shop?force=true", true)]
+    [InlineData("DELETE certificates/a?force=true", true)]
+    public async Task Force_ReachesTheAgent(string route, bool? force)
+    {
+        using var response = await SendAsync(route, null, null);
+
+        Assert.Equal((HttpStatusCode.Accepted, force), (response.StatusCode, received.Last().Force));
+    }
+
     [Fact]
     public async Task RepeatedKey_ReturnsTheFirstRollout_AndNeverRepeatsTheChange()
     {

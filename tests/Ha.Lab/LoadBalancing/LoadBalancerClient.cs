@@ -52,8 +52,8 @@ internal sealed class LoadBalancerClient(LabNode node)
             ? ended : throw new InvalidOperationException($"the rollout failed: {Describe(ended)}");
     }
 
-    internal void Put(ServiceDefinition service) =>
-        Complete(Submit(() => Send(new ServiceRequest { Action = ServiceAction.Put, Service = service })));
+    internal void Put(ServiceDefinition service, bool? force = null) =>
+        Complete(Submit(() => Send(new ServiceRequest { Action = ServiceAction.Put, Service = service }, force)));
 
     internal void AddCertificate(string name, CertificateSettings settings) => Complete(
         Start(new CertificateRequestMessage { Action = CertificateAction.Add, Name = name, Settings = settings }));
@@ -113,8 +113,8 @@ internal sealed class LoadBalancerClient(LabNode node)
     private ControlReply? Send(FileRequest request) =>
         ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Files, Files = request });
 
-    private ControlReply? Send(ServiceRequest request) => ControlClient.Request(
-        node, new() { Id = 1, Method = ControlMethod.Services, Services = request, Confirmation = new() });
+    private ControlReply? Send(ServiceRequest request, bool? force = null) => ControlClient.Request(node,
+        new() { Id = 1, Method = ControlMethod.Services, Services = request, Confirmation = new(), Force = force });
 
     private ControlReply? Send(CertificateRequestMessage request) =>
         ControlClient.Request(node, new() { Id = 1, Method = ControlMethod.Certificates, Certificates = request });

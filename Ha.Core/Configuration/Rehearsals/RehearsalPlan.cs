@@ -1,0 +1,80 @@
+using Ha.Core.Configuration.LoadBalancer;
+
+namespace Ha.Core.Configuration.Rehearsals;
+
+/// <summary>What each node tries, to learn whether a change of one HAProxy makes a site worse.</summary>
+/// <param name="Ports">The services of the requests, with only what says how to reach them.</param>
+/// <param name="HasUserFiles">Whether a file of the user changes, which can also break its own frontends.</param>
+public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, ImmutableArray<ServiceDefinition> Ports,
+    ImmutableArray<ServerTrial> Servers, bool HasUserFiles)
+{
+    public const int MaxRequests = 300, MaxTrials = 50;
+
+    /// <summary>The services that merely share a port have one set of rules, so a sample stands for them.</summary>
+    private const int MaxNeighbours = 16;
+
+    /// <summary>Whether it needs the change installed. Trying servers does not.</summary>
+    [JsonIgnore]
+    public bool SendsRequests => HasUserFiles || !Requests.IsEmpty;
+
+    /// <param name="before">The services of the HAProxy, with their access lists resolved.</param>
+    /// <param name="changesCertificate">Takes the name of a managed certificate.</param>
+    /// <returns>Null if the change can affect nothing that exists.</returns>
+    public static RehearsalPlan? Of(ImmutableArray<ServiceDefinition> before, ImmutableArray<ServiceDefinition> after,
+        bool hasUserFiles, Func<string, bool> changesCertificate)
+    {
+        var changes = ServiceChange.Between(before, after, includesNewPorts: hasUserFiles);
+        var kept = changes.Where(static change => !change.IsEdited)
+            .Select(static change => change.After.Id).ToHashSet();
+        var touched = PortsOf(before.Concat(after)
+            .Where(service => !kept.Contains(service.Id) || service.Certificates.Any(changesCertificate)));
+        var lines = RawLines(before);
+        lines.SymmetricExceptWith(RawLines(after));
+        var rewritten = lines.Select(static raw => raw.Port).ToHashSet();
+        var (first, neighbours) = (new List<Site>(), new List<Site>());
+        foreach (var change in changes.OrderByDescending(static change => change.IsEdited))
+        {
+            var ports = PortsOf([change.After]);
+            var isExposed = change.IsEdited || hasUserFiles || ports.Overlaps(rewritten);
+            if (isExposed || change.After.Certificates.Any(changesCertificate)) first.Add(new(change, isExposed));
+            else if (ports.Overlaps(touched)) neighbours.Add(new(change, IsExposed: false));
+        }
+
+        var step = (neighbours.Count / MaxNeighbours) + 1;
+        var sample = Choose(neighbours.Where((_, index) => index % step == 0), MaxNeighbours);
+        var chosen = Choose(first, MaxRequests).Concat(sample).Take(MaxRequests).ToList();
+        var plan = new RehearsalPlan([.. chosen.Select(static one => one.Request)],
+            [.. chosen.Select(static one => one.Service).DistinctBy(static service => service.Id).Select(PortOnly)],
+            [.. changes.Where(static change => change.IsEdited).SelectMany(ServerTrial.Of).Take(MaxTrials)],
+            hasUserFiles);
+        return plan.SendsRequests || !plan.Servers.IsEmpty ? plan : null;
+    }
+
+    // Each service gets one request before any gets its second.
+    private static IEnumerable<(ServiceDefinition Service, RehearsedRequest Request)> Choose(
+        IEnumerable<Site> sites, int count) => (
+        from site in sites.Take(count)
+        from request in site.Change.Requests().Take(count).Index()
+        orderby request.Index
+        select (site.Change.Before, request.Item with { IsExposed = site.IsExposed })).Take(count);
+
+    private static HashSet<HostPort> PortsOf(IEnumerable<ServiceDefinition> services) =>
+        [.. services.SelectMany(ServiceListener.OnTcp).Select(static listener => listener.Address)];
+
+    private static HashSet<(HostPort Port, string Line)> RawLines(IEnumerable<ServiceDefinition> services) =>
+    [
+        .. from service in services
+        from line in service.FrontendLines
+        from listener in ServiceListener.OnTcp(service)
+        select (listener.Address, line),
+    ];
+
+    private static ServiceDefinition PortOnly(ServiceDefinition service) => new()
+    {
+        Id = service.Id, Mode = service.Mode, Listen = service.Listen, Hosts = service.Hosts,
+        Certificates = service.Certificates, RedirectToHttps = service.RedirectToHttps,
+        AcceptProxy = service.AcceptProxy, TrustedProxies = service.TrustedProxies,
+    };
+
+    private sealed record Site(ServiceChange Change, bool IsExposed);
+}

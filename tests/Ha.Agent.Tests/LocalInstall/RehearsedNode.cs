@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using System.Text;
+using Ha.Agent.Linux.Programs;
+using Ha.Agent.LoadBalancing.Certificates;
+using Ha.Agent.LoadBalancing.LocalInstall;
+using Ha.Agent.LoadBalancing.Requests;
+using Ha.Agent.ManagedFiles.Files;
+using Ha.Agent.Tests.Haproxy;
+using Ha.Agent.Tests.Hosts;
+using Ha.Agent.Tests.Service;
+using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Configuration.Rehearsals;
+using Ha.Core.Contracts;
+using Ha.Core.Driver;
+using Ha.Core.Model;
+
+namespace Ha.Agent.Tests.LocalInstall;
+
+/// <summary>
+/// A node that rehearses changes with a real HAProxy, which is also the servers: a site on 9101 and 9102, an API on
+/// 9111, a site with TLS on 9553, a further one on 9877, and on 9666 one that fails every second request.
+/// </summary>
+internal sealed class RehearsedNode : IDisposable
+{
+    public const string Vip = "127.0.0.100";
+
+    private static readonly ImmutableDictionary<string, string> Pems = ((string[])["shop.test", "other.test"])
+        .ToImmutableDictionary(static name => name,
+            static name => SelfSignedCertificate.CreateFile([name], DateTimeOffset.UtcNow, isPlaceholder: false));
+
+    private readonly TemporaryFolder store = new();
+    private readonly BlobStore blobs;
+    private readonly LocalFiles local;
+    private readonly ImmutableArray<ServiceDefinition> services;
+    private readonly FileSetContent installed;
+
+    public RehearsedNode(ImmutableArray<ServiceDefinition> services)
+    {
+        Bench.Host.Execute("mount", "-t", "tmpfs", "tmpfs", "/run");
+        File.WriteAllText(Bench.File("server.pem"), Pems["other.test"]);
+        File.WriteAllText(Bench.Config, $$"""
+            global
+              maxconn 1000
+              nbthread 1
+            frontend servers
+              mode http
+              timeout client 10s
+              bind 127.0.0.1:9101-9102,127.0.0.1:9111,127.0.0.1:9666,127.0.0.1:9877
+              bind 127.0.0.1:9553 ssl crt {{Bench.File("server.pem")}}
+              option disable-h2-upgrade
+              http-request set-var(proc.turn) var(proc.turn,0),add(1) if { dst_port 9666 }
+              http-request return status 500 if { dst_port 9666 } { var(proc.turn),even }
+              http-request return status 200 if { path / } !{ dst_port 9111 }
+              http-request return status 200 if { path_beg /api/ /admin/ /v2/ } || { path /health }
+              http-request return status 404
+
+            """);
+        blobs = new(store.File("blobs"));
+        local = new(new("s1", Bench.Instances, new ProgramRun(null, null), ["LANG=C"],
+            static () => ProbedCluster.Configured(), static () => null), blobs, store.File("journals"), Send);
+        Assert.Equal(OperationOutcome.Succeeded, Bench.Run(OperationKind.Start).Outcome);
+        installed = Render(this.services = services);
+        Assert.Empty(Bench.Host.Run(() => local.Apply(previous: null, installed)));
+        local.Complete(installed);
+    }
+
+    public HaproxyBench Bench { get; } = new();
+
+    /// <summary>By default, the requests are sent one after the other, without a child process.</summary>
+    public Func<PlannedRequest[], IEnumerable<UrlObservation>> SendHere { get; set; } =
+        static plans => plans.Select(static plan => new RequestAttempt(plan).Run());
+
+    public static ServiceDefinition Site(string id, int port, params int[] servers) => new()
+    {
+        Id = id, Listen = [$"{Vip}:{port}"], Hosts = [$"{id}.test"],
+        Servers = [.. servers.Select(InstalledServices.Server)],
+    };
+
+    public RehearsalPlan? Plan(ImmutableArray<ServiceDefinition> next) =>
+        RehearsalPlan.Of(services, next, hasUserFiles: false, static _ => false);
+
+    /// <summary>The errors that need no installation.</summary>
+    public ImmutableArray<FileError> Foresee(ImmutableArray<ServiceDefinition> next) =>
+        Plan(next) is { } plan ? Bench.Host.Run(() => local.Foresee(installed.Definition, plan)) : [];
+
+    /// <summary>Installs and rehearses other services, and then restores the first ones.</summary>
+    /// <param name="meanwhile">Runs before that, unless there are errors.</param>
+    public ImmutableArray<FileError> Try(ImmutableArray<ServiceDefinition> next, Action? meanwhile = null)
+    {
+        var target = Render(next);
+        var errors = Bench.Host.Run(() => local.Apply(installed, target, Plan(next)));
+        if (errors.IsEmpty) meanwhile?.Invoke();
+        Assert.Empty(Bench.Host.Run(() => local.Restore(target, installed)));
+        local.Complete(installed);
+        return errors;
+    }
+
+    /// <summary>Installs and rehearses an edit of the user's own file.</summary>
+    public ImmutableArray<FileError> Edit(string old, string next)
+    {
+        var text = Encoding.ASCII.GetBytes(File.ReadAllText(Bench.Config).Replace(old, next, StringComparison.Ordinal));
+        var file = new ManagedFile { Path = Bench.Config, Hash = blobs.Add(text), Size = text.Length };
+        return Bench.Host.Run(() => local.Apply(installed, installed with { Files = installed.Files.Add(file) },
+            RehearsalPlan.Of(services, services, hasUserFiles: true, static _ => false)));
+    }
+
+    public void Dispose()
+    {
+        Bench.Dispose();
+        store.Dispose();
+    }
+
+    private ImmutableArray<UrlObservation> Send(
+        IReadOnlyList<UrlRequest> requests, ImmutableArray<ServiceDefinition> ports)
+    {
+        var planner = new RequestPlanner(ports);
+        return [.. requests.Select(request => planner.Plan(request).Plan!).Chunk(RequestProcess.MaxRequests)
+            .SelectMany(SendHere)];
+    }
+
+    private FileSetContent Render(ImmutableArray<ServiceDefinition> all)
+    {
+        var layout = Bench.Settings.Generated;
+        var rendered = ServiceRenderer.Render(all, new(layout.Directory, layout.Certificate, layout.ServerStateFile)
+        {
+            HasTestSockets = true,
+            Certificates = Pems.ToImmutableDictionary(
+                static pem => pem.Key, static pem => new ServedCertificate([pem.Key], default, false, false)),
+        });
+        var files = rendered.Files.Add(layout.ServicesFile, rendered.ToText())
+            .AddRange(Pems.Select(pem => KeyValuePair.Create(layout.Certificate(pem.Key), pem.Value)));
+        return new(HaproxyBench.Id, new() { Resource = HaproxyBench.Id, Directories = [.. Bench.Settings.Directories] },
+        [
+            .. files.Select(file => new ManagedFile
+            {
+                Path = file.Key, Hash = blobs.Add(Encoding.ASCII.GetBytes(file.Value)), Size = file.Value.Length,
+                Origin = FileOrigin.Services,
+            }),
+        ]);
+    }
+}
