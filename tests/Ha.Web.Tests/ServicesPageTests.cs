@@ -113,7 +113,7 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
     {
         var worse = new FileError { Node = "s2", Message = "gave 200, and would give 503", IsRegression = true };
         Balancer.Preview = Balancer.Preview with { Errors = [worse] };
-        await StartAsync("/services/shop/edit");
+        await StartAsync("/services/edit?id=shop");
 
         await Page.ClickAsync("#service-review");
         await Expect("#change").ToContainTextAsync(worse.Message);
