@@ -68,6 +68,19 @@ public sealed record ChangeOutcome(Rollout? Rollout, ApiFault? Fault)
 
     public bool Succeeded => Rollout?.State == RolloutState.Succeeded || Operation?.State == CommandState.Succeeded;
 
+    /// <summary>Whether it has ended, and has left a change that can be undone.</summary>
+    public bool HasChanged => !IsRunning && (Rollout?.Changed ?? Operation?.Changed ?? Succeeded);
+
+    /// <summary>The heading of a result that is no success; null for any other, and while it runs.</summary>
+    public string? Failure => this switch
+    {
+        { HasFailedSteps: true } => "A resource failed after the change",
+        { Rollout: { State: RolloutState.Rejected, Changed: not true } } => "The change was rejected",
+        { Rollout.State: RolloutState.RolledBack } => "The change failed, and was undone",
+        { Rollout.State: RolloutState.Rejected } or { Operation.State: CommandState.Failed } => "The change failed",
+        _ => null,
+    };
+
     /// <summary>The configuration is active, but a resource failed to start or stop under it.</summary>
     public bool HasFailedSteps => Operation is { State: CommandState.Succeeded, Steps: var steps }
         && steps.Any(static step => step.State == StepState.Failed);

@@ -28,7 +28,7 @@ public sealed class PeerTopicReferenceTests
             .Where(static file => file.Contains("/peer-topics/", StringComparison.Ordinal))
             .Select(Path.GetFileNameWithoutExtension)
             .Except(["people", "webhooks", "client-looks"]) // only for nodes before 0.4.0
-            .Except(["incidents"]).ToList(); // during an upgrade, each release records its own
+            .Except(["incidents", "wildcard-ports"]).ToList(); // each release makes these observations itself
 
         Assert.NotEmpty(released);
         Assert.All(released, static name => Assert.NotNull(PeerTopics.Find(name!)));

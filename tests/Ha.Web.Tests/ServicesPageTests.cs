@@ -118,6 +118,7 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
         await Page.ClickAsync("#service-review");
         await Expect("#change").ToContainTextAsync(worse.Message);
         await Expect("#change-apply").ToHaveCountAsync(0);
+        await Page.CheckAsync("#change-accept");
         await Page.ClickAsync("#change-force");
 
         await Expect("#change-rollout").ToHaveAttributeAsync("data-state", "succeeded");

@@ -26,8 +26,7 @@ internal sealed class ApplianceChange
         (this.steps, this.plan, this.call, this.options) = (steps, plan, call, options);
         var tried = plan.Next is null ? [] : ConfigurationTrial.SetsOf(plan.Present, plan.Next);
         attached = plan.Files.FindAll(change => tried.Contains(change.Set));
-        separate = plan.Files.FindAll(change => !tried.Contains(change.Set))
-            .ConvertAll(change => change with { IsRehearsed = !options.Force });
+        separate = plan.Files.FindAll(change => !tried.Contains(change.Set));
         before = plan.Files.ToDictionary(static change => change.Set, change => steps.Sets.Committed(change.Set));
     }
 
@@ -113,15 +112,7 @@ internal sealed class ApplianceChange
         }
     }
 
-    private FileChange Reverse(FileChange change)
-    {
-        var earlier = (before[change.Set]?.Files ?? []).Concat(change.Originals).ToDictionary(static file => file.Path);
-        return new(change.Set, change.Author, "undo of a failed change", [.. change.Edits.Select(edit =>
-            new FileEdit(edit.Path, earlier.GetValueOrDefault(edit.Path), edit.File?.Hash ?? FileEdit.Absent))])
-        {
-            Definition = change.Definition is null ? null : before[change.Set]?.Definition,
-        };
-    }
+    private FileChange Reverse(FileChange change) => BegunFiles.Reverse(change, before[change.Set]);
 
     private OperatorCommand Command(ConfigurationDocument document, List<FileChange> files) => new()
     {

@@ -94,6 +94,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
 
     private ControlReply Run(ControlCall call, AppliancePlan plan, ApplyOptions options, ApplianceDocument? document)
     {
+        plan = plan with { Files = plan.Files.ConvertAll(files => files with { IsRehearsed = !options.Force }) };
         var change = new ApplianceChange(steps, plan, call, options);
         var id = options.DryRun || plan is { Next: null, Files: [] } ? null : call.Request.Appliance?.Id;
         if (id is not null) recovery.Store(BegunChange.Of(id, plan, steps.Sets));

@@ -1,4 +1,5 @@
 using Ha.Agent.LoadBalancing.Appliance;
+using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Documents;
 
@@ -35,17 +36,18 @@ internal sealed record BegunChange(string Id, string Basis, string Before, strin
 /// <param name="Head">The hash of the set's revision before the change.</param>
 internal sealed record BegunFiles(FileChange Change, FileChange Reversal, string? Head)
 {
-    public static BegunFiles Of(FileChange change, FileSets sets)
+    public static BegunFiles Of(FileChange change, FileSets sets) =>
+        new(change, Reverse(change, sets.Committed(change.Set)), sets.Overview[change.Set].Head?.Hash);
+
+    public static FileChange Reverse(FileChange change, FileSetContent? before)
     {
-        var before = sets.Committed(change.Set);
         var earlier = (before?.Files ?? []).Concat(change.Originals).ToDictionary(static file => file.Path);
         var edits = change.Edits.Select(edit =>
             new FileEdit(edit.Path, earlier.GetValueOrDefault(edit.Path), edit.File?.Hash ?? FileEdit.Absent));
-        var reversal = new FileChange(change.Set, change.Author, "undo of a failed change", [.. edits])
+        return new(change.Set, change.Author, "undo of a failed change", [.. edits])
         {
             Definition = change.Definition is null ? null : before?.Definition,
         };
-        return new(change, reversal, sets.Overview[change.Set].Head?.Hash);
     }
 
     public bool IsUntouched(FileSets sets) => sets.Overview[Change.Set].Head?.Hash == Head;

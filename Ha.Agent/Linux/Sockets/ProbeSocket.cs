@@ -10,11 +10,12 @@ internal sealed class ProbeSocket(AddressFamily family, SocketType type, Protoco
     : IDisposable
 {
     private readonly long began = Stopwatch.GetTimestamp();
+    private TimeSpan allowed = timeout;
 
     /// <summary>It never blocks, so a caller can wait for many at once.</summary>
     public Socket Socket { get; } = new(family, type, protocol) { Blocking = false };
 
-    private TimeSpan Left => timeout - Stopwatch.GetElapsedTime(began);
+    private TimeSpan Left => allowed - Stopwatch.GetElapsedTime(began);
 
     public static ProbeSocket Tcp(IPEndPoint to, TimeSpan timeout) =>
         new(to.AddressFamily, SocketType.Stream, ProtocolType.Tcp, timeout);
@@ -43,7 +44,7 @@ internal sealed class ProbeSocket(AddressFamily family, SocketType type, Protoco
     }
 
     /// <summary>Replaces what is left of the timeout.</summary>
-    public void EndIn(TimeSpan left) => timeout = Stopwatch.GetElapsedTime(began) + left;
+    public void EndIn(TimeSpan left) => allowed = Stopwatch.GetElapsedTime(began) + left;
 
     public void Connect(EndPoint to)
     {
@@ -56,7 +57,7 @@ internal sealed class ProbeSocket(AddressFamily family, SocketType type, Protoco
     public async Task ConnectAsync(EndPoint to, CancellationToken cancel)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        limit.CancelAfter(timeout);
+        limit.CancelAfter(allowed);
         await Socket.ConnectAsync(to, limit.Token);
     }
 

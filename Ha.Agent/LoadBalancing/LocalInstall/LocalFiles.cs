@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.LoadBalancing.Haproxy;
-using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Configuration.Rehearsals;

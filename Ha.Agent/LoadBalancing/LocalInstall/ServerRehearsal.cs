@@ -1,7 +1,6 @@
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Rehearsals;
-using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.LocalInstall;
 

@@ -1,4 +1,3 @@
-using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
