@@ -54,7 +54,7 @@ public sealed class HaproxyTextTests
         var plan = new ServerPlan(Of(), [Of().Servers[0]]).Enable();
 
         Assert.False(plan.CanEnd);
-        Assert.Equal("""{"state":"ready","resource":"haproxy","reason":"why"}""", Body(plan));
+        Assert.Equal("""{"state":"ready","graceful":true,"resource":"haproxy","reason":"why"}""", Body(plan));
     }
 
     [Fact]

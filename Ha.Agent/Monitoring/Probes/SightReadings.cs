@@ -65,7 +65,8 @@ internal sealed class SightReadings(TimeProvider clock)
         }
         else if (served is not null)
         {
-            (state.ServedAt, state.Port) = (served.Address.Series.AnsweredAt, served.Address.Port);
+            // A reply is read in the round after that of its probe.
+            (state.ServedAt, state.Port) = (served.Address.Series.AnsweredAt - ProbeSeries.Round, served.Address.Port);
             Set(state, Sight.Served, served.Peer.Node, state.ServedAt);
         }
         else if (holder is { AddressSight: Sight.Failed } && isReached)

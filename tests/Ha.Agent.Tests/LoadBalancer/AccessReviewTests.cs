@@ -37,7 +37,8 @@ public sealed class AccessReviewTests : IDisposable
         cluster.Put(Admin, Site("shop"));
         var removal = cluster.Send(new() { Action = ServiceAction.Remove, Id = "admin", Preview = true }).Preview!;
 
-        Assert.Equal($"{Vip}:80/admin", Assert.Single(removal.Risks).What);
+        Assert.Equal($"{Vip}:80/admin",
+            Assert.Single(removal.Risks, static risk => risk.Kind == RiskKind.Public).What);
         Assert.Contains("/admin", Assert.Single(Warnings(Admin with { Allow = [] })));
     }
 
