@@ -71,7 +71,7 @@ public sealed partial class GettingStartedTests
 
         await page.GotoAsync($"{Dashboard}services/log?id=.");
         foreach (var rule in (string[])["noService", "handshake", "httpsRedirect"])
-            await Expect(page.Locator($"[data-rule={rule}]").First).ToContainTextAsync(Lab.Client.Address);
+            await Expect(page.Locator($"[data-rule={rule}]:has-text('{Lab.Client.Address}')").First).ToBeVisibleAsync();
         Assert.Contains("other.example.test/", S2.Run("ha-agent", "service", "log", "--unmatched"));
         Assert.Contains(",other.example.test,", Request(S2, token, "requests/export?status=404"));
 
