@@ -55,9 +55,11 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         var isNeeded = HasFailure(settled);
         foreach (var peer in nodes.Peers)
         {
-            // A firewall may block a peer and admit the clients. Only this node can see that.
+            // A firewall may block a peer and admit the clients. Only this node can see that, and the peer relies on
+            // it until it is a member again.
             isNeeded |= HasFailure(peer.Report?.Sightings ?? []) || (peer.State != NodeState.Left
-                && !peer.HasContact(step.At, options.Deadtime) && Has(settled, Sight.Served, null, nodes.LocalName));
+                && !(nodes.IsMember(peer) && peer.HasContact(step.At, options.Deadtime))
+                && Has(settled, Sight.Served, null, nodes.LocalName));
         }
 
         var shared = isNeeded ? settled : (ImmutableArray<NodeSighting>?)null;

@@ -27,7 +27,8 @@ public static class Standstill
 
     /// <summary>Whether this node cannot know if clients are served. With freeze, it may serve them.</summary>
     internal static bool IsMinority(ClusterSnapshot cluster) => cluster.View?.Authority?.IsMinority == true
-        && Redundancy.Services(cluster).Any(static group => group is { IsDisabled: false, ActiveOn: [] });
+        && Redundancy.Services(cluster).Any(group =>
+            !group.IsDisabled && !group.ActiveOn.Any(cluster.View.Members.Contains));
 
     /// <summary>The command that restores the service, with its risk; null unless authority is missing.</summary>
     internal static Message? Remedy(ClusterSnapshot cluster) =>

@@ -6,6 +6,7 @@ namespace Ha.Core.Monitoring.Observations;
 internal sealed class AddressRecorder(ObservationLog log, AnsweredClients clients)
 {
     private Dictionary<(string Check, string Node), DateTimeOffset> failingChecks = [];
+    private bool didPeerServe;
 
     /// <summary>Whether this node cannot know what the other nodes run.</summary>
     public static bool IsCutOff(ClusterSnapshot cluster) =>
@@ -65,6 +66,7 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
                 .Where(static on => on.State is CheckState.Failing or CheckState.Unhealthy)
                 .Select(on => (check.Id, on.Node)))
             .ToDictionary(static key => key, key => failingChecks.GetValueOrDefault(key, now));
+        RecordPeersClients(cluster, now);
         foreach (var group in Subjects.Groups(cluster))
         {
             var condition = ServiceCondition.Of(cluster, group);
@@ -101,6 +103,20 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
                 && on.State == ResourceState.Started && (resource.Vip?.IsRouted != true || on.WaitsFor is null))))
             ?? (vip?.Vip?.IsRouted == true
                 ? vip.Nodes.FirstOrDefault(on => on.Node == last && on.Drain is not null)?.Node : null);
+    }
+
+    // A peer that blocks this node cannot send its log, but its heartbeats still say that it answers its clients.
+    private void RecordPeersClients(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        var serves = cluster.View!.Authority?.Obstacle == AuthorityObstacle.PeerHoldsAddress;
+        if (serves == didPeerServe) return;
+        didPeerServe = serves;
+        foreach (var (subject, _) in Subjects.Groups(cluster).SelectMany(Subjects.Of))
+        {
+            if (log.OpenRun(subject, RunKind.Failed) is not { } failure) continue;
+            log.Set(subject, RunKind.Served, serves ? failure with { Kind = RunKind.Served } : null,
+                LostAt(cluster, failure.On) ?? now);
+        }
     }
 
     /// <returns>Null while the state is unknown, and for a subject that has never run.</returns>

@@ -135,6 +135,24 @@ public sealed class OwnershipScenarios
     }
 
     [Fact]
+    public void OwnerThatAdmitsOnlyClients_IsNoOutageForItsPeer_AndKeepsTheAddressWhenItAdmitsThePeerAgain()
+    {
+        var cluster = Observed();
+        cluster.Cut("s2", "s1");
+        cluster["s2"].Observes(Sees("s1", Sight.Failed, Sight.Failed));
+        cluster.Run(Long);
+        Assert.True(Standstill.IsMinority(cluster["s2"].Snapshot));
+        cluster["s2"].Events.Clear();
+
+        cluster.HealAll();
+        cluster.Run(Second);
+
+        Assert.DoesNotContain(cluster["s2"].Events,
+            static one => one.Kind == EventKind.OperationDone && one.Subject == Address);
+        Assert.Equal(["s1"], cluster.HoldersOf(Address));
+    }
+
+    [Fact]
     public void UnreachableOwner_LosesTheAddress_AndGetsItBackWhenItsPortsOpen()
     {
         var cluster = Observed();
