@@ -24,7 +24,7 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         bool hasUserFiles, Func<string, bool> changesCertificate)
     {
         var changes = ServiceChange.Between(before, after, includesNewPorts: hasUserFiles);
-        var kept = changes.Where(static change => !change.IsEdited)
+        var kept = changes.Where(static change => change is { IsEdited: false, TakesOver: false })
             .Select(static change => change.After.Id).ToHashSet();
         var touched = PortsOf(before.Concat(after)
             .Where(service => !kept.Contains(service.Id) || service.Certificates.Any(changesCertificate)));
@@ -35,7 +35,7 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         foreach (var change in changes.OrderByDescending(static change => change.IsEdited))
         {
             var ports = PortsOf([change.After]);
-            var isExposed = change.IsEdited || hasUserFiles || ports.Overlaps(rewritten);
+            var isExposed = change.IsEdited || change.TakesOver || hasUserFiles || ports.Overlaps(rewritten);
             if (isExposed || change.After.Certificates.Any(changesCertificate)) first.Add(new(change, isExposed));
             else if (ports.Overlaps(touched)) neighbours.Add(new(change, IsExposed: false));
         }

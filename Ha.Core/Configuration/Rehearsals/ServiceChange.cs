@@ -8,7 +8,10 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
     /// <summary>Stands for the names of a wildcard. No other service is likely to have it.</summary>
     private const string AnyLabel = "ha-test";
 
-    /// <summary>The services that continue, also under another id, and are not in maintenance.</summary>
+    /// <summary>Whether it is a new service that takes a host name or a path from another one.</summary>
+    public bool TakesOver { get; private init; }
+
+    /// <summary>The services that continue, also under another id, or take over, and are not in maintenance.</summary>
     /// <param name="includesNewPorts">Whether a service on a new port may replace a frontend of the user.</param>
     public static List<ServiceChange> Between(
         ImmutableArray<ServiceDefinition> before, ImmutableArray<ServiceDefinition> after, bool includesNewPorts)
@@ -21,8 +24,12 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
             .. from next in after
             let old = known.GetValueOrDefault(next.Id) ?? gone.Find(other => HaveSameClients(other, next))
                 ?? (includesNewPorts && !ports.Overlaps(next.Listen) ? next : null)
-            where old is { Maintenance: not true } && next.Maintenance != true
-            select new ServiceChange(old, next, !ServiceEquality.AreEqual(old, next)),
+            let takesOver = old is null && before.Any(other => NamesClientsOf(other, next))
+            where (takesOver || old is { Maintenance: not true }) && next.Maintenance != true
+            select new ServiceChange(old ?? next, next, old is not null && !ServiceEquality.AreEqual(old, next))
+            {
+                TakesOver = takesOver,
+            },
         ];
     }
 
@@ -66,7 +73,8 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
             from client in ClientsOf(old, path.Old.Zone, path.Next.Zone)
             select new RehearsedRequest(url, old.Address.Host, client)
             {
-                Stated = Stated(path.Old, path.Next)
+                Stated = TakesOver ? StatedChanges.Access | StatedChanges.Redirect | StatedChanges.Application
+                    : Stated(path.Old, path.Next)
                     | (old.RedirectPort == next.RedirectPort ? StatedChanges.None : StatedChanges.Redirect),
                 AsksAuthServer = path.Next.Zone.Access.ForwardAuth is not null,
                 Foreseen = SpeaksTls(old) == SpeaksTls(next) ? null : SpeaksTls(next)
@@ -78,6 +86,12 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
         one.Listen.Intersect(other.Listen).Any() && one.Paths.SequenceEqual(other.Paths)
         && one.Hosts.DefaultIfEmpty("")
             .Intersect(other.Hosts.DefaultIfEmpty(""), StringComparer.OrdinalIgnoreCase).Any();
+
+    // A service without host names also gets the names that it does not know, but their new site replaces nothing.
+    private static bool NamesClientsOf(ServiceDefinition old, ServiceDefinition next) =>
+        old.Listen.Intersect(next.Listen).Any() && (old.Hosts.IsEmpty ? next.Hosts.IsEmpty : next.Hosts
+            .SelectMany(static host => new[] { host, $"*.{host.Split('.', 2)[^1]}" })
+            .Intersect(old.Hosts, StringComparer.OrdinalIgnoreCase).Any());
 
     private static bool CanBeAsked(ServiceDefinition service) =>
         service.Mode != ServiceMode.Forward && !ServiceRenderer.UsesOneServer(service);

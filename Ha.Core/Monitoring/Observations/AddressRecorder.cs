@@ -114,6 +114,8 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         foreach (var (subject, _) in Subjects.Groups(cluster).SelectMany(Subjects.Of))
         {
             if (log.OpenRun(subject, RunKind.Failed) is not { } failure) continue;
+            if (serves && !cluster.Nodes.Any(node => node.Name == failure.On && node.State == NodeState.HalfConnected))
+                continue;
             log.Set(subject, RunKind.Served, serves ? failure with { Kind = RunKind.Served } : null,
                 LostAt(cluster, failure.On) ?? now);
         }

@@ -67,6 +67,7 @@ public sealed class RehearsalTests(ITestOutputHelper output)
             (Other with { FrontendLines = ["http-request deny"] }, "http://web.test/"),
             (Other with { FrontendLines = ["http-request redirect scheme https"] }, "http://web.test/"),
             (Web with { AddPath = "/typo" }, "http://web.test/"),
+            (Site("api", 80, 9999) with { Hosts = Web.Hosts, Paths = ["/api"] }, "http://web.test/api"),
             (Shop with { Certificates = ["other.test"] }, "https://shop.test/"),
         ];
 
@@ -88,7 +89,7 @@ public sealed class RehearsalTests(ITestOutputHelper output)
             Web with { FrontendLines = ["http-request set-header X-Seen 1"] },
             Tcp with { Servers = [Server(9102)] }, Tcp with { Deny = ["0.0.0.0/0"] }, Site("new", 80, 9999),
             Down with { Servers = [Server(9998)] }, Down with { Servers = [Server(9101)] },
-            Flaky with { Compression = true },
+            Flaky with { Compression = true }, Site("api", 80, 9102) with { Hosts = Web.Hosts, Paths = ["/api"] },
         ];
 
         Assert.All(changes.Select(change => With(all, change)).Append([Shop]),
