@@ -20,8 +20,8 @@ public static class HostMessages
     public static Message HostRaiseConntrackLimit(string node) =>
         Message.Of($"raise the sysctl net.netfilter.nf_conntrack_max on {node}");
 
-    public static Message HostLacksDefaultRoute(string node, string family, string other) =>
-        Message.Of($"{node} has no {family} default route, unlike {other}, so it cannot reply to remote clients");
+    public static Message HostLacksDefaultRoute(string node, string family, string other) => Message.Of(
+        $"{node} has no working {family} default route, unlike {other}, so it cannot reply to remote clients");
 
     public static Message HostRestoreDefaultRoute(string node) =>
         Message.Of($"restore the default route on {node}");

@@ -25,15 +25,16 @@ internal sealed class InterfaceWatch
 
     private readonly ImmutableArray<string> media;
     private readonly KeeperCallbacks callbacks;
+    private readonly ReplacedGateways gateways;
     private readonly EventRateLimit rateLimit = new();
     private readonly Dictionary<string, Interface> known = [];
     private HostNetworkSeen? reported;
     private MonotonicTime reportAt;
 
     /// <param name="media">The interface of each medium in the order of ha.cf; empty for a serial line.</param>
-    public InterfaceWatch(HostState host, ImmutableArray<string> media, KeeperCallbacks callbacks)
+    public InterfaceWatch(HostState host, ImmutableArray<string> media, KeeperCallbacks callbacks, RouteSocket routes)
     {
-        (this.media, this.callbacks) = (media, callbacks);
+        (this.media, this.callbacks, gateways) = (media, callbacks, new(routes));
         foreach (var name in media.Where(static name => name.Length > 0).Distinct())
         {
             var link = host.LinkNamed(name);
@@ -64,7 +65,7 @@ internal sealed class InterfaceWatch
 
         ReportRoutes(before, host, isAdded: false);
         ReportRoutes(host, before, isAdded: true);
-        if (host.Routes.Length >= (reported?.DefaultRouteSources?.Length ?? 0)) reportAt = default;
+        if (gateways.FindWorking(host).Count >= (reported?.DefaultRouteSources?.Length ?? 0)) reportAt = default;
         else reportAt = MonotonicTime.Min(reportAt, LoopClocks.Monotonic + RouteDebounce);
     }
 
@@ -131,11 +132,14 @@ internal sealed class InterfaceWatch
 
     private void ReportNetwork(HostState host, ManagedAddress[] managed)
     {
-        reportAt = MonotonicTime.Never;
+        // No event announces that a gateway has begun to answer.
+        reportAt = LoopClocks.Monotonic + RouteDebounce;
+        var working = gateways.FindWorking(host);
+        if (working.Count == host.Routes.Length) reportAt = MonotonicTime.Never;
         var mtu = managed.Where(static vip => !vip.Settings.IsRouted)
             .Min(vip => host.Links.GetValueOrDefault(vip.PlaceIndex)?.Mtu);
         var network = new HostNetworkSeen(HostHardware.Of(host.Links.Values.OrderBy(static link => link.Index)),
-            [.. host.Routes.Select(static route => route.Source.ToString())], mtu);
+            [.. working.Select(static route => route.Source.ToString())], mtu);
         if (reported is null || !reported.Hardware.SequenceEqual(network.Hardware) || reported.Mtu != mtu
             || !(reported.DefaultRouteSources ?? []).SequenceEqual(network.DefaultRouteSources ?? []))
             callbacks.Post(reported = network);

@@ -80,7 +80,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         drains = new ConnectionDrains(addresses, callbacks, resource, connections, forwarding, filter, events);
         handovers = new RouteHandovers(callbacks, routes, resource);
         Duplicates = new DuplicateDetector(callbacks, defence.ProbeForDuplicates, defence.IsLocalHardware);
-        interfaces = new InterfaceWatch(observed, media, callbacks);
+        interfaces = new InterfaceWatch(observed, media, callbacks, routes);
         heals = new HealAnnouncements(callbacks.Peers.Cluster);
         returning = new ReturningAddresses(callbacks.Paths, routes);
         Repairs = new HostRepairs(addresses, callbacks.Paths, reader, leases, filter, returning);

@@ -165,6 +165,21 @@ public sealed class HostStateTests : KeeperOnAHost
     }
 
     [Fact]
+    public void GatewayIsReplaced_TheRouteCountsOnlyOnceTheNewOneAnswers()
+    {
+        Do(Vip(Address), OperationKind.Start);
+        Run("ip route add default via 10.77.0.2");
+        Wait.Until(() => Network?.DefaultRouteSources is [_], "the route");
+
+        Run("ip route replace default via 10.77.0.77");
+        Wait.Until(() => Network?.DefaultRouteSources is [], "its loss");
+
+        hosts.Two.Execute("ip", "addr", "add", "10.77.0.78/24", "dev", "eth0");
+        Run("ip route replace default via 10.77.0.78");
+        Wait.Until(() => Network?.DefaultRouteSources is [_], "its return");
+    }
+
+    [Fact]
     public void DefaultRouteThatAReleaseDrops_ReturnsWithAnAddress_AndYieldsToTheOriginal()
     {
         const string Original = "ip route add default via 10.77.0.2";
