@@ -115,7 +115,8 @@ public sealed class IncidentTracker
         }
 
         if (!(observedFrom <= state.ObservedFrom)) observedFrom = state.ObservedFrom ?? observedFrom;
-        store.Merge(state, winsTies: node == writer.Name);
+        // Messages can cross a partition in one direction, and this side would end the problems of the other.
+        if (latest?.View?.Members.Contains(node) != false) store.Merge(state, winsTies: node == writer.Name);
         hasInput |= store.Version != before;
     }
 

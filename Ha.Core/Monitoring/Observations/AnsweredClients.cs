@@ -8,6 +8,9 @@ internal sealed class AnsweredClients(ObservationLog log)
 {
     private const int MaxPeriods = 64;
 
+    /// <summary>A period can contain a pause of this length, because the node samples the handshakes.</summary>
+    private static readonly TimeSpan MaxPause = 2 * Timeline.Blip;
+
     private readonly Dictionary<string, List<Period>> answered = [];
 
     /// <param name="period">Extends the last one if it has the same start.</param>
@@ -29,7 +32,7 @@ internal sealed class AnsweredClients(ObservationLog log)
         {
             foreach (var run in track.Runs.Where(run => run.Kind == RunKind.Failed && run.On == localNode))
             {
-                var doubted = Period.Of(run.From + Timeline.Blip, run.To);
+                var doubted = Period.Of(run.From + MaxPause, run.To);
                 if (doubted.From >= doubted.To || log.Find(track.Subject) is not { } own
                     || own.CompleteFrom > doubted.To
                     || own.Periods(RunKind.Served, localNode).Any(doubted.Meets)) continue;

@@ -89,6 +89,7 @@ public sealed class NodeFailureIncidentTests
 
     [Theory]
     [InlineData(0.4, 0)]
+    [InlineData(1, 1)]
     [InlineData(2.2, 2.2)]
     [InlineData(30, 30)]
     public void OwnerDropsAllConnections_TheOutageIsRecordedAlthoughEverythingRuns(double seconds, double recorded)
@@ -103,6 +104,20 @@ public sealed class NodeFailureIncidentTests
         Assert.Equal(recorded, tracked.IncidentsOf("s2").Sum(Seconds), 0.25);
         Assert.All(tracked.IncidentsOf("s2"),
             static one => Assert.Equal(IncidentMessages.OutageOwnerUnreachable("s1").Text, one.Title));
+    }
+
+    [Fact]
+    public void MessagesPassInOneDirection_EachSidesIncidentLastsUntilTheRepair()
+    {
+        var tracked = new TrackedCluster(EarlyPair.New());
+        tracked.Cluster.Cut("s2", "s1");
+        tracked.Run(25);
+        var repairedAt = tracked.Now;
+
+        tracked.Heal();
+        tracked.Run(20);
+
+        Assert.True(Assert.Single(tracked.IncidentsOf("s2", "node/s2")).EndedAt >= repairedAt, $"{tracked}");
     }
 
     [Fact]
