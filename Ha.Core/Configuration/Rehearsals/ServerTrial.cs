@@ -25,7 +25,8 @@ public sealed record ServerTrial(string Url, ServerChecks Before, ServerChecks A
     /// <param name="resultsOf">Takes one of <see cref="Checks"/>; empty if it could not run.</param>
     public Message? Judge(Func<ServiceDefinition, ImmutableArray<HaproxyServer>> resultsOf)
     {
-        var (old, next) = (Read(Before), Read(After));
+        // A spare without a weight has had no clients, so it is tried like a new server.
+        var (old, next) = (Read(Before).FindAll(static one => one.Server.Weight != 0), Read(After));
         if (next.Count == 0 || !old.Exists(static server => server.TakesClients)) return null;
         var working = old.FindAll(static server => Passes(server.Health) && Passes(server.Traffic));
         var faults = next.Select(server => (Tried: server, Cause: FindFault(server, working))).ToList();

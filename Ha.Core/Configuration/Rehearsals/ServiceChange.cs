@@ -8,7 +8,7 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
     /// <summary>Stands for the names of a wildcard. No other service is likely to have it.</summary>
     private const string AnyLabel = "ha-test";
 
-    /// <summary>Whether it is a new service that takes a host name or a path from another one.</summary>
+    /// <summary>Whether it stands for the host names or paths that a service takes from another one.</summary>
     public bool TakesOver { get; private init; }
 
     /// <summary>The services that continue, also under another id, or take over, and are not in maintenance.</summary>
@@ -24,12 +24,9 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
             .. from next in after
             let old = known.GetValueOrDefault(next.Id) ?? gone.Find(other => HaveSameClients(other, next))
                 ?? (includesNewPorts && !ports.Overlaps(next.Listen) ? next : null)
-            let takesOver = old is null && before.Any(other => NamesClientsOf(other, next))
-            where (takesOver || old is { Maintenance: not true }) && next.Maintenance != true
-            select new ServiceChange(old ?? next, next, old is not null && !ServiceEquality.AreEqual(old, next))
-            {
-                TakesOver = takesOver,
-            },
+            from change in new[] { Continued(old, next), TakenOver(before, old, next) }.OfType<ServiceChange>()
+            where next.Maintenance != true
+            select change,
         ];
     }
 
@@ -80,6 +77,19 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
                 Foreseen = SpeaksTls(old) == SpeaksTls(next) ? null : SpeaksTls(next)
                     ? RehearsalMessages.RehearsalAddsTls(url).Text : RehearsalMessages.RehearsalDropsTls(url).Text,
             };
+    }
+
+    private static ServiceChange? Continued(ServiceDefinition? old, ServiceDefinition next) =>
+        old is { Maintenance: not true } ? new(old, next, !ServiceEquality.AreEqual(old, next)) : null;
+
+    private static ServiceChange? TakenOver(
+        ImmutableArray<ServiceDefinition> before, ServiceDefinition? old, ServiceDefinition next)
+    {
+        var gained = old is null || !old.Paths.SequenceEqual(next.Paths) ? next
+            : next.Hosts.Except(old.Hosts, StringComparer.OrdinalIgnoreCase).ToList() is [_, ..] names
+                ? next with { Hosts = [.. names] } : null;
+        return gained is not null && before.Any(other => other.Id != old?.Id && NamesClientsOf(other, gained))
+            ? new(gained, gained, IsEdited: false) { TakesOver = true } : null;
     }
 
     private static bool HaveSameClients(ServiceDefinition one, ServiceDefinition other) =>

@@ -76,6 +76,18 @@ public sealed class RehearsalTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void ServiceOrSpareThatHadNoClients_CannotGetThoseOfAWorkingSite()
+    {
+        var wild = Other with { Hosts = ["*.wild.test"] };
+        ImmutableArray<ServiceDefinition> all =
+            [Web with { Servers = [Server(9101), Server(9553) with { Weight = 0 }] }, wild, Down];
+        using var node = new RehearsedNode(all);
+
+        Assert.NotEmpty(node.Foresee(With(all, Web with { Servers = [Server(9101), Server(9553)] })));
+        Assert.NotEmpty(node.Try(With(all, Down with { Hosts = ["down.test", "a.wild.test"] })));
+    }
+
+    [Fact]
     public void StatedChange_NewServiceOrRepair_Passes_WhateverOtherServersDo()
     {
         ImmutableArray<ServiceDefinition> all = [Web, Shop, Tcp, Down, Flaky];
