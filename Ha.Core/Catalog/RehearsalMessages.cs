@@ -21,6 +21,9 @@ public static class RehearsalMessages
     public static Message RehearsalChecksFail(string service, string result) =>
         Message.Of($"service {service} is served, and no server would pass its health check ({result})");
 
+    public static Message RehearsalCheckPortClosed(int port) =>
+        Message.Of($"fails its health check, because port {port} accepts no connection");
+
     public static Message RehearsalUnreachable() => Message.Of($"refuses connections, or has no route");
 
     public static Message RehearsalSilent() => Message.Of($"does not respond to a connection");

@@ -127,6 +127,8 @@ public sealed record ServerTrial(string Url, ServerChecks Before, ServerChecks A
         {
             return failed.Result switch
             {
+                "L4CON" or "L4TOUT" when Passes(traffic) && After.Health.Check?.Port is { } port =>
+                    RehearsalCheckPortClosed(port),
                 "L4CON" => RehearsalUnreachable(),
                 "L4TOUT" => RehearsalSilent(),
                 not HaproxyServerCheck.Unresolved when !Passes(traffic) && isAsked =>
