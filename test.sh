@@ -74,7 +74,7 @@ run_model() {
     need_dotnet
     need_root
     need_packages apache2-bin haproxy iproute2 mmdebstrap nginx-light
-    command -v node >/dev/null || need_packages nodejs
+    need_node
     newer=$(tests/debian13.sh)/haproxy
     step "building the tests" compile build tests/Ha.Agent.Tests -c Release -p:Analyze=false
     for binary in /usr/sbin/haproxy "$newer"; do

@@ -118,8 +118,7 @@ internal static class WebApplicationRun
         // Lets an unpublished build find its static assets.
         builder.WebHost.UseStaticWebAssets();
         builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Limits.MaxRequestBodySize = MaxBodyBytes);
-        builder.WebHost.ConfigureKestrel(
-            static kestrel => kestrel.ConfigureHttpsDefaults(ManagedTls.For(kestrel, "ha-web").Configure));
+        builder.WebHost.ConfigureKestrel(static kestrel => ManagedTls.AddTo(kestrel, "ha-web"));
         EndedSessions.KeepIn(KeyFolder(options));
         builder.Services.AddScoped<CircuitHandler, SessionCircuit>();
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);

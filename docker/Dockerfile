@@ -1,6 +1,6 @@
 # The image of the demo's containers, built from source for this machine's architecture. See docker/README.md.
 ARG BASE=docker.io/library/debian:12-slim
-ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
+ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0
 
 FROM ${SDK} AS sdk
 

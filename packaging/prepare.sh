@@ -17,10 +17,17 @@ need_root() {
 
 need_dotnet() {
     if ! command -v dotnet >/dev/null; then
-        echo "$0: dotnet was not found in PATH; install the .NET 10 SDK and retry" >&2
+        echo "$0: dotnet was not found in PATH; install the .NET 11 SDK and retry" >&2
         exit 2
     fi
     export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
+}
+
+need_node() {
+    if ! command -v npm >/dev/null; then
+        echo "$0: npm was not found in PATH; install Node.js 26 and retry" >&2
+        exit 2
+    fi
 }
 
 # elapsed : minutes and seconds since the script started.

@@ -40,7 +40,7 @@ fill_tree() {
 copy_runtime() {
     local target=$1 home version name
     home=$(dirname "$(readlink -f "$(command -v dotnet)")")
-    version=$(find "$home/shared/Microsoft.AspNetCore.App" -mindepth 1 -maxdepth 1 -name '10.*' -printf '%f\n' |
+    version=$(find "$home/shared/Microsoft.AspNetCore.App" -mindepth 1 -maxdepth 1 -name '11.*' -printf '%f\n' |
         sort -V | tail -n 1)
     mkdir -p "$target/host/fxr"
     cp -r "$home/host/fxr/$version" "$target/host/fxr/"

@@ -83,7 +83,7 @@ install_tools() {
     if selected web end-to-end packages; then names+=(chromium-headless-shell); fi
     if selected web; then names+=(systemd); fi
     if selected agent packages && is_long; then has_providers=1; fi
-    if selected web agent packages && ! command -v npm >/dev/null; then names+=(nodejs npm); fi
+    if selected web agent packages; then need_node; fi
     need_packages "${names[@]}"
     if selected web packages; then step "installing the OpenID Connect provider" tests/oidc-provider/install.sh; fi
     if selected packages; then step "installing oauth2-proxy" tests/oauth2-proxy.sh; fi

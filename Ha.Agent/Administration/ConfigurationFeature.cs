@@ -80,7 +80,7 @@ internal sealed class ConfigurationFeature : Feature
     }
 
     public override ClusterSnapshot Complete(ClusterSnapshot snapshot) => stored.Complete(
-        warnings.Findings is var found && found.Any()
+        warnings.Findings is { Count: > 0 } found
             ? snapshot with { Warnings = [.. snapshot.Warnings, .. found.Select(static finding => $"{finding}")] }
             : snapshot);
 

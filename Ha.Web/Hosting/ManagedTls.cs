@@ -1,8 +1,8 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
-using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -22,24 +22,30 @@ public sealed partial class ManagedTls(string path, ILogger log)
     private SslStreamCertificateContext? current;
     private DateTime loadedVersion, reportedVersion;
 
-    /// <summary>For the copy that the agent with this runtime directory exports for a program.</summary>
-    public static ManagedTls For(
-        KestrelServerOptions kestrel, string program, string runtimeDirectory = "/run/ha-appliance") => new(
-        kestrel.ApplicationServices.GetRequiredService<IConfiguration>()[PathSetting]
-            ?? $"{Path.TrimEndingDirectorySeparator(runtimeDirectory)}-tls/{program}.pem",
-        kestrel.ApplicationServices.GetRequiredService<ILogger<ManagedTls>>());
-
-    /// <summary>Adds the selection to an endpoint. Kestrel's own selector could not send the chain.</summary>
-    public void Configure(HttpsConnectionAdapterOptions https)
+    /// <summary>
+    /// Serves the copy that the agent with this runtime directory exports for a program. Kestrel's own selector could
+    /// not send the chain. <paramref name="own"/> is null if Kestrel's settings name the program's own certificate.
+    /// </summary>
+    public static void AddTo(
+        KestrelServerOptions kestrel, string program, string runtimeDirectory = "/run/ha-appliance",
+        Lazy<X509Certificate2>? own = null)
     {
-        https.TlsClientHelloBytesCallback =
-            (connection, hello) => connection.Features.Set(Select(ClientHello.ServerName(hello)));
-        https.OnAuthenticate = static (connection, tls) =>
+        var managed = new ManagedTls(
+            kestrel.ApplicationServices.GetRequiredService<IConfiguration>()[PathSetting]
+                ?? $"{Path.TrimEndingDirectorySeparator(runtimeDirectory)}-tls/{program}.pem",
+            kestrel.ApplicationServices.GetRequiredService<ILogger<ManagedTls>>());
+        kestrel.ConfigureEndpointDefaults(endpoint => endpoint.UseTlsClientHelloListener(
+            (connection, hello) => connection.Features.Set(managed.Select(ClientHello.ServerName(hello)))));
+        kestrel.ConfigureHttpsDefaults(https =>
         {
-            if (connection.Features.Get<SslStreamCertificateContext>() is not { } selected) return;
-            tls.ServerCertificate = null;
-            tls.ServerCertificateContext = selected;
-        };
+            https.ServerCertificate = own?.Value;
+            https.OnAuthenticate = static (connection, tls) =>
+            {
+                if (connection.Features.Get<SslStreamCertificateContext>() is not { } selected) return;
+                tls.ServerCertificate = null;
+                tls.ServerCertificateContext = selected;
+            };
+        });
     }
 
     private SslStreamCertificateContext? Select(string? name) =>

@@ -84,7 +84,8 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
         where T : class
     {
         var first = WaitAsync();
-        return await Task.WhenAny(first, Task.Delay(MaxWait, time)) == first ? await first : null;
+        await Task.WhenAny(first.WaitAsync(MaxWait, time));
+        return first.IsCompleted ? await first : null;
 
         async Task<T?> WaitAsync()
         {

@@ -137,7 +137,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
     private async Task<List<T>> QueryAllAsync<T>(Func<ApiEndpoint, Task<T>> query, Func<T, bool> isResponse)
     {
         var requests = apis.Select(query).ToList();
-        await Task.WhenAny(WaitAsync(), Task.Delay(MaxWait, time));
+        await Task.WhenAny(WaitAsync().WaitAsync(MaxWait, time));
         return [.. requests.Where(static request => request.IsCompletedSuccessfully)
             .Select(static request => request.Result)];
 
@@ -145,7 +145,7 @@ internal sealed partial class ClusterSignOuts(ImmutableArray<ApiEndpoint> apis, 
         {
             await foreach (var request in Task.WhenEach(requests))
                 if (isResponse(await request)) break;
-            await Task.WhenAny(Task.WhenAll(requests), Task.Delay(MaxWaitForOthers, time));
+            await Task.WhenAny(Task.WhenAll(requests).WaitAsync(MaxWaitForOthers, time));
         }
     }
 

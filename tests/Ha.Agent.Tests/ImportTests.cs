@@ -35,7 +35,7 @@ public sealed class ImportTests : IDisposable
 
         Assert.Equal(0, code);
         Assert.Equal("systemd:nginx",
-            JsonDocument.Parse(output).RootElement.GetProperty("resources")[0].GetProperty("type").GetString());
+            JsonElement.Parse(output).GetProperty("resources")[0].GetProperty("type").GetString());
         Assert.Contains($"{file}:4: default: nvpair 'symmetric-cluster': true", error, StringComparison.Ordinal);
         Assert.Contains($"{file}:5: skipped: nvpair 'node-health-strategy': ", error, StringComparison.Ordinal);
         Assert.Contains($"{file}:9: translated: primitive 'web': ", error, StringComparison.Ordinal);
@@ -52,7 +52,7 @@ public sealed class ImportTests : IDisposable
         Assert.Equal((0, ""), (code, error));
         Assert.Contains("translated: primitive 'web'", output, StringComparison.Ordinal);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(target));
-        Assert.Equal("1", JsonDocument.Parse(File.ReadAllText(target)).RootElement.GetProperty("version")
+        Assert.Equal("1", JsonElement.Parse(File.ReadAllText(target)).GetProperty("version")
             .GetProperty("epoch").GetRawText());
 
         var before = File.ReadAllText(target);

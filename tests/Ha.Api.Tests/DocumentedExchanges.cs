@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Json.Schema;
 using Microsoft.Extensions.DependencyInjection;
@@ -50,10 +51,11 @@ internal sealed class DocumentedExchanges(Func<IServiceProvider> parts, HttpMess
         {
             var key = schema.ToJsonString();
             if (!Schemas.TryGetValue(key, out var compiled)) Schemas[key] = compiled = Compile(schema);
-            return compiled.Evaluate(value).IsValid ? [] :
+            var element = JsonSerializer.SerializeToElement(value);
+            return compiled.Evaluate(element).IsValid ? [] :
             [
-                .. compiled.Evaluate(value, new() { OutputFormat = OutputFormat.List }).Details.SelectMany(
-                    static detail => detail.Errors?.Values ?? [],
+                .. (compiled.Evaluate(element, new() { OutputFormat = OutputFormat.List }).Details ?? []).SelectMany(
+                    static detail => detail.Errors?.Values.AsEnumerable() ?? [],
                     static (detail, error) => $"{detail.InstanceLocation}: {error}").DefaultIfEmpty("invalid"),
             ];
         }

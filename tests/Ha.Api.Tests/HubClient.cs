@@ -69,7 +69,7 @@ internal sealed class HubClient : IAsyncDisposable
                 if (!part.EndOfMessage) continue;
                 foreach (var message in Encoding.UTF8.GetString(received.WrittenSpan)
                     .Split(Separator, StringSplitOptions.RemoveEmptyEntries))
-                    Take(JsonDocument.Parse(message).RootElement);
+                    Take(JsonElement.Parse(message));
                 received.ResetWrittenCount();
             }
         }

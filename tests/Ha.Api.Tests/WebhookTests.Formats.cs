@@ -26,7 +26,7 @@ public sealed partial class WebhookTests
         api.Agent.Append(Now(1, EventSeverity.Error));
 
         await Until.TrueAsync(() => receiver.Received.Length == 1, "it is told");
-        var text = JsonDocument.Parse(receiver.Received.Single().Body).RootElement;
+        var text = JsonElement.Parse(receiver.Received.Single().Body);
         foreach (var part in where.Split('/').Skip(1))
             text = int.TryParse(part, out var at) ? text[at] : text.GetProperty(part);
         Assert.StartsWith("❌ ", text.GetString(), StringComparison.Ordinal);

@@ -81,7 +81,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
         var created = api.Post("/api/v1/webhooks",
             $$"""{"url":"{{receiver.Url}}","kinds":["nodeDead","groupActive"]}""");
         Assert.True(created.Status == HttpStatusCode.Created, created.Body);
-        var secret = JsonDocument.Parse(created.Body).RootElement.GetProperty("secret").GetString()!;
+        var secret = JsonElement.Parse(created.Body).GetProperty("secret").GetString()!;
 
         S1.Node.Die();
         foreach (var kind in (string[])["nodeDead", "groupActive"])
@@ -118,7 +118,7 @@ public sealed class RestTests(ITestOutputHelper output) : ClusterScenario(output
 
     private static HashSet<string> EventKinds(RestClient api) =>
         api.TryGet("/api/v1/events?limit=500") is { Status: HttpStatusCode.OK } response
-            ? [.. JsonDocument.Parse(response.Body).RootElement.GetProperty("items").EnumerateArray()
+            ? [.. JsonElement.Parse(response.Body).GetProperty("items").EnumerateArray()
                 .Select(item => item.GetProperty("kind").GetString()!)]
             : [];
 

@@ -6,6 +6,21 @@ repository=$(cd "$(dirname "$0")/../.." && pwd)
 releases=$repository/artifacts/releases
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/releases
 
+# install_dotnet_10 FOLDER : the releases up to 0.4.0 need .NET 10, whose runtime their packages contain.
+install_dotnet_10() {
+    local create=(micromamba create --yes --quiet --override-channels --channel conda-forge --prefix)
+    if ! command -v micromamba >/dev/null; then
+        echo "$0: error: micromamba was not found; install it, because earlier releases need its .NET 10" >&2
+        exit 2
+    fi
+    # Apart, because conda-forge's SDK and its ASP.NET Core require different patches of the runtime.
+    "${create[@]}" "$1/sdk" 'dotnet-sdk>=10.0.400,<11'
+    "${create[@]}" "$1/web" dotnet-aspnetcore=10
+    export DOTNET_ROOT=$1/sdk/lib/dotnet
+    cp -an "$1/web/lib/dotnet/." "$(dirname "$(readlink -f "$(command -v dotnet)")")"/*.txt "$DOTNET_ROOT"
+    PATH=$DOTNET_ROOT:$PATH
+}
+
 if [ $# -eq 0 ]; then
     # The previous release, and the one before it, whose nodes are refused.
     for commit in d9006713 ec1721ea; do bash "$0" "$commit"; done
@@ -33,6 +48,7 @@ if [ ! -e "$cache/$commit" ]; then
     rm -rf "$source" "$built"
     mkdir "$source"
     git -C "$repository" archive "$commit" | tar -x -C "$source"
+    install_dotnet_10 "$source/artifacts/dotnet"
     # A compiler server would run at the priority of the build that started it, and would outlive this one.
     export UseSharedCompilation=false DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x8000000
     PACKAGE_COMPRESSION=none "$source/package.sh" --deb

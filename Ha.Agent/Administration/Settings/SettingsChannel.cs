@@ -20,7 +20,7 @@ internal sealed class SettingsChannel(
         var id = Guid.NewGuid().ToString("N");
         var response = open[(peer, id)] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         Send(peer, new(id, call));
-        await Task.WhenAny(response.Task, Task.Delay(timeout));
+        await Task.WhenAny(response.Task.WaitAsync(timeout));
         open.TryRemove((peer, id), out _);
         response.TrySetResult(null);
         return await response.Task;

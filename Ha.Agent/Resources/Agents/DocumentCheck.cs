@@ -71,7 +71,8 @@ internal sealed class DocumentCheck(
     {
         var validation = Task.Run(() => Find(document, known, files));
         // An abandoned check ends by itself: each agent has a timeout, and its meta-data is cached.
-        if (await Task.WhenAny(validation, Task.Delay(Limit)) == validation) return await validation;
+        await Task.WhenAny(validation.WaitAsync(Limit));
+        if (validation.IsCompleted) return await validation;
         return
         [
             new(FindingSeverity.Warning, "", "some parameters were not validated: the resource agents did not return "

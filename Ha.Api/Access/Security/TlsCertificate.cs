@@ -25,12 +25,7 @@ internal static class TlsCertificate
             var log = parts.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(TlsCertificate).FullName!);
             var certificate = new Lazy<X509Certificate2>(
                 () => LoadOrMake(options, parts.GetRequiredService<TimeProvider>(), log));
-            var managed = ManagedTls.For(kestrel, "ha-api", options.RuntimeDirectory);
-            kestrel.ConfigureHttpsDefaults(https =>
-            {
-                if (!isConfigured) https.ServerCertificate = certificate.Value;
-                managed.Configure(https);
-            });
+            ManagedTls.AddTo(kestrel, "ha-api", options.RuntimeDirectory, isConfigured ? null : certificate);
         });
     }
 

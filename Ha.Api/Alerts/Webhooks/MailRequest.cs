@@ -39,10 +39,10 @@ internal sealed class MailRequest(WebhookOptions options, AlertSettingsStore set
             if (server is { User: { } user, Password: { } password })
                 await client.AuthenticateAsync(user, password, cancel);
             if (sending is not null) await sending();
-            var reply = await client.SendAsync(message, cancel);
+            var sent = await client.SendAsync(message, cancel);
             // The server has the message, so a failed QUIT must not cause a retry.
             await client.DisconnectAsync(quit: true, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return new WebhookResponse((int)SmtpStatusCode.Ok, null, Clean(reply, server));
+            return new WebhookResponse((int)SmtpStatusCode.Ok, null, Clean(sent.ResponseText, server));
         }
         catch (Exception error) when (ReplyOf(error) is { Code: >= 400 } reply)
         {

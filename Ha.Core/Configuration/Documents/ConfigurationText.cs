@@ -42,8 +42,7 @@ public static class ConfigurationText
         TypeInfoResolver = ConfigurationJson.Default.WithAddedModifier(LeaveOutEmptyLists),
     };
 
-    internal static JsonTypeInfo<ConfigurationDocument> TypeInfo { get; } =
-        (JsonTypeInfo<ConfigurationDocument>)Options.GetTypeInfo(typeof(ConfigurationDocument));
+    internal static JsonTypeInfo<ConfigurationDocument> TypeInfo { get; } = Options.GetTypeInfo<ConfigurationDocument>();
 
     public static byte[] Write(ConfigurationDocument document) =>
         JsonSerializer.SerializeToUtf8Bytes(document, TypeInfo);

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using Ha.Core.Appliance;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
@@ -37,7 +38,8 @@ public sealed class ApplianceDocumentTests
     {
         var encoding = Encoding.GetEncoding(name);
         var file = new ApplianceFile([.. encoding.Preamble, .. encoding.GetBytes(Saved.ReplaceLineEndings("\r\n"))]);
-        Assert.True(JsonSchema.FromText(Encoding.UTF8.GetString(ApplianceSchema.Write())).Evaluate(file.Tree).IsValid);
+        Assert.True(JsonSchema.FromText(Encoding.UTF8.GetString(ApplianceSchema.Write()))
+            .Evaluate(JsonElement.Parse(file.Tree.ToJsonString())).IsValid);
 
         file.Resolve(Values);
         var document = file.Validate()!;

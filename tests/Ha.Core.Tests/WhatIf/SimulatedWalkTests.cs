@@ -209,7 +209,7 @@ public sealed class SimulatedWalkTests
         var situation = new ClusterSituation
         {
             Node = "s1", Coordinator = "s1", KeepaliveMs = 100, DeadtimeMs = 1000, State = two.State,
-            Configuration = JsonDocument.Parse("{}").RootElement,
+            Configuration = JsonElement.Parse("{}"),
         };
         var text = JsonSerializer.Serialize(situation, HaJson.Default.ClusterSituation);
         var read = JsonSerializer.Deserialize(text, HaJson.Default.ClusterSituation)!.State;

@@ -90,7 +90,7 @@ public sealed class GuardedScene : IAsyncLifetime
         using var response = await api.PutConfigurationAsync(document, node.Snapshot!.ConfigurationVersion);
         var output = await response.Content.ReadAsStringAsync();
         Assert.True(response.StatusCode == HttpStatusCode.Accepted, output);
-        var id = JsonDocument.Parse(output).RootElement.GetProperty("id").GetString();
+        var id = JsonElement.Parse(output).GetProperty("id").GetString();
         CommandSnapshot? Operation() => node.Snapshot?.Operations.FirstOrDefault(one => one.Id == id);
         WaitUntil(() => Operation()?.State is CommandState.Succeeded or CommandState.Failed, "the change does not end");
         Assert.True(Operation()!.State == CommandState.Succeeded, Operation()!.Detail);
