@@ -25,7 +25,7 @@ internal sealed class InterfaceWatch
 
     private readonly ImmutableArray<string> media;
     private readonly KeeperCallbacks callbacks;
-    private readonly ReplacedGateways gateways;
+    private readonly WorkingGateways gateways;
     private readonly EventRateLimit rateLimit = new();
     private readonly Dictionary<string, Interface> known = [];
     private HostNetworkSeen? reported;
@@ -34,7 +34,7 @@ internal sealed class InterfaceWatch
     /// <param name="media">The interface of each medium in the order of ha.cf; empty for a serial line.</param>
     public InterfaceWatch(HostState host, ImmutableArray<string> media, KeeperCallbacks callbacks, RouteSocket routes)
     {
-        (this.media, this.callbacks, gateways) = (media, callbacks, new(routes));
+        (this.media, this.callbacks, gateways) = (media, callbacks, new(routes, RouteDebounce));
         foreach (var name in media.Where(static name => name.Length > 0).Distinct())
         {
             var link = host.LinkNamed(name);
@@ -65,13 +65,14 @@ internal sealed class InterfaceWatch
 
         ReportRoutes(before, host, isAdded: false);
         ReportRoutes(host, before, isAdded: true);
-        if (gateways.FindWorking(host).Count >= (reported?.DefaultRouteSources?.Length ?? 0)) reportAt = default;
-        else reportAt = MonotonicTime.Min(reportAt, LoopClocks.Monotonic + RouteDebounce);
+        var now = LoopClocks.Monotonic;
+        if (gateways.Find(host, now).Count >= (reported?.DefaultRouteSources?.Length ?? 0)) reportAt = default;
+        else reportAt = MonotonicTime.Min(reportAt, now + RouteDebounce);
     }
 
     public void Advance(HostState host, ManagedAddress[] managed, MonotonicTime now)
     {
-        if (now >= reportAt) ReportNetwork(host, managed);
+        if (now >= reportAt) ReportNetwork(host, managed, now);
         foreach (var one in known.Values)
         {
             if (!one.Flapping || now < one.ChangedAt + Calm) continue;
@@ -130,12 +131,11 @@ internal sealed class InterfaceWatch
             InterfaceMessages.InterfaceFlapping(one.Name, one.Changes, Calm));
     }
 
-    private void ReportNetwork(HostState host, ManagedAddress[] managed)
+    private void ReportNetwork(HostState host, ManagedAddress[] managed, MonotonicTime now)
     {
+        var working = gateways.Find(host, now);
         // No event announces that a gateway has begun to answer.
-        reportAt = LoopClocks.Monotonic + RouteDebounce;
-        var working = gateways.FindWorking(host);
-        if (working.Count == host.Routes.Length) reportAt = MonotonicTime.Never;
+        reportAt = gateways.IsWaiting ? now + RouteDebounce : MonotonicTime.Never;
         var mtu = managed.Where(static vip => !vip.Settings.IsRouted)
             .Min(vip => host.Links.GetValueOrDefault(vip.PlaceIndex)?.Mtu);
         var network = new HostNetworkSeen(HostHardware.Of(host.Links.Values.OrderBy(static link => link.Index)),

@@ -19,7 +19,9 @@ internal sealed partial class RouteSocket
     public static readonly IPAddress FarSix = IPAddress.Parse("2001:db8:ffff:ffff::113");
 
     /// <summary>Triggers neighbour resolution without waiting for it. A resolved entry is unchanged.</summary>
-    public void ResolveNeighbour(IPAddress neighbour, int interfaceIndex)
+    /// <param name="retriesFailed">Only for a neighbour that is not resolved: it would make a static entry dynamic.
+    /// </param>
+    public void ResolveNeighbour(IPAddress neighbour, int interfaceIndex, bool retriesFailed = false)
     {
         Span<byte> fixedPart = stackalloc byte[12];
         fixedPart.Clear();
@@ -27,7 +29,8 @@ internal sealed partial class RouteSocket
         MemoryMarshal.Write(fixedPart[4..], interfaceIndex);
         fixedPart[10] = InUse;
         var request = new NetlinkMessage(stackalloc byte[RequestBytes], NewNeighbour,
-            Request | Acknowledge | Create | Exclusive, socket.NextSequence(), fixedPart);
+            (ushort)(Request | Acknowledge | Create | (retriesFailed ? 0 : Exclusive)), socket.NextSequence(),
+            fixedPart);
         request.Add(NeighbourAddress, neighbour.GetAddressBytes());
         if (socket.Exchange(request) is var errno and not (Errno.None or Errno.Exists))
             throw new NetlinkException($"cannot resolve neighbor {neighbour}: {Errno.Text(errno)}");

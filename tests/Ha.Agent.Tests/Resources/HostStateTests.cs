@@ -180,6 +180,19 @@ public sealed class HostStateTests : KeeperOnAHost
     }
 
     [Fact]
+    public void FirstGatewayDoesNotAnswer_TheRouteCountsOnlyOnceItDoes_AlsoAfterTheKernelHasGivenUp()
+    {
+        Do(Vip(Address), OperationKind.Start);
+        Run("ip route add default via 10.77.0.77");
+        Wait.Until(() => Network?.DefaultRouteSources is [_], "the route");
+        Wait.Until(() => Network?.DefaultRouteSources is [], "its loss");
+
+        Run("ip neighbour replace 10.77.0.77 dev eth0 nud failed");
+        hosts.Two.Execute("ip", "addr", "add", "10.77.0.77/24", "dev", "eth0");
+        Wait.Until(() => Network?.DefaultRouteSources is [_], "its return");
+    }
+
+    [Fact]
     public void DefaultRouteThatAReleaseDrops_ReturnsWithAnAddress_AndYieldsToTheOriginal()
     {
         const string Original = "ip route add default via 10.77.0.2";

@@ -43,6 +43,8 @@ internal sealed record HostFault(
             $"ip link delete br0; {Restore}"),
         Change("own address deleted", "ip address delete $own dev eth0", Restore),
         Change("default route deleted", "ip route delete default", Restore) with { Heartbeats = Heartbeats.Pass },
+        Change("wrong gateway", "ip route replace default via ${gateway%.*}.77", Restore)
+            with { Heartbeats = Heartbeats.Pass },
         Harmless("MTU 1280", "ip link set eth0 mtu 1280", "ip link set eth0 mtu 1500"),
         Harmless("host name changed", "echo other >/etc/hostname; hostname other",
             "echo $name >/etc/hostname; hostname $name"),
