@@ -49,6 +49,19 @@ internal sealed class OwnAddressFeature : Feature
         if (search is not null && !snapshot.Nodes.Any(static node => node.IsRejected)) Dispose();
     }
 
+    // The file is read again, because the loop owns the other instance.
+    public override IEnumerable<ServiceFinding> FindProblems()
+    {
+        if (agent.Cluster is not { View: not null } cluster
+            || cluster.Nodes.All(static node => node.State is NodeState.Online or NodeState.Left)
+            || ListAddresses() is not [_, ..] present
+            || new OwnAddressFile(agent.Paths.StateDirectory, agent.Settings.Media).FindMissing(present)
+                is not [_, ..] lost) yield break;
+        yield return new(agent.Node, agent.Node, ServiceFinding.HeartbeatInterface,
+            DuplicateNodeMessages.HealthAddressLost(agent.Node, [.. lost.Select(static one => $"{one}")]).Text,
+            DuplicateNodeMessages.RemedyRestoreAddress(agent.Node).Text);
+    }
+
     public override void Dispose()
     {
         search?.Dispose();

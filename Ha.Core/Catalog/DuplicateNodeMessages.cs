@@ -22,6 +22,12 @@ public static class DuplicateNodeMessages
     public static Message DuplicateNodeLacksAddress() =>
         Message.Of($"this machine lacks the address at which its peers expect the node");
 
+    public static Message HealthAddressLost(string node, IReadOnlyList<string> addresses) =>
+        Message.Of($"{node} no longer has the address at which its peers expect it ({addresses:or})");
+
+    public static Message RemedyRestoreAddress(string node) =>
+        Message.Of($"restore that address, or run 'ha-agent node replace {node} NEW-ADDRESS' on another node");
+
     public static Message HealthNodeCopy(string node, string machine) =>
         Message.Of($"the machine at {machine} uses the name of node {node}, and is rejected");
 

@@ -10,6 +10,12 @@ public static class PacketMessages
     public static Message PacketRejected(string? source, string medium, Message cause, Message repeated) =>
         Message.Of($"Rejected packets{From(source)}{source} on {medium}: {cause}.{repeated}");
 
+    public static Message HealthKeysDiffer(string node, string source) =>
+        Message.Of($"{node} rejects the heartbeats of {source}, because the two have different cluster keys");
+
+    public static Message RemedyCopyKeys() => Message.Of(
+        $"copy /etc/ha.d/authkeys from the active node to the other one, and run 'ha-agent reload' there");
+
     public static Message PacketKeyUnknown() => Message.Of($"they are signed with a key that is not in authkeys");
 
     public static Message PacketKeyWeak() => Message.Of($"they are signed with a weaker method than the active key");

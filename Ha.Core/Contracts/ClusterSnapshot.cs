@@ -218,6 +218,11 @@ public sealed record NodeSnapshot
     /// <summary>The address of another machine that uses this node's name; null if there is none.</summary>
     public string? CopyAddress { get; init; }
 
+    /// <summary>For the local node, a peer's address that sends heartbeats with another key; otherwise omitted.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OtherKeyAddress { get; init; }
+
     /// <summary>The node's last reported MAC addresses, for example <c>02:00:00:00:00:01</c>.</summary>
     public ImmutableArray<string> Hardware { get; init => field = value.IsDefault ? [] : value; } = [];
 

@@ -47,6 +47,20 @@ public sealed class SwitchoverTests(ITestOutputHelper output) : ClusterScenario(
 
     [Fact]
     [Trait(Category.Name, Category.Extended)]
+    public void StandbyThatGetsAnotherAddress_NamesThatCause()
+    {
+        BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);
+
+        S2.Node.Run("sh", "-ec",
+            $"ip address delete {S2.Node.Address}/24 dev eth0; ip address add 192.168.1.213/24 dev eth0");
+
+        WaitUntil(() => S2.Cli("status").Output.Contains(
+            DuplicateNodeMessages.HealthAddressLost("s2", [S2.Node.Address]).Text, StringComparison.Ordinal),
+            "status lacks the cause");
+    }
+
+    [Fact]
+    [Trait(Category.Name, Category.Extended)]
     public void WithoutArguments_TheVirtualIpMovesToTheOtherNode_AndBack()
     {
         BuildAndServe(Calm, haproxy: ReferenceHaproxy.Warm);

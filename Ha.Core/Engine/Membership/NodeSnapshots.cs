@@ -39,6 +39,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         LastHeardAt = null,
         IsRejected = transport.Identity.IsRefused,
         CopyAddress = transport.Identity.Copies.AddressOf(nodes.LocalName),
+        OtherKeyAddress = transport.UnknownSenders.OtherKeyAddress,
         Hardware = executor.Network.Hardware,
         DefaultRouteSources = executor.Network.DefaultRouteSources,
         Mtu = executor.Network.Mtu,

@@ -37,8 +37,8 @@ internal sealed class ClusterTransport
         Retransmission = new Retransmission(options, step, nodes, Sender, Events);
         keys = new KeyChange(options, step, nodes, Events);
         nodeLists = new NodeLists(step, nodes, Sender);
-        var unknownSenders = new UnknownSenders(options, step, Events, Reception, Sender);
-        packets = new PacketReceiver(step, nodes, Events, keys, unknownSenders, Identity, Links, Retransmission);
+        UnknownSenders = new UnknownSenders(options, step, Events, Reception, Sender);
+        packets = new PacketReceiver(step, nodes, Events, keys, UnknownSenders, Identity, Links, Retransmission);
     }
 
     public MessageSender Sender { get; }
@@ -50,6 +50,8 @@ internal sealed class ClusterTransport
     public LinkMonitor Links { get; }
 
     public NodeIdentity Identity { get; }
+
+    public UnknownSenders UnknownSenders { get; }
 
     public Retransmission Retransmission { get; }
 

@@ -11,7 +11,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         if (result != DecodeResult.Ok)
         {
             unknownSenders.NoteForeignPacket();
-            unknownSenders.ReportPacket(result, packet.Medium, packet.Source);
+            unknownSenders.ReportPacket(result, packet);
             return null;
         }
 
@@ -22,7 +22,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
         {
             // Ping answers (NS_st) carry no generation; everything else without one is not a Heartbeat message.
             if (!message.Type.SequenceEqual(MessageTypes.PingStatus))
-                unknownSenders.ReportPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
+                unknownSenders.ReportPacket(DecodeResult.Malformed, packet);
             return null;
         }
 
@@ -52,7 +52,7 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
     {
         if (!message.TryGetHex(FieldNames.Sequence, out var sequence))
         {
-            unknownSenders.ReportPacket(DecodeResult.Malformed, packet.Medium, packet.Source);
+            unknownSenders.ReportPacket(DecodeResult.Malformed, packet);
             return null;
         }
 

@@ -12,6 +12,10 @@ internal sealed class UnknownSenders(
     private static readonly TimeSpan Retention = TimeSpan.FromHours(1);
 
     private readonly Dictionary<(UInt128 Source, EventKind Kind), MonotonicTime> known = [];
+    private (UInt128 Source, MonotonicTime At) otherKey = (0, MonotonicTime.LongAgo);
+
+    /// <summary>An address of ha.cf from which packets with another key are arriving; null if there is none.</summary>
+    public string? OtherKeyAddress => step.At - otherKey.At <= options.Deadtime ? AddressOf(otherKey.Source) : null;
 
     /// <summary>A node that ha.cf does not list has the key of this cluster.</summary>
     public void ReportUnknownNode(UInt128 source, int medium)
@@ -22,10 +26,11 @@ internal sealed class UnknownSenders(
             PacketMessages.PacketFromUnknownNode(AddressOf(source), options.Media[medium], repeated));
     }
 
-    public void ReportPacket(DecodeResult result, int medium, UInt128 source)
+    public void ReportPacket(DecodeResult result, PacketReceived packet)
     {
-        var from = options.Media[medium];
+        var (from, source) = (options.Media[packet.Medium], packet.Source);
         var forged = result is DecodeResult.Unauthentic or DecodeResult.UnknownKey or DecodeResult.WeakKey;
+        if (forged && packet.IsFromConfiguredAddress) otherKey = (source, step.At);
         var kind = forged ? EventKind.AuthenticationFailed : EventKind.MalformedPacket;
         if (!MayName(source, kind, from, out var repeated)) return;
         var cause = result switch

@@ -52,6 +52,8 @@ public static class VerdictRules
         if (cluster.Arbiter is { UnreachableFrom.IsEmpty: false } arbiter) problems.Add(Arbiter(cluster, arbiter));
         problems.AddRange(AlertProblems.Of(cluster));
         Standstill.Revise(problems, cluster);
+        // First, because it explains the problems of the missing peer.
+        problems.InsertRange(0, OtherKeys(cluster));
         if (cluster.Groups.IsEmpty && problems.Count == 0)
         {
             problems.Add(
@@ -92,6 +94,13 @@ public static class VerdictRules
 
     private static VerdictProblem Silence(NodeSnapshot peer) =>
         Problems.Warning(peer.Name, EarlyTakeoverMessages.HealthTakenOverEarly(peer.Name)).On(peer.Name);
+
+    // Anyone can send such packets, so they count only while a peer is missing.
+    private static IEnumerable<VerdictProblem> OtherKeys(ClusterSnapshot cluster) =>
+        from node in cluster.Nodes
+        where node.OtherKeyAddress is not null && cluster.Nodes.Any(static peer => peer.State != NodeState.Online)
+        select Problems.Warning(node.Name, PacketMessages.HealthKeysDiffer(node.Name, node.OtherKeyAddress!),
+            PacketMessages.RemedyCopyKeys()).On(node.Name);
 
     private static VerdictProblem Arbiter(ClusterSnapshot cluster, ArbiterSnapshot arbiter) => Problems.Warning(
         "arbiter", ArbiterMessages.HealthArbiterUnreachable(

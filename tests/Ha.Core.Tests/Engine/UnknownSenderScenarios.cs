@@ -1,5 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 using Ha.Core.Protocol.Packets;
 
 namespace Ha.Core.Tests.Engine;
@@ -40,6 +41,27 @@ public sealed class UnknownSenderScenarios
         var rejected = Assert.Single(
             cluster["s1"].Events, static one => one.Is(nameof(PacketMessages.PacketFromUnknownNode)));
         Assert.Equal("10.9.9.9", rejected.Fact("source"));
+    }
+
+    [Fact]
+    public void PeerWithAnotherKey_IsTheFirstProblemOfBoth_UntilItsPacketsEnd()
+    {
+        var cluster = new ScenarioCluster();
+        cluster["s2"].Keys = new(1, [new AuthenticationKey(1, AuthenticationMethod.Sha1, "an old key"u8.ToArray())]);
+        foreach (var name in cluster.Names) cluster[name].Configured = [cluster["s1"].Address, cluster["s2"].Address];
+        cluster.StartAll();
+        cluster.Run(TimeSpan.FromSeconds(150));
+
+        Assert.All(cluster.Names, name => Assert.Equal(
+            Message.CodeOf(nameof(PacketMessages.HealthKeysDiffer)), Warnings(name).First().Code));
+        cluster["s2"].KillAgent();
+        cluster.Run(TimeSpan.FromSeconds(60));
+        Assert.DoesNotContain(Warnings("s1"),
+            static problem => problem.Code == Message.CodeOf(nameof(PacketMessages.HealthKeysDiffer)));
+
+        IEnumerable<VerdictProblem> Warnings(string name) =>
+            VerdictRules.Of(cluster[name].Snapshot, cluster[name].Snapshot.TakenAt).Problems
+                .Where(static problem => problem.Level == VerdictLevel.Warning);
     }
 
     // What the nodes of another cluster say to each other.
