@@ -20,6 +20,10 @@ internal sealed record HostFault(
     internal static HostFault Ufw { get; } = new("ufw enable", SparesClients: false, Heartbeats.Blocked,
         static on => on.Shell("ufw allow 22/tcp && ufw --force enable"), static on => on.Run("ufw", "disable"));
 
+    internal static HostFault WrongGateway { get; } =
+        Change("wrong gateway", "ip route replace default via ${gateway%.*}.77", Restore)
+            with { Heartbeats = Heartbeats.Pass };
+
     internal static IReadOnlyList<HostFault> Firewalls { get; } =
     [
         Ufw, .. Directions.Select(Arp),
@@ -43,8 +47,7 @@ internal sealed record HostFault(
             $"ip link delete br0; {Restore}"),
         Change("own address deleted", "ip address delete $own dev eth0", Restore),
         Change("default route deleted", "ip route delete default", Restore) with { Heartbeats = Heartbeats.Pass },
-        Change("wrong gateway", "ip route replace default via ${gateway%.*}.77", Restore)
-            with { Heartbeats = Heartbeats.Pass },
+        WrongGateway,
         Harmless("MTU 1280", "ip link set eth0 mtu 1280", "ip link set eth0 mtu 1500"),
         Harmless("host name changed", "echo other >/etc/hostname; hostname other",
             "echo $name >/etc/hostname; hostname $name"),

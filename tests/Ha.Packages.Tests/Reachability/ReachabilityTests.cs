@@ -20,6 +20,12 @@ public sealed class ReachabilityTests(ITestOutputHelper output) : PackageScenari
     public void UfwOnTheStandby_MovesNothing_AndOnTheOwner_MovesTheAddress() =>
         Check(ClusterShape.Pair, [new(HostFault.Ufw, StrikesOwner: false), new(HostFault.Ufw, StrikesOwner: true)]);
 
+    [Fact]
+    public void WrongGatewayOnTheOwner_MovesTheAddress_AndAfterABootKeepsItAway() => Check(ClusterShape.Pair,
+    [
+        new(HostFault.WrongGateway, StrikesOwner: true), new(HostFault.WrongGateway, StrikesOwner: true, AtBoot: true),
+    ]);
+
     [Theory]
     [InlineData(nameof(ClusterShape.Pair))]
     [InlineData(nameof(ClusterShape.Witness))]
