@@ -38,6 +38,7 @@ cp -a @ROOT@/. %{buildroot}/
 
 %pre
 @COMMON@
+refuse_older_processor
 refuse_older_cluster
 
 %post

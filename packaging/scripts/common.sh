@@ -41,6 +41,19 @@ refuse_older_cluster() {
     exit 1
 }
 
+# .NET needs x86-64-v2, and the new programs would not start. Other architectures have no line "flags".
+refuse_older_processor() {
+    flags=$(grep -s -m 1 '^flags' /proc/cpuinfo) || return 0
+    for flag in cx16 popcnt ssse3 sse4_1 sse4_2; do
+        case "$flags " in *" $flag "*) continue ;; esac
+        {
+            echo "ha-appliance: nothing was changed, because this processor lacks $flag, a part of x86-64-v2."
+            echo "ha-appliance: give a virtual machine the CPU type x86-64-v2 or host instead of kvm64 or qemu64."
+        } >&2
+        exit 1
+    done
+}
+
 # Members of the group ha may move services: operators and ha-api, nobody else.
 make_users() {
     getent group ha >/dev/null || groupadd --system ha
