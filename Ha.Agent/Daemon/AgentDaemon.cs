@@ -52,7 +52,7 @@ internal sealed class AgentDaemon : IDisposable
             new HeartbeatFeature(agent, features, [.. lasting, .. watchdog.Warnings], start.Intents, own.Missing));
         var haproxy = features.Add(new HaproxyFeature(agent, heartbeat.Jitter));
         var balancer = features.Add(new LoadBalancerFeature(agent, haproxy.Host));
-        features.Add(new ServerCommandFeature(agent.View, haproxy.Instances));
+        features.Add(new ServerCommandFeature(agent.View, haproxy.Instances, balancer.FindService));
         var cloud = CloudFeature.Of(agent);
         var addresses = features.Add(new AddressFeature(agent, haproxy.Instances, cloud, balancer.SwitchOffBridge));
         stops = new(agent, addresses.PrepareRestart);

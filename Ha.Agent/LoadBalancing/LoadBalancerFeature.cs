@@ -85,7 +85,10 @@ internal sealed class LoadBalancerFeature : Feature
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));
         Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
         planner = new ServicePlanner(host, Generator, facts);
-        Merger = new ConfigurationMerger(editor, facts, () => Files.Overview.CanMerge);
+        Merger = new ConfigurationMerger(editor, facts, () => Files.Overview.CanMerge)
+        {
+            Rehearse = new MergeRehearsal(Files, local.Cluster).FindWorse,
+        };
         merges = new("merges", Merge, agent.Reports.Warn);
         Requests = new ServiceRequests(host, Generator, planner, editor);
         peerWatch = new PeerWatch(host, Peers,
@@ -100,7 +103,11 @@ internal sealed class LoadBalancerFeature : Feature
         fileReview = new(host);
         Appliance = new(editor, new(host, Generator, planner, facts), Certificates.Declared, Files,
             new(history, host, planner, Certificates.Declared));
-        generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve);
+        generated = new(Generator.Generate, new CertificateMerge(blobs, Files.Local.LayoutOf).Resolve)
+        {
+            FindConfiguration = version =>
+                (version is { } stored ? editor.History.Find(stored)?.Document : null) ?? editor.InUse,
+        };
         var sender = new RequestProcess(local.Programs, Environment.ProcessPath!, local.Environment);
         testRequests = new(agent.Node, local.Cluster, sender.Send, agent.Inputs.SendToPeers, TimeProvider.System);
         sentTests = new(testRequests, [.. agent.Settings.Nodes], agent.View.Cluster);

@@ -3,6 +3,7 @@ using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
@@ -19,17 +20,22 @@ internal sealed class ServerCommandFeature : Feature
     /// <summary>An HAProxy takes an override at once, unless it is reloading.</summary>
     private static readonly TimeSpan OverrideLimit = TimeSpan.FromSeconds(10);
 
-    /// <summary>The default timeout of idle WebSockets and TCP connections.</summary>
-    private static readonly TimeSpan GracefulLimit = TimeSpan.FromHours(1);
+    /// <summary>Bounds the waits that no service's timeout does: for a server to return, or in a user's backend.
+    /// </summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
 
     private readonly NodeView view;
     private readonly HaproxyInstances haproxies;
+    private readonly Func<string, ServiceDefinition?> findService;
     private readonly OnDemandThread thread;
     private readonly BlockingCollection<SideMessageReceived> inbox = new(MaxInbox);
     private Dictionary<string, (MonotonicTime Began, MonotonicTime Due)> polls = [];
 
-    public ServerCommandFeature(NodeView view, HaproxyInstances haproxies) =>
-        (this.view, this.haproxies, thread) = (view, haproxies, new("server commands", Turn, view.Warn));
+    public ServerCommandFeature(NodeView view, HaproxyInstances haproxies, Func<string, ServiceDefinition?> findService)
+    {
+        (this.view, this.haproxies, this.findService) = (view, haproxies, findService);
+        thread = new("server commands", Turn, view.Warn);
+    }
 
     public override void Register(FeatureRoutes routes) =>
         routes.OnMessage(PeerTopics.ServerStateResponse, response => inbox.TryAdd(response));
@@ -51,7 +57,7 @@ internal sealed class ServerCommandFeature : Feature
 
     private TimeSpan Turn()
     {
-        if (view.Cluster() is not { } cluster) return GracefulLimit;
+        if (view.Cluster() is not { } cluster) return LongestWait;
         var (now, statuses) = (LoopClocks.Monotonic, new Lazy<ImmutableArray<HaproxyStatus>>(haproxies.Status));
         var outcome = new ServerOutcome(cluster, (change, nodes) => Read(change, nodes, statuses));
         polls = Running(cluster).ToDictionary(static operation => operation.Id, operation =>
@@ -59,16 +65,19 @@ internal sealed class ServerCommandFeature : Feature
             var (began, due) = polls.GetValueOrDefault(operation.Id, (now, now));
             if (now < due) return (began, due);
             var (progress, detail) = outcome.Of(operation.Command!);
-            if (progress == ServerProgress.Pending
-                && now - began >= (operation.Command!.Server!.Graceful == true ? GracefulLimit : OverrideLimit))
+            if (progress == ServerProgress.Pending && now - began >= LimitOf(operation.Command!.Server!))
                 (progress, detail) = (ServerProgress.Failed, ServerMessages.ServerChangeOverdue(detail));
             view.Post(new ServerChangeObserved(operation.Id, progress, detail));
             // Each poll reads all statistics on every node, so a long wait polls less often.
             var pause = Math.Clamp((now - began).Ticks / 10, Interval.Ticks, PeerTimeout.Ticks);
             return (began, LoopClocks.Monotonic + TimeSpan.FromTicks(pause));
         }, StringComparer.Ordinal);
-        return polls.Count == 0 ? GracefulLimit : Interval;
+        return polls.Count == 0 ? LongestWait : Interval;
     }
+
+    private TimeSpan LimitOf(ServerChange change) => change.Graceful != true ? OverrideLimit
+        : change.IsDrain() && ProxyNames.ServiceOf(change.Backend) is { } id && findService(id) is { } service
+            ? OverrideLimit + ServiceTimes.ToCloseIdle(service) : LongestWait;
 
     private Dictionary<string, ServerStateResponse> Read(
         ServerChange change, List<string> nodes, Lazy<ImmutableArray<HaproxyStatus>> statuses)

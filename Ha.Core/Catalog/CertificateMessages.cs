@@ -74,6 +74,10 @@ public static class CertificateMessages
     public static Message CertificateRolloutFailed(string cause) =>
         Message.Of($"the rollout of its files failed and is being retried: {cause:text}");
 
+    public static Message CertificateMakesWorse(string certificate, string evidence) =>
+        Message.Of($"the issued certificate was not installed: {evidence:text}. If the change is intended, run "
+            + $"'ha-agent certificate renew {certificate} --force'");
+
     private static string More(int others) => others == 0 ? "" : $" (and {others} more)";
 
     private static string OtherServices(int others) => others == 0 ? "" : $" (further services affected: {others})";

@@ -48,4 +48,14 @@ public static class MergeMessages
 
     public static Message MergeCertificatesPending(string set, Message paths) =>
         Message.Of($"the merge of file set {set} has failed, so the other side's certificates {paths} are not in use");
+
+    public static Message MergeMakesWorse(string set, string evidence) =>
+        Message.Of($"The merge of file set {set} was rejected, and the files in use stay: {evidence:text}.");
+
+    public static Message MergeDiscardsCertificate(string set, string evidence) =>
+        Message.Of($"The merge of file set {set} discards a certificate of the other side: {evidence:text}. To use it "
+            + $"anyway, add it again with --force.");
+
+    public static Message MergeReasonWithEvidence(Message merge, string evidence) =>
+        Message.Of($"{merge}; together, {evidence:text}");
 }

@@ -6,6 +6,13 @@ public static class RehearsalMessages
     public static Message RehearsalWorse(string url, string before, string after) =>
         Message.Of($"{url} gave {before}, and would give {after}");
 
+    public static Message RehearsalOtherAuthority(string url, string authority) =>
+        Message.Of($"{url} has a certificate that leads to the authority {authority}, and would get one that does not, "
+            + $"which clients that trust this authority reject; use one from it, with its intermediate certificates");
+
+    public static Message RehearsalRedirectLoop(string url, string before, string targets) =>
+        Message.Of($"{url} gave {before}, and would redirect without end, through {targets}");
+
     public static Message RehearsalAddsTls(string url) => Message.Of(
         $"{url} is served, and its port would expect TLS; listen on port 443 instead, and let port 80 redirect to it");
 

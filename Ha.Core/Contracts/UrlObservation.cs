@@ -29,6 +29,9 @@ public sealed record UrlObservation
     /// <summary>How the certificate fits the host name; null without a TLS handshake.</summary>
     public CertificateValidity? Certificate { get; init; }
 
+    /// <summary>Who vouches for the certificate, whatever its names; null without a TLS handshake.</summary>
+    public CertificateChain? Chain { get; init; }
+
     /// <summary>Who made the HTTP response; null if that is unknown.</summary>
     public Responder? Responder { get; init; }
 
@@ -61,6 +64,16 @@ public sealed record UrlObservation
         Sight == Sight.Blind ? null : $"{DurationMs} ms",
     ]).OfType<string>());
 }
+
+/// <summary>The authorities to which the certificates of a handshake lead.</summary>
+/// <param name="IsTrusted">Whether the requesting node trusts one of them.</param>
+/// <param name="Issuers">The root is last. Empty if the certificate is self-signed, or the chain is faulty.</param>
+public sealed record CertificateChain(bool IsTrusted, ImmutableArray<CertificateIssuer> Issuers);
+
+/// <summary>An authority, as a certificate that it has signed names it.</summary>
+/// <param name="Name">Its common name.</param>
+/// <param name="KeyId">The beginning of its key's identifier; null if the certificate has none.</param>
+public sealed record CertificateIssuer(string Name, string? KeyId = null);
 
 /// <summary>Who made a response.</summary>
 [JsonConverter(typeof(CamelCaseEnumConverter<Responder>))]

@@ -13,6 +13,9 @@ internal sealed record AcmeRecord(Guid Revision, ImmutableArray<string> Names, A
     /// <summary>Whether a user waits for an order.</summary>
     public bool IsRequested { get; init; }
 
+    /// <summary>Whether the next issued certificate is installed even if clients reject it.</summary>
+    public bool? IsForced { get; init; }
+
     public DateTimeOffset? LastOrder { get; init; }
 
     /// <summary>The number of failed orders since the last success.</summary>
@@ -30,7 +33,7 @@ internal sealed record AcmeRecord(Guid Revision, ImmutableArray<string> Names, A
     public AcmeRecord After(OrderResult result, DateTimeOffset now) => new(Guid.NewGuid(), Names, Settings)
     {
         LastOrder = now, Failures = result.Pem is null ? Failures + 1 : 0, Problem = result.Problem?.Text,
-        IsRateLimited = result.IsRateLimited,
+        IsRateLimited = result.IsRateLimited, IsForced = result.Pem is null ? IsForced : null,
     };
 }
 

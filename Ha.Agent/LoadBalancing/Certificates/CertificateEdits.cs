@@ -8,7 +8,8 @@ namespace Ha.Agent.LoadBalancing.Certificates;
 /// Collects the edits of one change. Each expects its file as the inventory has it, so that of two concurrent changes
 /// of a certificate the second fails. Nothing is stored before <see cref="ToChange"/>.
 /// </summary>
-internal sealed class CertificateEdits(CertificateInventory inventory)
+/// <param name="isForced">Whether the orders that it requests are forced too.</param>
+internal sealed class CertificateEdits(CertificateInventory inventory, bool isForced = false)
 {
     private readonly Dictionary<string, string?> contents = [];
     private readonly Dictionary<string, AcmeRecord?> records =
@@ -26,6 +27,7 @@ internal sealed class CertificateEdits(CertificateInventory inventory)
     /// <summary>Writes a certificate's ACME record; null deletes it.</summary>
     public void SetRecord(string name, AcmeRecord? record)
     {
+        if (record is { IsRequested: true } && isForced) record = record with { IsForced = true };
         contents[inventory.RecordPath(name)] = record?.ToJson();
         records[name] = record;
     }

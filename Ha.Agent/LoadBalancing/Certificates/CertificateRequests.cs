@@ -23,10 +23,10 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
                 return reply with { CertificatePreview = Preview(message) };
             if (message.Action == CertificateAction.DnsProviders)
                 return reply with { DnsProviders = LegoProviders.Describe(RequireLego(), message.Name) };
-            var (edits, warnings) = Edit(message);
+            var (edits, warnings) = Edit(message, isForced: request.Force == true);
             var result = sources.Submit(edits.ToChange(sources.Blobs, actor, message.Reason ?? "") with
             {
-                IsRehearsed = request.Force != true && message.Action != CertificateAction.Renew,
+                IsRehearsed = request.Force != true,
             });
             return reply with
             {
@@ -104,10 +104,11 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
         .SelectMany(static service => service.Certificates.Select(name => (Name: name, service.Id))).Distinct()
         .ToLookup(static use => use.Name, static use => use.Id);
 
-    private (CertificateEdits Edits, ImmutableArray<string> Warnings) Edit(CertificateRequestMessage message)
+    private (CertificateEdits Edits, ImmutableArray<string> Warnings) Edit(
+        CertificateRequestMessage message, bool isForced = false)
     {
         var inventory = store.ReadForChange();
-        var edits = new CertificateEdits(inventory);
+        var edits = new CertificateEdits(inventory, isForced);
         var mayReplace = message.Action == CertificateAction.Put;
         switch (message.Action)
         {

@@ -45,15 +45,25 @@ internal sealed class Renewals(CertificateSources sources, IAcmeClient client)
         {
             running = null;
             if (isCancelled && result.Pem is null) return;
-            uncommitted[order.Record.Revision] =
-                new Outcome(order.Name, result.Pem, order.Record.After(result, sources.Clock.GetUtcNow()),
-                    $"The order for certificate {order.Name} {(result.Pem is null ? "failed" : "succeeded")}");
+            uncommitted[order.Record.Revision] = OutcomeOf(order.Name, order.Record, result);
         }
         else if (!sources.IsLeader() || inventory?.Find(order.Name)?.Acme?.Revision != order.Record.Revision)
         {
             isCancelled = true;
             client.Cancel();
         }
+    }
+
+    private Outcome OutcomeOf(string name, AcmeRecord ordered, OrderResult result) =>
+        new(name, result.Pem, ordered.After(result, sources.Clock.GetUtcNow()),
+            $"The order for certificate {name} {(result.Pem is null ? "failed" : "succeeded")}");
+
+    // If the present certificate expires before the order after a rejection, no client is worse off with the new one.
+    private bool MayBeRejected(StoredCertificate stored)
+    {
+        var now = sources.Clock.GetUtcNow();
+        return stored.Acme is { IsForced: not true } record
+            && RenewalSchedule.NextOrder(stored.Facts, record.After(new(Pem: null), now), now) < stored.Facts.NotAfter;
     }
 
     private void StartNext(CertificateInventory inventory, AcmeAccount account)
@@ -81,10 +91,18 @@ internal sealed class Renewals(CertificateSources sources, IAcmeClient client)
     // Any member can submit a change, so a former leader still delivers the certificate that it has obtained.
     private Outcome RollOut(CertificateInventory inventory, Outcome outcome)
     {
+        var stored = inventory.Find(outcome.Name)!;
         if (outcome.RolloutId is { } id)
         {
             var rollout = sources.Find(id);
             if (rollout?.State == RolloutState.Running) return outcome;
+            // The same certificate would be rejected again, so it counts as a failed order, which has its own schedule.
+            if (rollout?.Errors.FirstOrDefault(static error => error.IsRegression == true) is { } worse)
+            {
+                return OutcomeOf(outcome.Name, stored.Acme!,
+                    new(Pem: null, CertificateMessages.CertificateMakesWorse(outcome.Name, worse.Message)));
+            }
+
             return Postpone(outcome, rollout?.Errors is [var first, ..] ? $"{first.Node}: {first.Message}" : null);
         }
 
@@ -92,7 +110,10 @@ internal sealed class Renewals(CertificateSources sources, IAcmeClient client)
         var edits = new CertificateEdits(inventory);
         edits.SetRecord(outcome.Name, outcome.Record);
         if (outcome.Pem is not null) edits.SetPem(outcome.Name, outcome.Pem);
-        var result = sources.Submit(edits.ToChange(sources.Blobs, Author, outcome.Reason));
+        var result = sources.Submit(edits.ToChange(sources.Blobs, Author, outcome.Reason) with
+        {
+            IsRehearsed = outcome.Pem is not null && MayBeRejected(stored),
+        });
         return result.Rollout is { } started ? outcome with { RolloutId = started.Id }
             : Postpone(outcome, result.Rejection?.Detail);
     }

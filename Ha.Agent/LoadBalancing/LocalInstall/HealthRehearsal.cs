@@ -1,3 +1,5 @@
+using Ha.Agent.LoadBalancing.Services;
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
@@ -8,15 +10,31 @@ namespace Ha.Agent.LoadBalancing.LocalInstall;
 /// Compares the first health checks of a new worker with the old one's. A file of the user can make them fail, which
 /// clients notice only some checks later. Blocks.
 /// </summary>
-internal sealed class HealthRehearsal(Func<HaproxyStatus> status)
+/// <param name="checkTime">How long the checks can take.</param>
+internal sealed class HealthRehearsal(Func<HaproxyStatus> status, TimeSpan checkTime)
 {
-    /// <summary>The default interval of a health check, and its timeout.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(7), PollInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+
+    // One step has two such waits, and the requests.
+    private readonly TimeSpan limit = new[] { CheckTrial.NameTimeout + checkTime, RolloutRun.StepLimit / 6 }.Min();
 
     private List<HaproxyBackend> healthy = [], failing = [];
+    private HashSet<(string Backend, string Server)> unresolved = [];
 
-    public void Begin() => healthy =
-        [.. status().Backends.Where(static backend => ProxyNames.ServiceOf(backend.Name) is not null && IsUp(backend))];
+    public void Begin()
+    {
+        var all = status().Backends;
+        healthy = [.. all.Where(static backend => ProxyNames.ServiceOf(backend.Name) is not null && IsUp(backend))];
+        unresolved = [.. Unresolved(all)];
+    }
+
+    /// <summary>Waits until a new worker has the addresses of its servers, except those that had none before.</summary>
+    public void AwaitNames()
+    {
+        var clock = Stopwatch.StartNew();
+        while (!unresolved.IsSupersetOf(Unresolved(status().Backends)) && clock.Elapsed < CheckTrial.NameTimeout)
+            Thread.Sleep(PollInterval);
+    }
 
     public bool FindsWorse()
     {
@@ -39,6 +57,12 @@ internal sealed class HealthRehearsal(Func<HaproxyStatus> status)
             ProxyNames.ServiceOf(backend.Name)!, (check with { Detail = "" }).Summarize()).Text,
     ];
 
+    private static IEnumerable<(string Backend, string Server)> Unresolved(IEnumerable<HaproxyBackend> backends) =>
+        from backend in backends
+        from server in backend.Servers
+        where server.Check?.Result == HaproxyServerCheck.Unresolved
+        select (backend.Name, server.Name);
+
     private static bool IsUp(HaproxyBackend backend) =>
         backend.Servers.Any(static server => server.State == HaproxyServerState.Up);
 
@@ -52,7 +76,7 @@ internal sealed class HealthRehearsal(Func<HaproxyStatus> status)
     {
         var names = watched.Select(static backend => backend.Name).ToHashSet(StringComparer.Ordinal);
         List<HaproxyBackend> backends = [];
-        for (var clock = Stopwatch.StartNew(); names.Count > 0 && clock.Elapsed < Limit; Thread.Sleep(PollInterval))
+        for (var clock = Stopwatch.StartNew(); names.Count > 0 && clock.Elapsed < limit; Thread.Sleep(PollInterval))
         {
             backends = [.. status().Backends.Where(backend => names.Contains(backend.Name))];
             if (backends.TrueForAll(isSettled)) break;

@@ -23,14 +23,21 @@ internal sealed class Rehearsal(RehearsalPlan plan, LocalServices host, HaproxyI
     /// <summary>HAProxy closes a connection that it rejects, or for which it has no server, within this time.</summary>
     private static readonly TimeSpan Hold = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Lets a new worker resolve the names of its servers.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-
     private readonly HaproxyEntrances frontends =
         new(string.Join(' ', haproxy.Settings.UserPaths), haproxy.Settings.EnvironmentWith(host.Environment));
 
-    private readonly HealthRehearsal health = new(haproxy.Status);
+    private readonly HealthRehearsal health = new(haproxy.Status, plan.CheckTime);
+    private readonly RedirectTargets targets = new(plan.Targets);
     private List<Probe> probes = [];
+
+    private enum Pass
+    {
+        Baseline,
+        Quick,
+
+        /// <summary>The node's authorities matter only if a certificate has another one than before.</summary>
+        WithTrust,
+    }
 
     /// <summary>The evidence against what is certain to break, if it serves now.</summary>
     public IEnumerable<string> FindForeseen() => Baseline(plan.Requests
@@ -54,11 +61,10 @@ internal sealed class Rehearsal(RehearsalPlan plan, LocalServices host, HaproxyI
     {
         var ports = OwnPorts().ToHashSet();
         probes.RemoveAll(probe => probe.OwnPort is { } port && !ports.Contains(port));
-        for (var attempt = 0; attempt < Attempts && probes.Count > 0; attempt++)
-        {
-            Thread.Sleep(Pause * attempt * attempt);
-            probes = [.. Compare().Where(static probe => probe.Evidence is not null).Take(RequestProcess.MaxRequests)];
-        }
+        probes = [.. Compare(Pass.Quick).Where(IsWorse)];
+        if (probes.Count > 0) health.AwaitNames();
+        for (var attempt = 1; attempt < Attempts && probes.Count > 0; attempt++)
+            probes = [.. Compare(Pass.WithTrust).Where(IsWorse).Take(RequestProcess.MaxRequests)];
 
         // The user's own frontend may respond with an error on purpose, which no backend counts.
         if (probes.Exists(static probe => probe.OwnPort is not null) && !haproxy.Status().Backends.Any(static backend =>
@@ -74,13 +80,18 @@ internal sealed class Rehearsal(RehearsalPlan plan, LocalServices host, HaproxyI
     public List<string> Confirm()
     {
         var checks = health.Confirm();
-        Thread.Sleep(Pause);
+        health.AwaitNames();
         for (var control = 0; control < Controls && probes.Count > 0; control++)
-            probes = [.. probes.Zip(Compare()).Where(static two => two.Second.Evidence is null).Select(Earlier)];
+            probes = [.. probes.Zip(Compare(Pass.Quick)).Where(static two => !IsWorse(two.Second)).Select(Earlier)];
         return [.. probes.Select(static probe => probe.Evidence!.Text), .. checks];
 
         static Probe Earlier((Probe First, Probe Second) two) => two.First;
     }
+
+    private static bool IsWorse(Probe probe) => probe.Evidence is not null;
+
+    private static (string, string, string?, string?) KeyOf(Probe probe) =>
+        (probe.Request.Url, probe.Request.Address, probe.Request.Client, probe.Node);
 
     private static UrlObservation AskOwn(int port, TimeSpan limit) =>
         HttpText.StatusOf(CheckRequest.Send(new(Loopback, port, "/"), limit).Text) is int status and > 0
@@ -97,29 +108,51 @@ internal sealed class Rehearsal(RehearsalPlan plan, LocalServices host, HaproxyI
         .Where(static port => port is { IsHttp: true, HasDefaultRoute: true, DropsFrequentClients: false })
         .Select(static port => port.Number).Distinct();
 
-    private List<Probe> Baseline(IEnumerable<Probe> all) => [.. Ask([.. all], isBaseline: true)
-        .Where(static one => ResponseComparison.Serves(one.Seen))
+    private List<Probe> Baseline(IEnumerable<Probe> all) => [.. Visit([.. all], Pass.Baseline)
+        .Where(static one => ResponseComparison.Serves(one.Seen[0]))
         .Select(static one => one.Probe with { Before = one.Seen })];
 
-    private IEnumerable<Probe> Compare() => Ask(probes, isBaseline: false).Select(static one => one.Probe with
+    private IEnumerable<Probe> Compare(Pass pass) => Visit(probes, pass).Select(static one => one.Probe with
     {
-        Evidence = ResponseComparison.FindWorse(one.Probe.Request, one.Probe.Before!, one.Seen),
+        Evidence = ResponseComparison.FindWorse(one.Probe.Request, one.Probe.Before, one.Seen),
     });
 
+    // Each URL is requested once, however many redirects lead to it.
+    private List<(Probe Probe, List<UrlObservation> Seen)> Visit(List<Probe> asked, Pass pass)
+    {
+        var visits = asked.ConvertAll(static probe => (Probe: probe, Seen: new List<UrlObservation>()));
+        var known = new Dictionary<(string, string, string?, string?), UrlObservation>();
+        var open = visits;
+        for (var hop = 0; hop <= RedirectTargets.MaxRedirects && open.Count > 0; hop++)
+        {
+            var next = open.Select(static one => one.Probe).ExceptBy(known.Keys, KeyOf).ToList();
+            foreach (var (probe, seen) in next.Zip(Ask(next, pass))) known[KeyOf(probe)] = seen;
+            foreach (var (probe, seen) in open) seen.Add(known[KeyOf(probe)]);
+            open =
+            [
+                .. from one in open
+                let request = targets.Follow(one.Probe.Request, one.Seen[^1])
+                where request is not null
+                select (one.Probe with { Request = request }, one.Seen),
+            ];
+        }
+
+        return visits;
+    }
+
     // The order of the results is that of the probes, in which the user's own frontends are last.
-    private List<(Probe Probe, UrlObservation Seen)> Ask(List<Probe> asked, bool isBaseline)
+    private IEnumerable<UrlObservation> Ask(List<Probe> asked, Pass pass)
     {
         var requests = asked.Where(static probe => probe.OwnPort is null).Select(probe =>
             new UrlRequest(probe.Request.Url, probe.Request.Address, probe.Node, probe.Request.Client)
             {
-                Limit = LimitOf(probe), Hold = Hold,
+                Limit = LimitOf(probe), Hold = Hold, IgnoresTrust = pass != Pass.WithTrust,
             }).ToList();
-        var seen = requests.Count == 0 ? [] : send(requests, plan.Ports);
-        return [.. asked.Zip(
-            seen.Concat(asked.Skip(requests.Count).Select(probe => AskOwn(probe.OwnPort!.Value, LimitOf(probe)))))];
+        var seen = requests.Count == 0 ? [] : send(requests, [.. plan.Ports, .. plan.Targets]);
+        return seen.Concat(asked.Skip(requests.Count).Select(probe => AskOwn(probe.OwnPort!.Value, LimitOf(probe))));
 
         TimeSpan LimitOf(Probe probe) =>
-            !isBaseline || probe is { Request.IsExposed: true, Node: not null, OwnPort: null }
+            pass != Pass.Baseline || probe is { Request.IsExposed: true, Node: not null, OwnPort: null }
                 ? RequestAttempt.Limit : BriefLimit;
     }
 
@@ -129,7 +162,7 @@ internal sealed class Rehearsal(RehearsalPlan plan, LocalServices host, HaproxyI
         /// <summary>The port of a frontend in the user's files.</summary>
         public int? OwnPort { get; init; }
 
-        public UrlObservation? Before { get; init; }
+        public List<UrlObservation> Before { get; init; } = [];
 
         public Message? Evidence { get; init; }
     }

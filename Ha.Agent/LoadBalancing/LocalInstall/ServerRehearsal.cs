@@ -1,6 +1,7 @@
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Rehearsals;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.LocalInstall;
 
@@ -19,13 +20,16 @@ internal sealed class ServerRehearsal(CheckTrial checks, LocalHaproxy haproxy)
         {
             SystemAuthorities = ServiceGenerator.FindSystemAuthorities(),
         };
-        var results = checks.RunAll(haproxy, all, context);
+        var results = checks.RunAll(haproxy, all, context,
+            early => trials.TrueForAll(trial => trial.IsBeyondDoubt(check => early[IndexOf(check)])));
         return
         [
             .. from trial in trials
-            let evidence = trial.Judge(check => results[all.FindIndex(other => ReferenceEquals(other, check))])
+            let evidence = trial.Judge(check => results[IndexOf(check)])
             where evidence is not null
             select (trial, evidence.Text),
         ];
+
+        int IndexOf(ServiceDefinition check) => all.FindIndex(other => ReferenceEquals(other, check));
     }
 }

@@ -17,11 +17,12 @@ internal sealed class RequestAttempt(PlannedRequest plan)
     /// <summary>HAProxy needs 3 s to give up on a server that refuses connections.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
 
-    private const int MaxLocation = 300;
+    private const int MaxLocation = 300, MaxIssuers = 4, MaxName = 64, KeyIdBytes = 4;
 
     private readonly TestedRequest url = TestedRequest.Read(new(plan.Request.Url)).Request!;
     private readonly Stopwatch clock = Stopwatch.StartNew();
     private CertificateValidity? certificate;
+    private CertificateChain? authorities;
 
     private IPEndPoint Target => new(IPAddress.Parse(plan.Request.Address), url.Address.Port);
 
@@ -45,7 +46,7 @@ internal sealed class RequestAttempt(PlannedRequest plan)
             seen = seen with { Sight = Sight.Failed, Cause = cause.Text };
         }
 
-        return seen with { Certificate = certificate, DurationMs = clock.ElapsedMilliseconds };
+        return seen with { Certificate = certificate, Chain = authorities, DurationMs = clock.ElapsedMilliseconds };
     }
 
     private static UrlObservation Failed(Message cause) => new() { Sight = Sight.Failed, Cause = cause.Text };
@@ -60,9 +61,36 @@ internal sealed class RequestAttempt(PlannedRequest plan)
         _ => Failed(SentError(status)),
     };
 
-    private static string Shown(string location) => string.Concat(
-        (location.Split('?', '#') is [var path, _, ..] ? $"{path}?***" : location)
-        .Take(MaxLocation).Select(static letter => letter is > ' ' and <= '~' ? letter : '_'));
+    private static string Shown(string location) => Printable(
+        (location.Split('?', '#') is [var path, _, ..] ? $"{path}?***" : location).Replace(' ', '_'), MaxLocation);
+
+    private static string Printable(string text, int length) =>
+        string.Concat(text.Take(length).Select(static letter => letter is >= ' ' and <= '~' ? letter : '_'));
+
+    private static CertificateChain Read(X509Chain chain)
+    {
+        const X509ChainStatusFlags UnknownRoot = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
+        var flaws = chain.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, static (all, one) => all | one.Status);
+        return new(flaws == X509ChainStatusFlags.NoError, (flaws & ~UnknownRoot) != X509ChainStatusFlags.NoError ? [] :
+        [
+            .. chain.ChainElements.Select(static element => element.Certificate)
+                .Where(static link => link.Subject != link.Issuer).TakeLast(MaxIssuers).Select(IssuerOf),
+        ]);
+    }
+
+    private static CertificateIssuer IssuerOf(X509Certificate2 link)
+    {
+        var name = Printable(link.GetNameInfo(X509NameType.SimpleName, forIssuer: true), MaxName);
+        try
+        {
+            return new(name, link.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()
+                ?.KeyIdentifier is { Length: >= KeyIdBytes } key ? Convert.ToHexString(key.Span[..KeyIdBytes]) : null);
+        }
+        catch (CryptographicException)
+        {
+            return new(name);
+        }
+    }
 
     /// <returns>Null if it is connected.</returns>
     private UrlObservation? Connect(ProbeSocket socket)
@@ -139,6 +167,8 @@ internal sealed class RequestAttempt(PlannedRequest plan)
     private SslClientAuthenticationOptions TlsOptions() => new()
     {
         TargetHost = url.Address.Host,
+        // A resumed session shows no certificate.
+        AllowTlsResume = false,
         CertificateChainPolicy = new()
         {
             RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true,
@@ -150,6 +180,7 @@ internal sealed class RequestAttempt(PlannedRequest plan)
                 : errors == SslPolicyErrors.None ? CertificateValidity.Valid
                 : chain?.ChainStatus.Any(static one => one.Status.HasFlag(X509ChainStatusFlags.NotTimeValid)) == true
                     ? CertificateValidity.Expired : CertificateValidity.Untrusted;
+            authorities = presented is null || chain is null ? null : Read(chain);
             return certificate is not null;
         },
     };

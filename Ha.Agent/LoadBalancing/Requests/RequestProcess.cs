@@ -18,6 +18,12 @@ internal sealed class RequestProcess(ProgramRun programs, string agent, IReadOnl
     private readonly string[] variables =
         [.. environment.Where(static one => !one.StartsWith("HOME=", StringComparison.Ordinal)), "HOME=/nonexistent"];
 
+    private string[] Trustless =>
+    [
+        .. variables.Where(static one => !one.StartsWith("SSL_CERT_", StringComparison.Ordinal)),
+        "SSL_CERT_FILE=/nonexistent", "SSL_CERT_DIR=/nonexistent",
+    ];
+
     /// <summary>The child process; null for other arguments.</summary>
     public static int? Run(string[] arguments)
     {
@@ -41,7 +47,8 @@ internal sealed class RequestProcess(ProgramRun programs, string agent, IReadOnl
             using var input =
                 ProgramInput.Of(JsonSerializer.Serialize(plans, UrlRequestJson.Default.PlannedRequestArray));
             var end = programs.Run(new(OperationKind.Probe, RequestAttempt.Limit * 1.5, static _ => { }), agent,
-                [Argument], variables, Argument, new OutputExcerpt(PeerTopic.DefaultMaxLength), input: input);
+                [Argument], Array.TrueForAll(plans, static plan => plan.Request.IgnoresTrust) ? Trustless : variables,
+                Argument, new OutputExcerpt(PeerTopic.DefaultMaxLength), input: input);
             if (UrlRequestJson.Default.UrlObservationArray.ParseOrDefault(end.Output) is { } results) return results;
             problem = (end.Failure?.Output ?? end.Description).Split('\n')[0];
         }

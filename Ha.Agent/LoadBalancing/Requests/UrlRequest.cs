@@ -14,6 +14,9 @@ internal sealed record UrlRequest(string Url, string Address, string? Node = nul
 
     /// <summary>How long a TCP connection must stay open; by default until the limit.</summary>
     public TimeSpan? Hold { get; init; }
+
+    /// <summary>Whether the sender may omit the node's authorities, which take longer to load than a request.</summary>
+    public bool IgnoresTrust { get; init; }
 }
 
 /// <summary>A request with what the services say about its port, so that its sender needs no configuration.</summary>

@@ -12,10 +12,12 @@ namespace Ha.Agent.LoadBalancing.Services;
 /// </summary>
 internal sealed class CheckTrial(ProgramRun programs)
 {
+    /// <summary>HAProxy shows a name that it is resolving like one that does not resolve.</summary>
+    public static readonly TimeSpan NameTimeout = TimeSpan.FromSeconds(2);
+
     /// <summary>Longer than the default timeout of an HTTP check.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(6);
 
-    private static readonly TimeSpan NameTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan DefaultInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
@@ -24,8 +26,9 @@ internal sealed class CheckTrial(ProgramRun programs)
         RunAll(haproxy, [service], context)[0];
 
     /// <summary>The same for several services at once, in their order.</summary>
-    public List<ImmutableArray<HaproxyServer>> RunAll(
-        LocalHaproxy haproxy, List<ServiceDefinition> services, RenderContext context)
+    /// <param name="suffice">Whether the results so far, in which pending checks have failed, end the trial.</param>
+    public List<ImmutableArray<HaproxyServer>> RunAll(LocalHaproxy haproxy, List<ServiceDefinition> services,
+        RenderContext context, Predicate<List<ImmutableArray<HaproxyServer>>>? suffice = null)
     {
         services = [.. services.Select(static (service, index) => service with
         {
@@ -60,16 +63,19 @@ internal sealed class CheckTrial(ProgramRun programs)
             ImmutableArray<HaproxyBackend> backends = [];
             programs.Run(new(OperationKind.Probe, 2 * Limit, child =>
             {
-                backends = AwaitResults(child.Id, socket);
+                backends = AwaitResults(child.Id, socket, read => suffice?.Invoke(ResultsIn(read)) == true);
                 child.Kill();
             }), haproxy.Settings.Binary, ["-q", "-db", "-f", config], haproxy.Environment, "check");
-            return services.ConvertAll(service => backends.Where(backend => backend.Name == ProxyNames.Backend(service))
-                .SelectMany(static backend => backend.Servers).Select(WithState).ToImmutableArray());
+            return ResultsIn(backends);
         }
         finally
         {
             Directory.Delete(directory, recursive: true);
         }
+
+        List<ImmutableArray<HaproxyServer>> ResultsIn(ImmutableArray<HaproxyBackend> backends) =>
+            services.ConvertAll(service => backends.Where(backend => backend.Name == ProxyNames.Backend(service))
+                .SelectMany(static backend => backend.Servers).Select(WithState).ToImmutableArray());
     }
 
     // Before its first check, HAProxy reports a server as up.
@@ -83,7 +89,8 @@ internal sealed class CheckTrial(ProgramRun programs)
             Check = IsPending(server) ? check with { Result = "L7TOUT" } : check,
         };
 
-    private static ImmutableArray<HaproxyBackend> AwaitResults(int process, string socket)
+    private static ImmutableArray<HaproxyBackend> AwaitResults(
+        int process, string socket, Predicate<ImmutableArray<HaproxyBackend>> suffice)
     {
         ImmutableArray<HaproxyBackend> backends = [];
         var clock = Stopwatch.StartNew();
@@ -93,7 +100,7 @@ internal sealed class CheckTrial(ProgramRun programs)
             if (StatusText.Backends(RuntimeSocket.QueryMaster(socket, Limit - clock.Elapsed, "show stat").Text)
                 is not [_, ..] read) continue;
             backends = [.. read];
-            if (!backends.SelectMany(static backend => backend.Servers).Any(server => IsPending(server)
+            if (suffice(backends) || !backends.SelectMany(static one => one.Servers).Any(server => IsPending(server)
                 || (server.Check?.Result == HaproxyServerCheck.Unresolved && clock.Elapsed < NameTimeout))) break;
         }
 

@@ -1,5 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
@@ -19,10 +20,16 @@ internal sealed class ConfigurationMerger(ConfigurationEditor editor, ClusterFac
     /// <summary>After this time without a merge, for example because it is too large, an operator may choose.</summary>
     public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
+    /// <summary>The engine rejects a longer one.</summary>
+    private const int MaxReason = 1024;
+
     private Plan? plan;
     private Task submission = Task.CompletedTask;
     private long? divergedAt;
     private volatile bool hasGivenUp;
+
+    /// <summary>Takes the configuration in use and a merged one. The evidence if a site gets worse. Blocks.</summary>
+    public Func<ConfigurationDocument, ConfigurationDocument, string?> Rehearse { get; init; } = static (_, _) => null;
 
     /// <summary>One finding for each pair of nodes that have conflicting versions of objects.</summary>
     public static IEnumerable<ServiceFinding> Findings(string node, ConfigurationDocument document) =>
@@ -55,12 +62,27 @@ internal sealed class ConfigurationMerger(ConfigurationEditor editor, ClusterFac
 
     private Plan Prepare(ConfigurationSides sides)
     {
-        var merge = sides.Merge(document => Read(document).Refusal is null);
+        var began = editor.Clock.GetTimestamp();
+        var evidence = new Dictionary<string, string?>(StringComparer.Ordinal);
+        var merge = sides.Merge(document => Read(document).Refusal is null, KeepsSites);
         var reason = MergeMessages.MergeReason($"{sides.Offer.Version}", sides.OtherNode,
             NameList.Of(merge.InUseChanges), $"{sides.Own.Version}", sides.Node, NameList.Of(merge.OtherChanges));
         if (merge.Conflicts.Count > 0)
             reason = MergeMessages.MergeReasonWithConflicts(reason, NameList.Of(merge.Conflicts));
-        return new(sides, Read(merge.Document), reason.Text);
+        if (merge.Conflicts.Count > 0 && evidence.Values.LastOrDefault(static text => text is not null) is { } worse)
+            reason = MergeMessages.MergeReasonWithEvidence(reason, worse);
+        return new(sides, Read(merge.Document), reason.Text[..Math.Min(reason.Text.Length, MaxReason)]);
+
+        bool KeepsSites(ConfigurationDocument document)
+        {
+            if (!ServiceTopology.ServicesDiffer(sides.InUse, document)) return true;
+            document = document with { Version = sides.InUse.Version };
+            var key = Convert.ToHexString(SHA256.HashData(ConfigurationText.Write(document)));
+            if (evidence.TryGetValue(key, out var known)) return known is null;
+            // What there is no time to try becomes a conflict.
+            return editor.Clock.GetElapsedTime(began) < MaxWait
+                && (evidence[key] = Rehearse(sides.InUse, document)) is null;
+        }
 
         ProposedConfiguration Read(ConfigurationDocument document) => ProposedConfiguration.Read(
             ConfigurationText.Write(document with { Version = sides.Own.Version }), facts, sides.Own.Document);

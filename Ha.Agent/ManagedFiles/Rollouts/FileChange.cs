@@ -26,8 +26,7 @@ internal sealed record FileChange(string Set, string Author, string Reason, Immu
     /// <summary>As <see cref="HistoryEntry.PartOf"/>.</summary>
     public string? PartOf { get; init; }
 
-    /// <summary>Whether it must make no site worse. What is forced, or the cluster's own change, is not tried.
-    /// </summary>
+    /// <summary>Whether it must make no site worse. What is forced, or only derived, is not tried.</summary>
     public bool IsRehearsed { get; init; }
 
     /// <summary>What the nodes try for that. The coordinator derives it.</summary>

@@ -44,7 +44,10 @@ internal sealed class FileSets : IDisposable
     {
         (_options, Blobs, _configuration, _warn) = (options, blobs, configuration, warn);
         var effects = new RolloutEffects(Send, _threads.Schedule, input => post(input),
-            (document, content) => Generated.Generate(document, content), sides => Generated.MergeCertificates(sides));
+            (document, content) => Generated.Generate(document, content), sides => Generated.MergeCertificates(sides))
+        {
+            FindConfiguration = version => Generated.FindConfiguration(version),
+        };
         _context = new RolloutContext(
             options.Node, NewId(), new RevisionStore(new StoreDisk(options.StateDirectory, blobs)), local, effects);
         _node = new RolloutNode(_context, warn);

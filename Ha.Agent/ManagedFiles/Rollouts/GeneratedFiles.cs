@@ -8,4 +8,8 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 /// <param name="MergeCertificates">Decides which files of managed certificates a merge keeps.</param>
 internal sealed record GeneratedFiles(
     Func<ConfigurationDocument, FileSetContent, Generation> Generate,
-    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates);
+    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates)
+{
+    /// <summary>A stored version, or else the configuration in use, also while the members have diverged.</summary>
+    public Func<ConfigurationVersion?, ConfigurationDocument?> FindConfiguration { get; init; } = static _ => null;
+}

@@ -16,7 +16,7 @@ internal sealed record Proposal(Revision? Revision, string Change, ImmutableArra
 }
 
 /// <summary>Applies a change to the committed version, and generates files. It runs as a scheduled task.</summary>
-/// <param name="active">The configuration before the change; null while the members disagree about it.</param>
+/// <param name="active">The configuration before the change; null if it is unknown.</param>
 internal sealed class ProposalBuilder(RolloutContext context, Revision? head, FileSetContent? committed,
     DateTimeOffset now, ConfigurationDocument? active)
 {
@@ -53,11 +53,16 @@ internal sealed class ProposalBuilder(RolloutContext context, Revision? head, Fi
     /// <summary>Puts the other side's changes into use, except those that conflict with this side's.</summary>
     /// <param name="configuration">Without one, the merge stays open, because services may need any certificate.
     /// </param>
-    /// <param name="withUserFiles">False after the complete merge has failed.</param>
-    public Proposal BuildMerge(string rolloutId, ConfigurationDocument? configuration, bool withUserFiles)
+    public Proposal BuildMerge(string rolloutId, ConfigurationDocument? configuration, MergeScope scope)
     {
-        var content = committed!;
+        var (content, withUserFiles) = (committed!, scope == MergeScope.All);
+        var inUse = content.Files.ToDictionary(static file => file.Path, StringComparer.Ordinal);
         var certificates = Certificates(configuration).FindAll(edit => withUserFiles || edit.File is not null);
+        var replacing = scope < MergeScope.FirstReplacement ? []
+            : certificates.FindAll(edit => inUse.TryGetValue(edit.Path, out var file) && file != edit.File);
+        var declined = replacing.Take(scope == MergeScope.WithoutReplacement ? 1 : 0).ToList();
+        certificates = [.. certificates.Except(replacing.Skip(1))
+            .Select(edit => declined.Contains(edit) ? edit with { File = inUse[edit.Path] } : edit)];
         var replaced = values.Unused(content)
             .Where(value => withUserFiles && FileEdits.IsOfUser(content, value) && values.Replaces(content, value.Path))
             .Select(static value => new FileEdit(value.Path, value.File)).ToList();
@@ -66,12 +71,18 @@ internal sealed class ProposalBuilder(RolloutContext context, Revision? head, Fi
         {
             // A node of the other side has kept its own copy of a file that this side lacks.
             Overwrite = [.. replaced.Select(static edit => edit.Path)
-                .Except(content.Files.Select(static file => file.Path))],
+                .Except(inUse.Keys)],
+            // Services alone have been rehearsed as a change of the configuration, which is adopted by now.
+            IsRehearsed = scope != MergeScope.WithoutReplacement
+                && certificates.Concat(replaced).Any(edit => edit.File != inUse.GetValueOrDefault(edit.Path)),
         };
         var isComplete = withUserFiles
             && (configuration is not null || !context.Local.ImplicitSets().Any(set => set.Name == content.Name));
         return Build(rolloutId, change, withUserFiles ? configuration : null,
-            new([.. certificates.Select(static edit => edit.Path)], isComplete, IsAutomatic: true));
+            new([.. certificates.Select(static edit => edit.Path)], isComplete, IsAutomatic: true)
+            {
+                Declines = declined.Count > 0,
+            });
     }
 
     private Proposal Build(string rolloutId, FileChange change, ConfigurationDocument? configuration, Decision decision)
@@ -92,7 +103,7 @@ internal sealed class ProposalBuilder(RolloutContext context, Revision? head, Fi
         }
 
         if (FileEdits.CheckLimits(after) is { } excess) return Without(context.Error(excess));
-        var isForced = change.OverwritesAll || !change.Overwrite.IsEmpty || decision.EndsMerge
+        var isForced = change.OverwritesAll || !change.Overwrite.IsEmpty || decision.EndsMerge || decision.Declines
             || (change.EndsConflict && head?.Conflict is not null);
         if (!isForced && after.Files.SequenceEqual(before.Files)
             && (change.Definition is null || context.Store.Add(after) == head?.Manifest)) return Without();
@@ -203,5 +214,9 @@ internal sealed class ProposalBuilder(RolloutContext context, Revision? head, Fi
     }
 
     /// <param name="Paths">The paths whose values the version replaces.</param>
-    private sealed record Decision(ImmutableArray<string> Paths, bool EndsMerge, bool IsAutomatic = false);
+    private sealed record Decision(ImmutableArray<string> Paths, bool EndsMerge, bool IsAutomatic = false)
+    {
+        /// <summary>Whether it keeps a file against the other side's, which needs a version too.</summary>
+        public bool Declines { get; init; }
+    }
 }

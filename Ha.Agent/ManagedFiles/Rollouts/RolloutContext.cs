@@ -15,7 +15,11 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 /// <param name="MergeCertificates">Chooses among the files of certificates; called by a scheduled task.</param>
 internal sealed record RolloutEffects(Action<string, Packet> Send, Action<Task> Schedule, Action<ClusterInput> Post,
     Func<ConfigurationDocument, FileSetContent, Generation> Generate,
-    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates);
+    Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates)
+{
+    /// <summary>As <see cref="GeneratedFiles.FindConfiguration"/>.</summary>
+    public Func<ConfigurationVersion?, ConfigurationDocument?> FindConfiguration { get; init; } = static _ => null;
+}
 
 /// <summary>What the parts of a <see cref="RolloutNode"/> share: its identity, its boundaries and the step.</summary>
 internal sealed class RolloutContext(

@@ -117,15 +117,25 @@ internal sealed class SetCoordinator(
         var document = board.AgreesOnConfiguration ? Configuration : null;
         if (context.Cluster.Obstacle is not null || _merges.Next(replica.Head, document?.Version) is not { } attempt)
             return null;
-        var builder = NewBuilder();
+        // The files may still be those of the configuration before the other side's changes.
+        var generated = document is null ? null : replica.Head!.Configuration;
+        var builder = NewBuilder(context.Effects.FindConfiguration(generated));
         return Begin(RecentRollouts.Queued(attempt.Id, replica.Name),
-            () => () => builder.BuildMerge(attempt.Id, document, attempt.WithUserFiles));
+            () => () => builder.BuildMerge(attempt.Id, document, attempt.Scope));
     }
 
     private void EndMerge(Rollout rollout)
     {
-        if (rollout.State != RolloutState.Succeeded && !_merges.Last!.IsRepeat) ReportFailure(rollout);
-        _merges.End(rollout.State, replica.Head!);
+        var (attempt, worse) = (_merges.Last!, rollout.Errors.FirstOrDefault(static one => one.IsRegression == true));
+        if (worse is not null && (attempt.Scope == MergeScope.FirstReplacement || !attempt.IsRepeat))
+        {
+            context.Report(EventKind.CommandFailed, EventSeverity.Warning, replica.Name, attempt.Scope == MergeScope.All
+                ? MergeMessages.MergeMakesWorse(replica.Name, worse.Message)
+                : MergeMessages.MergeDiscardsCertificate(replica.Name, worse.Message));
+        }
+        else if (rollout.State != RolloutState.Succeeded && !attempt.IsRepeat) ReportFailure(rollout);
+
+        _merges.End(rollout, worse is not null, replica.Head!);
         // The merged files may be what a failed configuration has lacked.
         _configurationRetry.MakeDue();
     }
@@ -192,8 +202,9 @@ internal sealed class SetCoordinator(
             .Select(static file => file.Hash);
     }
 
-    private ProposalBuilder NewBuilder(ConfigurationDocument? active = null) =>
-        new(context, replica.Head, replica.Content, context.Time.Wall, active ?? context.Cluster.Configuration);
+    private ProposalBuilder NewBuilder(ConfigurationDocument? active = null) => new(context, replica.Head,
+        replica.Content, context.Time.Wall,
+        active ?? context.Cluster.Configuration ?? context.Effects.FindConfiguration(null));
 
     private void EndConfiguration(Rollout rollout, ConfigurationVersion version)
     {

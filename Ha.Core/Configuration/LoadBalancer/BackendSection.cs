@@ -8,7 +8,7 @@ internal sealed class BackendSection(
 {
     public const string HttpTimeout = "1min";
 
-    private const string StreamTimeout = "1h";
+    public const string StreamTimeout = "1h";
     private const string SourceLifetime = "30min";
     private const string LongestLifetime = "576h";
     private const string ServerInUse = $"ipv6({ProxyNames.ServerInUseKey})";

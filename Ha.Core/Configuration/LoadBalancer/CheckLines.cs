@@ -5,6 +5,9 @@ namespace Ha.Core.Configuration.LoadBalancer;
 /// <summary>The lines of a backend that define its servers' health check.</summary>
 internal sealed class CheckLines(ServiceDefinition service)
 {
+    public const string DefaultInterval = "2s", DefaultHttpTimeout = "5s";
+    public const int DefaultRise = 2;
+
     // Servers are expected to be down during maintenance, which must raise no alarm.
     private readonly ServerCheck check = service.Maintenance == true ? new() { Type = ServerCheckType.None }
         : service.Check ?? new() { Type = ServerCheckType.Tcp };
@@ -67,8 +70,8 @@ internal sealed class CheckLines(ServiceDefinition service)
         if (check.Type == ServerCheckType.Http) WriteRequest(output);
 
         var defaults = check.Type == ServerCheckType.None ? ""
-            : $" check inter {Duration(check.Interval ?? "2s")} rise {check.Rise ?? 2} fall {check.Fall ?? 3}"
-                + (check.Port is { } port ? $" port {port}" : "");
+            : $" check inter {Duration(check.Interval ?? DefaultInterval)} rise {check.Rise ?? DefaultRise}"
+                + $" fall {check.Fall ?? 3}" + (check.Port is { } port ? $" port {port}" : "");
         if (ServiceRenderer.UsesOneServer(service) || (service.Mode == ServiceMode.Tcp && defaults.Length > 0))
             defaults += " on-marked-down shutdown-sessions";
         if (defaults.Length > 0) output.Line($"default-server{defaults}");
@@ -82,6 +85,6 @@ internal sealed class CheckLines(ServiceDefinition service)
         output.Line($"http-check send meth GET uri {Quote(check.Path ?? "/")}"
             + $" ver HTTP/1.1 hdr Host {Literal(HostHeader)}");
         output.Line($"http-check expect status {check.Status ?? "200-399,401,403"}");
-        if (check.Interval is null) output.Line("timeout check 5s");
+        if (check.Interval is null) output.Line($"timeout check {DefaultHttpTimeout}");
     }
 }

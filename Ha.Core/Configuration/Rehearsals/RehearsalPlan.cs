@@ -13,6 +13,12 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
     /// <summary>The services that merely share a port have one set of rules, so a sample stands for them.</summary>
     private const int MaxNeighbours = 16;
 
+    /// <summary>Like <see cref="Ports"/>, for the sites after the change, to which redirects are followed.</summary>
+    public ImmutableArray<ServiceDefinition> Targets { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The longest time that the health checks of a service need to find a server up.</summary>
+    public TimeSpan CheckTime { get; init; }
+
     /// <summary>Whether it needs the change installed. Trying servers does not.</summary>
     [JsonIgnore]
     public bool SendsRequests => HasUserFiles || !Requests.IsEmpty;
@@ -44,10 +50,16 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         var sample = Choose(neighbours.Where((_, index) => index % step == 0), MaxNeighbours);
         var chosen = Choose(first, MaxRequests).Concat(sample).Take(MaxRequests).ToList();
         var plan = new RehearsalPlan([.. chosen.Select(static one => one.Request)],
-            [.. chosen.Select(static one => one.Service).DistinctBy(static service => service.Id).Select(PortOnly)],
+            PortsOnly(chosen.Select(static one => one.Service).DistinctBy(static service => service.Id)),
             [.. changes.Where(static change => change.IsEdited).SelectMany(ServerTrial.Of).Take(MaxTrials)],
             hasUserFiles);
-        return plan.SendsRequests || !plan.Servers.IsEmpty ? plan : null;
+        if (!plan.SendsRequests) return plan.Servers.IsEmpty ? null : plan;
+        return plan with
+        {
+            Targets = PortsOnly(
+                after.Where(static service => service.Mode != ServiceMode.Tcp && ServiceChange.CanBeAsked(service))),
+            CheckTime = before.Concat(after).Select(ServiceTimes.ToPassChecks).DefaultIfEmpty().Max(),
+        };
     }
 
     // Each service gets one request before any gets its second.
@@ -69,12 +81,22 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         select (listener.Address, line),
     ];
 
-    private static ServiceDefinition PortOnly(ServiceDefinition service) => new()
-    {
-        Id = service.Id, Mode = service.Mode, Listen = service.Listen, Hosts = service.Hosts,
-        Certificates = service.Certificates, RedirectToHttps = service.RedirectToHttps,
-        AcceptProxy = service.AcceptProxy, TrustedProxies = service.TrustedProxies,
-    };
+    // One entry for the services that are reached alike keeps the plan small.
+    private static ImmutableArray<ServiceDefinition> PortsOnly(IEnumerable<ServiceDefinition> services) =>
+    [
+        .. from service in services
+        group service by (service.Mode, string.Join(' ', service.Listen), service.Hosts.IsEmpty,
+            service.Certificates.IsEmpty, service.RedirectToHttps, service.AcceptProxy,
+            service.TrustedProxies?.Networks.FirstOrDefault()) into alike
+        let first = alike.First()
+        select new ServiceDefinition
+        {
+            Id = first.Id, Mode = first.Mode, Listen = first.Listen,
+            Hosts = [.. alike.SelectMany(static service => service.Hosts)], Certificates = first.Certificates,
+            RedirectToHttps = first.RedirectToHttps, AcceptProxy = first.AcceptProxy,
+            TrustedProxies = first.TrustedProxies,
+        },
+    ];
 
     private sealed record Site(ServiceChange Change, bool IsExposed);
 }

@@ -14,6 +14,9 @@ public enum StatedChanges
 
     /// <summary>The path has got other servers, which may be another application.</summary>
     Application = 4,
+
+    /// <summary>The path has a new server, which may begin with another page.</summary>
+    Servers = 8,
 }
 
 /// <summary>A request that must not get a worse response after a change than before it.</summary>

@@ -18,16 +18,56 @@ public static class ResponseComparison
     /// <summary>Whether a response shows something that a change could break.</summary>
     public static bool Serves(UrlObservation seen) => OutcomeOf(seen) is not (Outcome.Unknown or Outcome.Down);
 
-    /// <summary>The evidence that the later response is worse; null if it is not.</summary>
-    public static Message? FindWorse(RehearsedRequest request, UrlObservation before, UrlObservation after)
+    /// <summary>The evidence that the later visit is worse; null if it is not.</summary>
+    /// <param name="before">The response, and those to the redirects that <see cref="RedirectTargets"/> follows.
+    /// </param>
+    public static Message? FindWorse(
+        RehearsedRequest request, IReadOnlyList<UrlObservation> before, IReadOnlyList<UrlObservation> after)
     {
-        if (!Serves(before) || OutcomeOf(after) == Outcome.Unknown) return null;
-        if (before.Certificate is CertificateValidity.Valid or CertificateValidity.Untrusted
-            && !(after.Certificate <= before.Certificate))
-            return RehearsalWorse(request.Url, Describe(before.Certificate), Describe(after.Certificate));
-        if (!IsWorse(request, before, after)) return null;
-        return RehearsalWorse(request.Client is null ? request.Url : $"{request.Url} from {request.Client}",
-            Describe(before), Describe(after));
+        var (old, next) = (before[0], after[0]);
+        if (!Serves(old) || OutcomeOf(next) == Outcome.Unknown) return null;
+        if (FindWorseCertificate(request, old, next) is { } rejected) return rejected;
+        var url = request.Client is null ? request.Url : $"{request.Url} from {request.Client}";
+        if (IsWorse(request, old, next) && !IsNewStartPage(request, old, after))
+            return RehearsalWorse(url, Describe(old), Describe(next));
+        if (Loops(before) || IsDeadEnd(before)
+            || (old.Responder, next.Responder) is (Responder.Haproxy, Responder.Server)) return null;
+        if (Loops(after))
+        {
+            return RehearsalRedirectLoop(url, Describe(old),
+                string.Join(" and ", after.Select(static seen => seen.Location).Distinct().Take(2)));
+        }
+
+        // The target of an unchanged redirect has a request of its own, unless the change removes it.
+        return request.IsExposed && IsDeadEnd(after) && old.Location != next.Location
+            ? RehearsalWorse(url, Describe(old), $"{Describe(next)}, and then {Describe(after[^1])}") : null;
+    }
+
+    private static bool Loops(IReadOnlyList<UrlObservation> visit) => visit.Count > RedirectTargets.MaxRedirects;
+
+    // A site that demands a client's certificate gives no status.
+    private static bool IsDeadEnd(IReadOnlyList<UrlObservation> visit) =>
+        visit is [_, .., { Status: not null } last] && OutcomeOf(last) == Outcome.Down;
+
+    private static bool IsNewStartPage(
+        RehearsedRequest request, UrlObservation old, IReadOnlyList<UrlObservation> after) =>
+        request.Stated.HasFlag(StatedChanges.Servers) && old.Responder == Responder.Server
+        && after[0] is { Responder: Responder.Server, Location: not null } next
+        && (after.Count > 1 || TargetOf(request, next) == new Uri(request.Url).GetLeftPart(UriPartial.Authority));
+
+    private static Message? FindWorseCertificate(RehearsedRequest request, UrlObservation before, UrlObservation after)
+    {
+        if (Fits(before.Certificate) && !Fits(after.Certificate))
+            return RehearsalWorse(request.Url, "a certificate for that name", Describe(after.Certificate));
+        // A service without host names is asked by address, but its clients use a name of the certificate.
+        var wasAccepted = Fits(before.Certificate) || new Uri(request.Url).HostNameType != UriHostNameType.Dns;
+        return wasAccepted && before.Chain is { Issuers: [.., var root] } && after.Chain is { IsTrusted: false } chain
+            && !chain.Issuers.Any(issuer => issuer.Name == root.Name
+                && (issuer.KeyId is null || root.KeyId is null || issuer.KeyId == root.KeyId))
+            ? RehearsalOtherAuthority(request.Url, root.Name) : null;
+
+        static bool Fits(CertificateValidity? validity) =>
+            validity is CertificateValidity.Valid or CertificateValidity.Untrusted;
     }
 
     // A certificate that never fitted, as for a request by address, leaves the status to compare.
@@ -83,10 +123,8 @@ public static class ResponseComparison
 
     private static string Describe(CertificateValidity? certificate) => certificate switch
     {
-        CertificateValidity.Valid => "a valid certificate",
-        CertificateValidity.Untrusted => "a certificate without a trusted chain",
         CertificateValidity.WrongName => "a certificate for other names",
         CertificateValidity.Expired => "a certificate that has expired, or is not valid yet",
-        null => "no TLS handshake",
+        _ => "no TLS handshake",
     };
 }

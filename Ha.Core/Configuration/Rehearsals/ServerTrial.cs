@@ -54,6 +54,14 @@ public sealed record ServerTrial(string Url, ServerChecks Before, ServerChecks A
         ];
     }
 
+    /// <summary>Whether the proposed servers work so well that no result of a present one could count against them.
+    /// </summary>
+    public bool IsBeyondDoubt(Func<ServiceDefinition, ImmutableArray<HaproxyServer>> resultsOf) =>
+        After.Health.Servers.Any(static server => server.Weight != 0)
+        && !(After.Traffic.Mode == ServiceMode.Tcp && Before.Health.Servers.Any(static one => one.Tls > ServerTls.Off))
+        && resultsOf(After.Health).All(static server => Passes(server.Check))
+        && resultsOf(After.Traffic).All(static server => Passes(server.Check) && server.Check?.Code is not >= 400);
+
     internal static IEnumerable<ServerTrial> Of(ServiceChange change) =>
         from path in change.Paths().DistinctBy(static path => path.Next.Zone.Target?.Path)
         let before = ChecksOf(path.Old)

@@ -11,7 +11,7 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
     /// <summary>Whether it stands for the host names or paths that a service takes from another one.</summary>
     public bool TakesOver { get; private init; }
 
-    /// <summary>The services that continue, also under another id, or take over, and are not in maintenance.</summary>
+    /// <summary>The services that continue, also under another id, or take over.</summary>
     /// <param name="includesNewPorts">Whether a service on a new port may replace a frontend of the user.</param>
     public static List<ServiceChange> Between(
         ImmutableArray<ServiceDefinition> before, ImmutableArray<ServiceDefinition> after, bool includesNewPorts)
@@ -25,10 +25,13 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
             let old = known.GetValueOrDefault(next.Id) ?? gone.Find(other => HaveSameClients(other, next))
                 ?? (includesNewPorts && !ports.Overlaps(next.Listen) ? next : null)
             from change in new[] { Continued(old, next), TakenOver(before, old, next) }.OfType<ServiceChange>()
-            where next.Maintenance != true
             select change,
         ];
     }
+
+    // A connection to a database can choose the server in use, which the nodes share.
+    public static bool CanBeAsked(ServiceDefinition service) =>
+        service is { Mode: not ServiceMode.Forward, Maintenance: not true } && !ServiceRenderer.UsesOneServer(service);
 
     public static string UrlOf(ServiceListener listener, string host, string prefix)
     {
@@ -55,7 +58,6 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
     /// <summary>One request for each port, host name, path and kind of client that both sides have.</summary>
     public IEnumerable<RehearsedRequest> Requests()
     {
-        // A connection to a database can choose the server in use, which the nodes share.
         if (!CanBeAsked(Before) || !CanBeAsked(After) || (Before.AcceptProxy == true) != (After.AcceptProxy == true)
             || (Before.AcceptProxy == true && !TrustsSameProxies())) return [];
         var paths = Paths().Where(static path => path.Old.Zone.ClientAuthorities == path.Next.Zone.ClientAuthorities)
@@ -80,7 +82,7 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
     }
 
     private static ServiceChange? Continued(ServiceDefinition? old, ServiceDefinition next) =>
-        old is { Maintenance: not true } ? new(old, next, !ServiceEquality.AreEqual(old, next)) : null;
+        old is null ? null : new(old, next, !ServiceEquality.AreEqual(old, next));
 
     private static ServiceChange? TakenOver(
         ImmutableArray<ServiceDefinition> before, ServiceDefinition? old, ServiceDefinition next)
@@ -102,9 +104,6 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
         old.Listen.Intersect(next.Listen).Any() && (old.Hosts.IsEmpty ? next.Hosts.IsEmpty : next.Hosts
             .SelectMany(static host => new[] { host, $"*.{host.Split('.', 2)[^1]}" })
             .Intersect(old.Hosts, StringComparer.OrdinalIgnoreCase).Any());
-
-    private static bool CanBeAsked(ServiceDefinition service) =>
-        service.Mode != ServiceMode.Forward && !ServiceRenderer.UsesOneServer(service);
 
     private static bool SpeaksTls(ServiceListener listener) => listener.IsTls || listener.IsPassthrough;
 
@@ -134,7 +133,11 @@ internal sealed record ServiceChange(ServiceDefinition Before, ServiceDefinition
     {
         return (AdmitsAlike(old.Zone, next.Zone) ? StatedChanges.None : StatedChanges.Access)
             | (RedirectOf(old) == RedirectOf(next) ? StatedChanges.None : StatedChanges.Redirect)
-            | (old.Zone.Target?.Path == next.Zone.Target?.Path ? StatedChanges.None : StatedChanges.Application);
+            | (old.Zone.Target?.Path == next.Zone.Target?.Path ? StatedChanges.None : StatedChanges.Application)
+            | (ServersOf(next).Except(ServersOf(old)).Any() ? StatedChanges.Servers : StatedChanges.None);
+
+        static IEnumerable<string> ServersOf(Entrance of) =>
+            of.Backend.Settings.Servers.Select(static server => server.Address);
 
         static (string?, bool?, string?, bool?, string, bool?) RedirectOf(Entrance of) => (
             of.Service.RedirectTo, of.Service.RedirectExact, of.Zone.Rule?.RedirectTo, of.Zone.Rule?.RedirectExact,

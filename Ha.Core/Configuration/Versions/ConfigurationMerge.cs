@@ -11,12 +11,14 @@ public sealed class ConfigurationMerge
 {
     /// <param name="basis">The last version that both had. Without it, every difference is a conflict.</param>
     /// <param name="inUse">The side whose objects stay in use if they conflict.</param>
-    public ConfigurationMerge(
-        ConfigurationDocument? basis, MergeSide inUse, MergeSide other, Func<ConfigurationDocument, bool> isValid)
+    /// <param name="keepsSites">Whether a valid result may be put into use without an operator.</param>
+    public ConfigurationMerge(ConfigurationDocument? basis, MergeSide inUse, MergeSide other,
+        Func<ConfigurationDocument, bool> isValid, Func<ConfigurationDocument, bool>? keepsSites = null)
     {
         var old = basis is null ? null : ConfigurationObjects.Of(basis);
         var (first, second) = (ConfigurationObjects.Of(inUse.Document), ConfigurationObjects.Of(other.Document));
-        var merged = new ChangeSelection(old, first, second, isValid).Apply();
+        var merged = new ChangeSelection(
+            old, first, second, document => isValid(document) && keepsSites?.Invoke(document) != false).Apply();
         var alternative = new ChangeSelection(old, second, first, isValid).Apply();
         var differing = first.Names.Union(second.Names).Where(name => first[name] != second[name]).ToList();
         Conflicts = differing.FindAll(name => merged[name] != alternative[name]);

@@ -8,8 +8,9 @@ public sealed record ConfigurationSides(
 {
     public ConfigurationRecord Own => History.Current!;
 
-    public ConfigurationMerge Merge(Func<ConfigurationDocument, bool> isValid) =>
-        new(FindBasis(), new(OtherNode, InUse), new(Node, Own.Document), isValid);
+    public ConfigurationMerge Merge(
+        Func<ConfigurationDocument, bool> isValid, Func<ConfigurationDocument, bool>? keepsSites = null) =>
+        new(FindBasis(), new(OtherNode, InUse), new(Node, Own.Document), isValid, keepsSites);
 
     // It must contain everything that both sides have had. Otherwise a later removal on one side would look like an
     // addition on the other.

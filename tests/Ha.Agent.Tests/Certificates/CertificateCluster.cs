@@ -31,6 +31,7 @@ internal sealed class CertificateCluster : TimeProvider, IDisposable
     public DateTimeOffset Now { get; set; } = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
     public string Leader { get; set; } = "s1";
     public bool RolloutsFail { get; set; }
+    public bool RehearsalsFail { get; set; }
     public int Rollouts => rollouts.Count;
     public List<ServiceDefinition> Services { get; } = [];
     public ConcurrentQueue<string> Warnings { get; } = new();
@@ -80,7 +81,9 @@ internal sealed class CertificateCluster : TimeProvider, IDisposable
     private ChangeResult Submit(FileChange change)
     {
         var files = Content.Files.ToDictionary(static file => file.Path);
-        var fails = RolloutsFail || change.Edits.Any(edit => edit.ExpectedHash is { } expected
+        var isWorse = RehearsalsFail && change.IsRehearsed
+            && change.Edits.Any(static edit => edit.Path == Layout.Certificate("shop"));
+        var fails = RolloutsFail || isWorse || change.Edits.Any(edit => edit.ExpectedHash is { } expected
             && expected != (files.GetValueOrDefault(edit.Path)?.Hash ?? FileEdit.Absent));
         foreach (var edit in change.Edits)
         {
@@ -93,7 +96,8 @@ internal sealed class CertificateCluster : TimeProvider, IDisposable
         rollouts[id] = new Rollout
         {
             Id = id, Set = change.Set, State = fails ? RolloutState.Rejected : RolloutState.Succeeded,
-            Errors = fails ? [new() { Node = "s2", Message = "disk full" }] : [],
+            Errors = !fails ? []
+                : [new() { Node = "s2", Message = isWorse ? "worse" : "disk full", IsRegression = isWorse }],
         };
         Changed?.Invoke();
         return new(rollouts[id], null);
@@ -126,8 +130,8 @@ internal sealed class CertificateNode : IAcmeClient
     public ControlReply Send(CertificateAction action, CertificateSettings? settings = null, string? name = "shop") =>
         Send(new CertificateRequestMessage { Action = action, Name = name, Settings = settings });
 
-    public ControlReply Send(CertificateRequestMessage message) =>
-        requests.Respond(CertificateCluster.Request(message), "alice");
+    public ControlReply Send(CertificateRequestMessage message, bool? force = null) =>
+        requests.Respond(CertificateCluster.Request(message) with { Force = force }, "alice");
 
     public void Step() => renewals.Step(Store.Read());
 

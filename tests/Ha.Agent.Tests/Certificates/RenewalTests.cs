@@ -130,6 +130,36 @@ public sealed class RenewalTests : IDisposable
         Assert.Empty(S1.Findings);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RenewalThatClientsWouldReject_IsAFailedOrder_UntilItIsForcedOrTheOldOneExpires(bool isForced)
+    {
+        End(new(cluster.Issue(90)));
+        var expiry = S2.Only.NotAfter;
+        cluster.RehearsalsFail = true;
+        Renew();
+        Assert.Equal((expiry, CertificateState.Failing), (S2.Only.NotAfter, S2.Only.State));
+        Assert.Equal(ServiceFinding.CertificateOrder, Assert.Single(S1.Findings));
+
+        if (isForced) S2.Send(new() { Action = CertificateAction.Renew, Name = "shop" }, force: true);
+        for (var order = 0; order < (isForced ? 1 : 40) && S2.Only.NotAfter == expiry; order++) Renew();
+
+        Assert.True(S2.Only.NotAfter > expiry);
+        Assert.InRange(expiry - cluster.Now, TimeSpan.Zero, TimeSpan.FromDays(isForced ? 30 : 1));
+        Assert.Empty(S1.Findings);
+        Renew();
+        Assert.Equal(CertificateState.Failing, S2.Only.State);
+
+        void Renew()
+        {
+            cluster.Advance(UntilDue);
+            End(new(cluster.Issue(90)));
+            cluster.Advance();
+            cluster.Advance();
+        }
+    }
+
     [Fact]
     public void UploadDuringAnOrder_IsNotOverwritten()
     {

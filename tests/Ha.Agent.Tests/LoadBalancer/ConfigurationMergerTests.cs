@@ -97,6 +97,23 @@ public sealed class ConfigurationMergerTests : IDisposable
     }
 
     [Fact]
+    public void ChangeThatMakesASiteWorseWithTheOtherSides_IsTheOnlyConflict()
+    {
+        cluster.Put(Site("web", 80, 9002), Site("x", 81), Site("z", 83));
+        Diverge(Site("web"), Site("y", 82));
+
+        new ConfigurationMerger(cluster.Editor, Facts, static () => true)
+        {
+            Rehearse = static (_, merged) => Services(merged).Contains("web 9002") ? "evidence" : null,
+        }.Poll();
+
+        Assert.Equal(["web 9001", "x 9001", "y 9001", "z 9001"], Services(cluster.Document));
+        Assert.Contains("services/web", Assert.Single(ConfigurationMerger.Findings("s1", cluster.Document)).Sentence);
+        Assert.Contains("evidence", cluster.Editor.History.Current!.Reason);
+        Assert.Equal(["web 9002", "x 9001", "y 9001", "z 9001"], Services(Resolve("s1")));
+    }
+
+    [Fact]
     public void UnusedVersions_AreListedWithMasks_AndAreInNoDocumentOrDifference()
     {
         const string secret = "http-request set-header Authorization hunter2";

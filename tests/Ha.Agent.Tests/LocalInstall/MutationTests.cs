@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -21,9 +23,12 @@ namespace Ha.Agent.Tests.LocalInstall;
 /// <summary>
 /// Mistypes one field of a working appliance, and rolls it out to a standby and an owner. A client that shares no code
 /// with the agent must see no difference, except in a service whose names, ports or admission the change has edited.
+/// It trusts one private authority, and no change may send it into a loop of redirects.
 /// </summary>
 public sealed class MutationTests(ITestOutputHelper output)
 {
+    private const string Loop = "a loop of redirects";
+
     private static readonly ImmutableArray<ServiceDefinition> Services =
     [
         Site("shop", 443, 9101, 9102) with
@@ -78,31 +83,48 @@ public sealed class MutationTests(ITestOutputHelper output)
         using var owner = new RehearsedNode(Services);
         var usual = owner.Bench.Host.Run(() => Pages.Select(Fetch).ToList());
         Assert.Equal(Pages.Select(static page => page.Status), usual.Select(static seen => seen.Split(' ')[0]));
-        var outcomes = new List<string>();
+        var outcomes = new List<(string Kind, TimeSpan Time)>();
+        var tried = new HashSet<string>(StringComparer.Ordinal);
         foreach (var seed in Rounds.Seeds(20))
         {
             var (index, mistyped, isStated) = Mutate(new(seed));
-            var next = Services.SetItem(index, mistyped);
+            var json = JsonSerializer.Serialize(mistyped, HaJson.Default.ServiceDefinition);
+            if (!tried.Add(json)) continue;
+            var (next, clock) = (Services.SetItem(index, mistyped), Stopwatch.StartNew());
             var text = ConfigurationText.Write(cluster.Document with { Services = next });
             var refusal = ProposedConfiguration.ReadEdit(text, ServiceCluster.Facts, cluster.Document).Refusal;
-            outcomes.Add(refusal is not null ? "invalid" : !standby.Foresee(next).IsEmpty ? "foreseen"
-                : !standby.Try(next).IsEmpty ? "rehearsed" : "applied");
-            if (outcomes[^1] != "applied") continue;
-
-            var differences = UnderTraffic(owner, next, usual)
+            var outcome = refusal is not null ? "invalid" : !standby.Foresee(next).IsEmpty ? "foreseen"
+                : !standby.Try(next).IsEmpty ? "rehearsed" : "applied";
+            var differences = outcome != "applied" ? [] : UnderTraffic(owner, next, usual)
                 .Where(seen => !isStated || seen.Service != Services[index].Id).Distinct().ToList();
-            Assert.True(differences.Count == 0, $"seed {seed}: {string.Join(", ", differences)} after "
-                + JsonSerializer.Serialize(mistyped, HaJson.Default.ServiceDefinition));
+            Assert.True(differences.Count == 0, $"seed {seed}: {string.Join(", ", differences)} after {json}");
+            outcomes.Add((outcome, clock.Elapsed));
         }
 
-        output.WriteLine(string.Join(", ", outcomes.CountBy(static outcome => outcome)));
-        Assert.Contains("applied", outcomes);
-        Assert.Contains("foreseen", outcomes);
+        output.WriteLine(string.Join(", ", outcomes.GroupBy(static one => one.Kind).Select(static kind =>
+            $"{kind.Count()} {kind.Key} in {kind.Sum(static one => one.Time.TotalSeconds):0.0} s")));
+        Assert.Contains(outcomes, static one => one.Kind == "applied");
+        Assert.Contains(outcomes, static one => one.Kind == "foreseen");
     }
 
     private static (int Index, ServiceDefinition Service, bool IsStated) Mutate(Random dice)
     {
         var index = dice.Next(Services.Length);
+        var kind = dice.Next(12);
+        if (kind == 0)
+            return (0, Services[0] with { Certificates = [Replacements[dice.Next(Replacements.Length)]] }, false);
+        if (kind == 1 && Services[index].Mode is null)
+        {
+            // Half of them lead to the service that redirects to the first.
+            var (name, port, start, _) = Pages[dice.Next(2) == 0 ? ^2 : dice.Next(Pages.Length - 1)];
+            var target = $"{(port == 443 ? "https" : "http")}://{name}.test:{port}{start}";
+            index = dice.Next(2) * index;
+            return (index, Services[index] with
+            {
+                RedirectTo = target, Servers = [], Check = null, PathRules = [], StripPath = null, AddPath = null,
+            }, true);
+        }
+
         // No request can show whether a TCP server understands its bytes.
         var choices = Services[index].Mode is null ? WrongChoices.Length : 2;
         if (dice.Next(3) == 0) return (index, WrongChoices[dice.Next(choices)](Services[index]), false);
@@ -172,8 +194,23 @@ public sealed class MutationTests(ITestOutputHelper output)
             {
                 if (Fetch(page) is var seen && seen != expected)
                     differences.Enqueue((page.Service, $"{page.Port}{page.Path}: {seen}"));
+                if (Loops(seen)) differences.Enqueue((Loop, $"{page.Service}:{page.Port}{page.Path}"));
             }
         }
+    }
+
+    // As many redirects as a browser follows. Only the services' names lead to the virtual IP.
+    private static bool Loops(string seen)
+    {
+        for (var redirects = 0; redirects < 20; redirects++)
+        {
+            if (seen.Split(' ') is not [['3', _, _], var location]
+                || !Uri.TryCreate(location, UriKind.Absolute, out var to)
+                || Services.FirstOrDefault(one => to.Host == $"{one.Id}.test") is not { } service) return false;
+            seen = Fetch((service.Id, to.Port, to.AbsolutePath, ""));
+        }
+
+        return true;
     }
 
     private static string Fetch((string Service, int Port, string Path, string Status) page)
@@ -182,9 +219,16 @@ public sealed class MutationTests(ITestOutputHelper output)
         {
             using var client = new TcpClient(AddressFamily.InterNetwork) { ReceiveTimeout = 20_000, NoDelay = true };
             client.Connect(IPAddress.Parse(Vip), page.Port);
-            using var tls = page.Port != 443 ? null : new SslStream(client.GetStream(), false,
-                static (_, _, _, errors) => !errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch));
-            tls?.AuthenticateAsClient($"{page.Service}.test");
+            using var tls = page.Port != 443 ? null : new SslStream(client.GetStream());
+            tls?.AuthenticateAsClient(new SslClientAuthenticationOptions
+            {
+                TargetHost = $"{page.Service}.test", AllowTlsResume = false,
+                CertificateChainPolicy = new()
+                {
+                    TrustMode = X509ChainTrustMode.CustomRootTrust, CustomTrustStore = { Authority.Root },
+                    RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true,
+                },
+            });
             using var stream = (Stream?)tls ?? client.GetStream();
             stream.Write(Encoding.ASCII.GetBytes(
                 $"GET {page.Path} HTTP/1.1\r\nHost: {page.Service}.test\r\nConnection: close\r\n\r\n"));

@@ -76,6 +76,59 @@ public sealed class RehearsalTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void CertificateOfAPrivateAuthority_IsReplacedOnlyByOneThatItsClientsAccept()
+    {
+        var nameless = Shop with { Id = "any", Listen = [$"{Vip}:8443"], Hosts = [], Certificates = ["stranger"] };
+        using var node = new RehearsedNode(
+            [Shop, nameless, Shop with { Id = "new", Listen = [$"{Vip}:444"], Certificates = ["self-signed"] }]);
+
+        Assert.Equal(["renewed"], Replacements.Where(name => node.Replace("shop.test", name).IsEmpty));
+        Assert.True(Assert.Single(node.Replace("stranger", "self-signed")).IsRegression);
+        Assert.Empty(node.Replace("self-signed", "stranger"));
+
+        File.WriteAllText(node.Bench.File("trusted.pem"), Stranger.Root.ExportCertificatePem());
+        node.SendHere = Child(AgentProgram.Path, $"SSL_CERT_FILE={node.Bench.File("trusted.pem")}").Send;
+        Assert.Empty(node.Replace("shop.test", "stranger"));
+    }
+
+    [Fact]
+    public void Redirects_AreFollowedWithinTheServices()
+    {
+        var old = Site("old", 80) with { RedirectTo = "http://web.test" };
+        var looping = Site("looping", 80, 9310);
+        ImmutableArray<ServiceDefinition> all = [Web, Shop, old, looping, Other with { Maintenance = true }];
+        using var node = new RehearsedNode(all);
+        ServiceDefinition[] mistakes =
+        [
+            Web with { Servers = [], RedirectTo = "http://old.test" }, Web with { Servers = [Server(9310)] },
+            old with { RedirectTo = "http://old.test/new" },
+        ];
+        ServiceDefinition[] changes =
+        [
+            Web with { Servers = [], RedirectTo = "https://shop.test" }, Web with { Servers = [Server(9302)] },
+            old with { RedirectTo = "http://elsewhere.test" }, looping with { Compression = true },
+            Web with { Maintenance = true },
+        ];
+
+        Assert.All(mistakes, one => Assert.Contains(node.Try(With(all, one)), static end => end.IsRegression == true));
+        Assert.All(changes, one => Assert.Empty(node.Try(With(all, one))));
+        Assert.True(Assert.Single(node.Try(With(With(all, Shop with { Paths = ["/api"] }),
+            old with { RedirectTo = "https://shop.test" }))).IsRegression);
+    }
+
+    [Fact]
+    public void ServiceInMaintenance_KeepsWorkingServers_AndARepairAwaitsNoSilentOne()
+    {
+        ImmutableArray<ServiceDefinition> all = [Web with { Maintenance = true }, Site("silent", 80, 9444)];
+        using var node = new RehearsedNode(all);
+
+        Assert.NotEmpty(node.Foresee(With(all, all[0] with { Servers = [Server(9999)] })));
+        var clock = Stopwatch.StartNew();
+        Assert.Empty(node.Foresee(With(all, Site("silent", 80, 9101))));
+        Assert.InRange(clock.Elapsed, TimeSpan.Zero, RequestAttempt.Limit * 0.9);
+    }
+
+    [Fact]
     public void ServiceOrSpareThatHadNoClients_CannotGetThoseOfAWorkingSite()
     {
         var wild = Other with { Hosts = ["*.wild.test"] };
@@ -147,8 +200,7 @@ public sealed class RehearsalTests(ITestOutputHelper output)
             .. Enumerable.Range(1, count - 1).Select(static n => Shop with { Id = $"s{n}", Hosts = [$"s{n}.test"] }),
         ];
         using var node = new RehearsedNode(all);
-        var agent = Environment.GetEnvironmentVariable("HA_BENCH_AGENT") ?? AgentProgram.Path;
-        var process = new RequestProcess(new(null, null), agent, [$"DOTNET_ROOT={Lab.Command.DotnetRoot}"]);
+        var process = Child(Environment.GetEnvironmentVariable("HA_BENCH_AGENT") ?? AgentProgram.Path);
         var asking = new Stopwatch();
         node.SendHere = plans =>
         {
@@ -165,20 +217,25 @@ public sealed class RehearsalTests(ITestOutputHelper output)
             ("a frontend line", Shop with { FrontendLines = ["http-request set-header X-Seen 1"] }),
         })
         {
-            var times = new List<TimeSpan>();
-            for (var run = 0; run < 3; run++)
+            var runs = new List<(long Total, long Servers, long Requests)>();
+            for (var run = 0; run < 5; run++)
             {
-                var began = Stopwatch.GetTimestamp();
+                var clock = Stopwatch.StartNew();
                 Assert.Empty(node.Foresee(With(all, change)));
-                var trying = Stopwatch.GetElapsedTime(began);
+                var (trying, plan) = (clock.ElapsedMilliseconds, node.Plan(With(all, change))!);
                 asking.Reset();
-                Assert.Empty(node.Try(With(all, change)));
-                times.Add(trying + (2 * asking.Elapsed));
+                clock.Restart();
+                node.Rehearse(plan);
+                runs.Add((trying + (2 * clock.ElapsedMilliseconds), trying, 2 * asking.ElapsedMilliseconds));
             }
 
-            output.WriteLine($"{count} services, {name}: {times.Order().ElementAt(1).TotalMilliseconds:0} ms");
+            var (total, servers, requests) = runs.Order().ElementAt(2);
+            output.WriteLine($"{count} services, {name}: {total} ms (plan and servers {servers}, requests {requests})");
         }
     }
+
+    private static RequestProcess Child(string agent, params string[] variables) =>
+        new(new(null, null), agent, [$"DOTNET_ROOT={Lab.Command.DotnetRoot}", .. variables]);
 
     private static ImmutableArray<ServiceDefinition> With(
         ImmutableArray<ServiceDefinition> all, ServiceDefinition changed) =>

@@ -25,6 +25,8 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
 
     public bool Serves { get; set; }
 
+    public GeneratedLayout? Layout { get; set; }
+
     /// <summary>A line that fails validation.</summary>
     public string Invalid { get; set; } = "invalid";
 
@@ -108,7 +110,7 @@ internal sealed class FakeService(string node, Func<string, byte[]> read, Func<b
 
     public ImmutableArray<string> Unmanaged(FileSetContent content) => [];
 
-    public GeneratedLayout? LayoutOf(string resource) => null;
+    public GeneratedLayout? LayoutOf(string resource) => Layout;
 
     public bool IsActive(FileSetDefinition definition) => Serves;
 

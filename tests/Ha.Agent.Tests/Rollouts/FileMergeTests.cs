@@ -1,4 +1,6 @@
+using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Tests;
 
@@ -56,6 +58,64 @@ public sealed class FileMergeTests
         cluster.Finish(cluster[1], new(FakeService.Set, "anna", "", []) { EndsConflict = true });
         cluster.Run(5);
         Assert.Null(cluster[1].Set.Head!.Conflict);
+    }
+
+    [Fact]
+    public void MergedFileThatMakesASiteWorse_IsAConflict_ReachesNoClient_AndIsNotTriedForEver()
+    {
+        var cluster = new SimulatedCluster();
+        Diverge(cluster, () => cluster.Put(1, "served"), () =>
+        {
+            cluster.Put(2, FakeService.Harmful, FakeService.Other);
+            cluster[1].Service.Changing = static () => Assert.Fail("the owner has installed it");
+        });
+        cluster.Run(120);
+
+        var changes = 0;
+        cluster[2].Service.Changing = () => changes++;
+        cluster.Run(600);
+
+        Assert.Equal(0, changes);
+        Assert.DoesNotContain(FakeService.Other, cluster[1].Service.Files.Keys);
+        Assert.Equal(ServiceFinding.FileConflict, Assert.Single(cluster[1].Set.Findings("s1", true)).Kind);
+        Assert.Single(cluster.Reports, static one => one.Message.Code == nameof(MergeMessages.MergeMakesWorse));
+    }
+
+    [Fact]
+    public void MergedCertificateThatMakesASiteWorse_IsTheOnlyChangeThatIsDiscarded()
+    {
+        var (cluster, layout) = (new SimulatedCluster(), new GeneratedLayout("/etc/lb/own"));
+        string[] names = ["a", "b", "c"];
+        foreach (var machine in cluster.Machines) machine.Service.Layout = layout;
+        cluster.Configuration = cluster.Configuration with
+        {
+            Resources = [new() { Id = FakeService.Set, Type = "builtin:haproxy" }],
+            Services = [new() { Id = "shop", Listen = ["192.0.2.1:443"], Certificates = [.. names] }],
+        };
+        cluster.MergeCertificates = static files => files.Values.Unused(files.Content)
+            .Where(static value => value.File?.Origin == FileOrigin.Certificates)
+            .Select(static value => new FileEdit(value.Path, value.File));
+        foreach (var name in names) Put(1, name, "old");
+
+        Diverge(cluster, () => cluster.Put(1, "served"), () =>
+        {
+            foreach (var name in names) Put(2, name, name == "b" ? FakeService.Harmful : "new");
+            cluster.Put(2, "unrelated", FakeService.Other);
+        });
+
+        foreach (var name in names) cluster.AssertEverywhere(name == "b" ? "old" : "new", layout.Certificate(name));
+        cluster.AssertEverywhere("unrelated", FakeService.Other);
+        Assert.Empty(cluster[1].Set.Findings("s1", isCoordinator: true));
+        Assert.Null(cluster[1].Set.Head!.IsMerging);
+        Assert.Single(
+            cluster.Reports, static one => one.Message.Code == nameof(MergeMessages.MergeDiscardsCertificate));
+
+        void Put(int node, string name, string text)
+        {
+            var file = cluster[node].Service.Store(layout.Certificate(name), text);
+            cluster.Finish(cluster[node],
+                new(FakeService.Set, "anna", "", [new(file.Path, file with { Origin = FileOrigin.Certificates })]));
+        }
     }
 
     private static void Diverge(SimulatedCluster cluster, params Action[] changes)

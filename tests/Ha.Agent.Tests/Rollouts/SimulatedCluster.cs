@@ -41,10 +41,12 @@ internal sealed class SimulatedCluster
 
     public bool Maintenance { get; set; }
 
-    public ConfigurationDocument Configuration { get; private set; } = new() { Version = new(1, 0) };
+    public ConfigurationDocument Configuration { get; set; } = new() { Version = new(1, 0) };
 
     /// <summary>The generated text for a configuration's epoch; null generates no file.</summary>
     public Func<long, FileSetContent, string?> Generate { get; set; } = static (_, _) => null;
+
+    public Func<MergingFiles, IEnumerable<FileEdit>> MergeCertificates { get; set; } = static _ => [];
 
     public List<ShellReported> Reports { get; } = [];
 
@@ -63,7 +65,7 @@ internal sealed class SimulatedCluster
         var effects = new RolloutEffects((peer, packet) => Send(machine, peer, packet), Schedule, Post,
             (document, content) => new(Generate(document.Version.Epoch, content) is { } text
                 ? [new GeneratedFile(FakeService.Generated, Encoding.UTF8.GetBytes(text), IsSecret: false)] : [], []),
-            static _ => []);
+            files => MergeCertificates(files));
         var context = new RolloutContext(machine.Name, $"w{++_ids}", new(machine), machine.Service, effects);
         machine.Agent = agent = new RolloutNode(context, Assert.Fail);
         agent.Load();

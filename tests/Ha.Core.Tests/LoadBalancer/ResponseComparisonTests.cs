@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
 
@@ -23,6 +24,9 @@ public sealed class ResponseComparisonTests
     [InlineData("302 H https://sso.test/a", "302 H https://sso.test/b", StatedChanges.None, true)]
     [InlineData("302 S /a", "302 S https://a.test/b", StatedChanges.None, false)]
     [InlineData("302 S /a", "302 S http://a.test:8001/a", StatedChanges.None, true)]
+    [InlineData("200", "302 S /login?***", StatedChanges.None, true)]
+    [InlineData("200", "302 S /login?***", StatedChanges.Servers, false)]
+    [InlineData("200", "302 S http://a.test:8001/", StatedChanges.Servers, true)]
     public void Difference_IsWorse_UnlessTheChangeStatesIt(
         string before, string after, StatedChanges stated, bool isWorse) =>
         Assert.Equal(isWorse, IsWorse(Request with { IsExposed = true, Stated = stated }, Seen(before), Seen(after)));
@@ -40,7 +44,7 @@ public sealed class ResponseComparisonTests
         Seen("401 H"), Seen("503 H")));
 
     [Theory]
-    [InlineData(CertificateValidity.Valid, CertificateValidity.Untrusted, true)]
+    [InlineData(CertificateValidity.Valid, CertificateValidity.WrongName, true)]
     [InlineData(CertificateValidity.Untrusted, CertificateValidity.Expired, true)]
     [InlineData(CertificateValidity.Untrusted, CertificateValidity.Valid, false)]
     [InlineData(CertificateValidity.WrongName, CertificateValidity.Expired, false)]
@@ -48,10 +52,75 @@ public sealed class ResponseComparisonTests
         Assert.Equal(isWorse,
             IsWorse(Request, Seen("200") with { Certificate = before }, Seen("200") with { Certificate = after }));
 
+    // The issuers from the certificate to the root, each with its key; "trusted" if the node trusts the chain.
+    [Theory]
+    [InlineData("sub:1 root:1", "sub:2 root:1", false)]
+    [InlineData("sub:1", "sub:1 root:1", false)]
+    [InlineData("root", "root:1", false)]
+    [InlineData("", "", false)]
+    [InlineData("root:1", "trusted", false)]
+    [InlineData("sub:1 root:1", "sub:1", true)]
+    [InlineData("root:1", "root:2", true)]
+    [InlineData("root:1", "", true)]
+    public void Chain_MustStillLeadToItsRoot_AlsoWithoutHostNames(string before, string after, bool isWorse)
+    {
+        const CertificateValidity Named = CertificateValidity.Untrusted, ByAddress = CertificateValidity.WrongName;
+        Assert.Equal(isWorse, IsWorse(Request, With(before, Named), With(after, Named)));
+        Assert.Equal(isWorse,
+            IsWorse(Request with { Url = "https://192.0.2.1/" }, With(before, ByAddress), With(after, ByAddress)));
+
+        static UrlObservation With(string chain, CertificateValidity validity) => Seen("200") with
+        {
+            Certificate = validity,
+            Chain = new(chain == "trusted", [.. chain.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Select(static one => new CertificateIssuer(one.Split(':')[0], one.Split(':').ElementAtOrDefault(1)))]),
+        };
+    }
+
+    [Theory]
+    [InlineData("/login", "https://a.test/login 192.0.2.1")]
+    [InlineData("http://A.test/", "http://a.test/ 192.0.2.1")]
+    [InlineData("http://x.b.test:81/", "http://x.b.test:81/ 192.0.2.2")]
+    [InlineData("http://a.test:82/", "http://a.test:82/ 192.0.2.1")]
+    [InlineData("http://elsewhere.test:82/", null)]
+    [InlineData("https://a.test:8443/", null)]
+    [InlineData("/login?***", null)]
+    [InlineData("ftp://a.test:443/", null)]
+    [InlineData("http://[", null)]
+    public void Redirect_IsFollowedOnlyToAService(string location, string? expected)
+    {
+        var targets = new RedirectTargets(
+        [
+            new() { Id = "a", Listen = ["192.0.2.1:443", "192.0.2.1:80"], Hosts = ["a.test"] },
+            new() { Id = "b", Listen = ["192.0.2.2:81"], Hosts = ["*.b.test"] },
+            new() { Id = "any", Listen = ["192.0.2.1:82"] },
+        ]);
+
+        var next = targets.Follow(Request, Seen($"302 S {location}"));
+
+        Assert.Equal(expected, next is null ? null : $"{next.Url} {next.Address}");
+    }
+
+    [Theory]
+    [InlineData(null, null, null, 6, 3600)]
+    [InlineData(ServiceMode.Tcp, "10s", "5min", 30, 300)]
+    [InlineData(null, "100ms", "3h", 0.3, 10_800)]
+    public void Waits_FollowTheService(ServiceMode? mode, string? interval, string? idle, double checks, int closes)
+    {
+        var service = new ServiceDefinition
+        {
+            Id = "a", Mode = mode, Check = new() { Type = ServerCheckType.Tcp, Interval = interval },
+            Timeouts = new() { Client = idle },
+        };
+
+        Assert.Equal((checks, closes),
+            (ServiceTimes.ToPassChecks(service).TotalSeconds, (int)ServiceTimes.ToCloseIdle(service).TotalSeconds));
+    }
+
     private static RehearsedRequest Request => new("https://a.test/", "192.0.2.1");
 
     private static bool IsWorse(RehearsedRequest request, UrlObservation before, UrlObservation after) =>
-        ResponseComparison.FindWorse(request, before, after) is not null;
+        ResponseComparison.FindWorse(request, [before], [after]) is not null;
 
     private static UrlObservation Seen(string text) => new()
     {
