@@ -131,6 +131,7 @@ internal sealed class Rehearsal(RehearsalPlan plan, LocalServices host, HaproxyI
             open =
             [
                 .. from one in open
+                where one.Probe.Request.IsExposed
                 let request = targets.Follow(one.Probe.Request, one.Seen[^1])
                 where request is not null
                 select (one.Probe with { Request = request }, one.Seen),

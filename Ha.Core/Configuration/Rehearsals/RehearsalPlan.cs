@@ -37,13 +37,17 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         var lines = RawLines(before);
         lines.SymmetricExceptWith(RawLines(after));
         var rewritten = lines.Select(static raw => raw.Port).ToHashSet();
+        var words = lines.SelectMany(static raw => WordsOf(raw.Line)).Distinct().ToList();
         var (first, neighbours) = (new List<Site>(), new List<Site>());
         foreach (var change in changes.OrderByDescending(static change => change.IsEdited))
         {
             var ports = PortsOf([change.After]);
-            var isExposed = change.IsEdited || change.TakesOver || hasUserFiles || ports.Overlaps(rewritten);
-            if (isExposed || change.After.Certificates.Any(changesCertificate)) first.Add(new(change, isExposed));
-            else if (ports.Overlaps(touched)) neighbours.Add(new(change, IsExposed: false));
+            var isRewritten = ports.Overlaps(rewritten);
+            var isExposed = change.IsEdited || change.TakesOver || hasUserFiles
+                || (isRewritten && words.Exists(word => MaySelect(word, change.After)));
+            if (isExposed || change.After.Certificates.Any(changesCertificate))
+                first.Add(new(change, isExposed || isRewritten));
+            else if (isRewritten || ports.Overlaps(touched)) neighbours.Add(new(change, isRewritten));
         }
 
         var step = (neighbours.Count / MaxNeighbours) + 1;
@@ -80,6 +84,16 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         from listener in ServiceListener.OnTcp(service)
         select (listener.Address, line),
     ];
+
+    private static string[] WordsOf(string line) =>
+        string.Concat(line.Select(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '/' ? c : ' '))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    // The requests differ only in their hosts and paths, so a line treats all alike that neither it nor a file names.
+    private static bool MaySelect(string word, ServiceDefinition service) => word is "-f" or "map"
+        || word.StartsWith("lua.", StringComparison.Ordinal) || (word.Length > 2 && service.Hosts.Concat(service.Paths)
+            .Concat(service.PathRules.Select(static rule => rule.Path))
+            .Any(name => name.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
     // One entry for the services that are reached alike keeps the plan small.
     private static ImmutableArray<ServiceDefinition> PortsOnly(IEnumerable<ServiceDefinition> services) =>

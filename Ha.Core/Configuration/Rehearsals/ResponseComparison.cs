@@ -39,7 +39,7 @@ public static class ResponseComparison
         }
 
         // The target of an unchanged redirect has a request of its own, unless the change removes it.
-        return request.IsExposed && IsDeadEnd(after) && old.Location != next.Location
+        return IsDeadEnd(after) && old.Location != next.Location
             ? RehearsalWorse(url, Describe(old), $"{Describe(next)}, and then {Describe(after[^1])}") : null;
     }
 

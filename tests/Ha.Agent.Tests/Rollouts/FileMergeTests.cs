@@ -78,7 +78,7 @@ public sealed class FileMergeTests
         Assert.Equal(0, changes);
         Assert.DoesNotContain(FakeService.Other, cluster[1].Service.Files.Keys);
         Assert.Equal(ServiceFinding.FileConflict, Assert.Single(cluster[1].Set.Findings("s1", true)).Kind);
-        Assert.Single(cluster.Reports, static one => one.Message.Code == nameof(MergeMessages.MergeMakesWorse));
+        Assert.Single(cluster.Reports, static one => one.Message.Is(nameof(MergeMessages.MergeMakesWorse)));
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public sealed class FileMergeTests
         Assert.Empty(cluster[1].Set.Findings("s1", isCoordinator: true));
         Assert.Null(cluster[1].Set.Head!.IsMerging);
         Assert.Single(
-            cluster.Reports, static one => one.Message.Code == nameof(MergeMessages.MergeDiscardsCertificate));
+            cluster.Reports, static one => one.Message.Is(nameof(MergeMessages.MergeDiscardsCertificate)));
 
         void Put(int node, string name, string text)
         {

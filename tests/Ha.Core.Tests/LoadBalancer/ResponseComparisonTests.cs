@@ -117,6 +117,23 @@ public sealed class ResponseComparisonTests
             (ServiceTimes.ToPassChecks(service).TotalSeconds, (int)ServiceTimes.ToCloseIdle(service).TotalSeconds));
     }
 
+    [Theory]
+    [InlineData("http-request deny", 17, false)]
+    [InlineData("http-request deny if { hdr(host) -i S98.test }", 18, true)]
+    [InlineData("http-request deny if { hdr_reg(host) ^s98\\. }", 18, true)]
+    [InlineData("http-request deny if { hdr(host) -f /etc/hosts.txt }", 100, true)]
+    public void RawLine_IsTriedOnASample_AndOnTheServicesThatItMayName(string line, int most, bool isNamed)
+    {
+        ServiceDefinition[] all = [.. Enumerable.Range(0, 100).Select(static n =>
+            new ServiceDefinition { Id = $"s{n}", Listen = ["192.0.2.1:80"], Hosts = [$"s{n}.test"] })];
+
+        var requests = RehearsalPlan.Of([.. all], [all[0] with { FrontendLines = [line] }, .. all[1..]],
+            hasUserFiles: false, static _ => false)!.Requests;
+
+        Assert.InRange(requests.Count(static request => request.IsExposed), most - 4, most);
+        Assert.Equal(isNamed, requests.Any(static request => request.Url == "http://s98.test/"));
+    }
+
     private static RehearsedRequest Request => new("https://a.test/", "192.0.2.1");
 
     private static bool IsWorse(RehearsedRequest request, UrlObservation before, UrlObservation after) =>
