@@ -84,6 +84,33 @@ public sealed class MergeTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Extended)]
+    public void RedirectsThatLoopOnlyTogether_AreAConflict_AndTheSiteStaysUp()
+    {
+        cluster.S1.Put(WebServers.Service("left", 81));
+        cluster.S1.Put(WebServers.Service("right", 82));
+
+        Partitioned(cluster, () =>
+        {
+            cluster.S1.Put(new ServiceDefinition { Id = "left", Listen = [$"{Vip}:81"], RedirectTo = Url(82) });
+            cluster.S2.Put(new ServiceDefinition { Id = "right", Listen = [$"{Vip}:82"], RedirectTo = Url(81) });
+        });
+
+        LabClock.WaitUntil(
+            () => RemedyTests.Find(Status(), "config resolve") is not null, LoadBalancerClient.Timeout, Status);
+        var conflict = Assert.Single(JsonSerializer.Deserialize(
+            Lab.S1.Run("ha-agent", "config", "conflicts", "--json"), HaJson.Default.ImmutableArrayObjectConflict));
+        var loop = Lab.S1.Try(LoadBalancerClient.Timeout, "ha-agent", "config", "resolve", conflict.Node, "--wait");
+        output.WriteLine(loop.Output);
+        Assert.NotEqual(0, loop.ExitCode);
+        Lab.S1.Run("ha-agent", "config", "resolve", conflict.InUse, "--wait");
+        WaitUntilNoConflict();
+        WaitFor(Url(conflict.InUse == "s1" ? 82 : 81), static _ => true);
+
+        static string Url(int port) => $"http://{Vip}:{port}";
+    }
+
+    [Fact]
     public async Task TwentyServersThatAreAddedAtOnce_AreAllAdded()
     {
         cluster.S1.Put(WebServers.Service("web", 80, servers: 1));
