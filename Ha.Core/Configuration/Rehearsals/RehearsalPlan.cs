@@ -13,6 +13,12 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
     /// <summary>The services that merely share a port have one set of rules, so a sample stands for them.</summary>
     private const int MaxNeighbours = 16;
 
+    /// <summary>Like <see cref="Ports"/>, for the sites after the change, to which redirects are followed.</summary>
+    public ImmutableArray<ServiceDefinition> Targets { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The longest time that the health checks of a service need to find a server up.</summary>
+    public TimeSpan CheckTime { get; init; }
+
     /// <summary>Whether it needs the change installed. Trying servers does not.</summary>
     [JsonIgnore]
     public bool SendsRequests => HasUserFiles || !Requests.IsEmpty;
@@ -31,23 +37,33 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         var lines = RawLines(before);
         lines.SymmetricExceptWith(RawLines(after));
         var rewritten = lines.Select(static raw => raw.Port).ToHashSet();
+        var words = lines.SelectMany(static raw => WordsOf(raw.Line)).Distinct().ToList();
         var (first, neighbours) = (new List<Site>(), new List<Site>());
         foreach (var change in changes.OrderByDescending(static change => change.IsEdited))
         {
             var ports = PortsOf([change.After]);
-            var isExposed = change.IsEdited || change.TakesOver || hasUserFiles || ports.Overlaps(rewritten);
-            if (isExposed || change.After.Certificates.Any(changesCertificate)) first.Add(new(change, isExposed));
-            else if (ports.Overlaps(touched)) neighbours.Add(new(change, IsExposed: false));
+            var isRewritten = ports.Overlaps(rewritten);
+            var isExposed = change.IsEdited || change.TakesOver || hasUserFiles
+                || (isRewritten && words.Exists(word => MaySelect(word, change.After)));
+            if (isExposed || change.After.Certificates.Any(changesCertificate))
+                first.Add(new(change, isExposed || isRewritten));
+            else if (isRewritten || ports.Overlaps(touched)) neighbours.Add(new(change, isRewritten));
         }
 
         var step = (neighbours.Count / MaxNeighbours) + 1;
         var sample = Choose(neighbours.Where((_, index) => index % step == 0), MaxNeighbours);
         var chosen = Choose(first, MaxRequests).Concat(sample).Take(MaxRequests).ToList();
         var plan = new RehearsalPlan([.. chosen.Select(static one => one.Request)],
-            [.. chosen.Select(static one => one.Service).DistinctBy(static service => service.Id).Select(PortOnly)],
+            PortsOnly(chosen.Select(static one => one.Service).DistinctBy(static service => service.Id)),
             [.. changes.Where(static change => change.IsEdited).SelectMany(ServerTrial.Of).Take(MaxTrials)],
             hasUserFiles);
-        return plan.SendsRequests || !plan.Servers.IsEmpty ? plan : null;
+        if (!plan.SendsRequests) return plan.Servers.IsEmpty ? null : plan;
+        return plan with
+        {
+            Targets = PortsOnly(
+                after.Where(static service => service.Mode != ServiceMode.Tcp && ServiceChange.CanBeAsked(service))),
+            CheckTime = before.Concat(after).Select(ServiceTimes.ToPassChecks).DefaultIfEmpty().Max(),
+        };
     }
 
     // Each service gets one request before any gets its second.
@@ -69,12 +85,32 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
         select (listener.Address, line),
     ];
 
-    private static ServiceDefinition PortOnly(ServiceDefinition service) => new()
-    {
-        Id = service.Id, Mode = service.Mode, Listen = service.Listen, Hosts = service.Hosts,
-        Certificates = service.Certificates, RedirectToHttps = service.RedirectToHttps,
-        AcceptProxy = service.AcceptProxy, TrustedProxies = service.TrustedProxies,
-    };
+    private static string[] WordsOf(string line) =>
+        string.Concat(line.Select(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '/' ? c : ' '))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
+    // The requests differ only in their hosts and paths, so a line treats all alike that neither it nor a file names.
+    private static bool MaySelect(string word, ServiceDefinition service) => word is "-f" or "map"
+        || word.StartsWith("lua.", StringComparison.Ordinal) || (word.Length > 2 && service.Hosts.Concat(service.Paths)
+            .Concat(service.PathRules.Select(static rule => rule.Path))
+            .Any(name => name.Contains(word, StringComparison.OrdinalIgnoreCase)));
+
+    // One entry for the services that are reached alike keeps the plan small.
+    private static ImmutableArray<ServiceDefinition> PortsOnly(IEnumerable<ServiceDefinition> services) =>
+    [
+        .. from service in services
+        group service by (service.Mode, string.Join(' ', service.Listen), service.Hosts.IsEmpty,
+            service.Certificates.IsEmpty, service.RedirectToHttps, service.AcceptProxy,
+            service.TrustedProxies?.Networks.FirstOrDefault()) into alike
+        let first = alike.First()
+        select new ServiceDefinition
+        {
+            Id = first.Id, Mode = first.Mode, Listen = first.Listen,
+            Hosts = [.. alike.SelectMany(static service => service.Hosts)], Certificates = first.Certificates,
+            RedirectToHttps = first.RedirectToHttps, AcceptProxy = first.AcceptProxy,
+            TrustedProxies = first.TrustedProxies,
+        },
+    ];
 
     private sealed record Site(ServiceChange Change, bool IsExposed);
 }
