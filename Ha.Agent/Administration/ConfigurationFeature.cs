@@ -53,8 +53,8 @@ internal sealed class ConfigurationFeature : Feature
             balancer.Merger.Restrict, balancer.Generator.Risks.Review, agent.Reports.OfDocument);
         agents = new(inventory, safety.Fences.Agents, safety.Fences.Tester, Current);
         stored = new(agent.Store);
-        var steps = new ChangeSteps(commands, balancer, agent.View.Cluster);
-        appliance = new(balancer.Appliance, steps, new(agent.Paths, steps, () => agent.Store.Current));
+        appliance = new(balancer.Appliance,
+            new(balancer.Files, commands.RespondAsync, CheckStepAsync, agent.View.Cluster, () => agent.Store.Current));
     }
 
     public override void Register(FeatureRoutes routes)
@@ -108,6 +108,13 @@ internal sealed class ConfigurationFeature : Feature
         return rejection is not null ? call.Refuse(rejection)
             : await commands.RespondAsync(call with { Request = call.Request with { Command = command } });
     }
+
+    private Task<ControlReply> CheckStepAsync(ControlCall call) =>
+        commands.CheckAsync(call, Current()?.Version, async (document, check) =>
+        {
+            ChangeSteps.ThrowIfAny(await balancer.CheckAsync(document, check));
+            return [];
+        });
 
     private CommandRejection? RejectRollback(OperatorCommand? command) =>
         RollbackGuard.Reject(command, agent.Store.Current,

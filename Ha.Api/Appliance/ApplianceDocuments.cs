@@ -11,14 +11,16 @@ namespace Ha.Api.Appliance;
 
 /// <summary>
 /// Exports and applies the whole appliance, for REST and the command line. The agent's sections are applied first,
-/// because only they can fail after validation. The others are on disk meanwhile, so that they follow after a crash.
+/// because only they can fail after validation. The agents keep the others meanwhile, so that any node can store them.
 /// </summary>
 internal sealed class ApplianceDocuments(
-    AgentClient agent, IEnumerable<IDeclaredSettings> sections, Administrators administrators, PendingApplies pending)
+    AgentClient agent, IEnumerable<IDeclaredSettings> sections, Administrators administrators)
 {
     private const int ChangesPerEntry = 20;
 
     private static readonly TimeSpan AgentLimit = ApplyOptions.TimeLimit + TimeSpan.FromMinutes(2);
+
+    private long begun, ended;
 
     /// <param name="secretsDirectory">Only for root: no route returns a secret.</param>
     public async Task<ApplianceAnswer> ExportAsync(ClaimsPrincipal caller, string? secretsDirectory = null)
@@ -48,16 +50,29 @@ internal sealed class ApplianceDocuments(
         return answer.Rejection is { } why ? new(Rejection: why with { Errors = file.Locate(why.Errors) }) : answer;
     }
 
-    /// <summary>Completes an interrupted document if the agent has committed its first step.</summary>
-    /// <returns>Why the cluster does not match the document; null if it does.</returns>
-    public async Task<ChangeRejection?> ResumeAsync(PendingApply apply, AuditNote note)
+    /// <summary>Has the agent complete or undo an interrupted change, and stores the rest of a completed one.</summary>
+    /// <returns>That change, if any, and why the cluster does not match it.</returns>
+    public async Task<(BegunApply? Apply, ChangeRejection? Rejection)> ResumeAsync(AuditNote note)
     {
-        var caller = new ClaimsPrincipal(new ClaimsIdentity(Rights.Claims(apply.Actor, apply.Rights)));
-        var reply = apply.IsCommitted ? null : await SendAsync(new() { Id = apply.Id }, caller);
-        if (reply?.Rejection is { } rejection) return rejection;
+        // The change of a running request looks the same to the agent.
+        var before = Interlocked.Read(ref ended);
+        if (Interlocked.Read(ref begun) != before) return default;
+        var reply = await SendAsync(new() { Resume = true }, caller: null);
+        if (reply is not { Begun: { } apply, Rejection: null }) return (reply.Begun, reply.Rejection);
 
-        return Store(apply, caller, note, isLate: true) ?? (reply?.Applied?.Warnings is [_, ..] missing
-            ? new() { Kind = ChangeRejectionKind.Conflict, Detail = string.Join("; ", missing) } : null);
+        ChangeRejection? failure = null;
+        if (apply.Rest is { } rest)
+        {
+            if (Interlocked.Read(ref begun) != before) return default;
+            var pending = JsonSerializer.Deserialize(rest, PendingJson.Default.PendingApply)!;
+            var caller = new ClaimsPrincipal(new ClaimsIdentity(Rights.Claims(apply.Actor, pending.Rights)));
+            failure = await CompleteAsync(apply, () => Store(pending, caller, note, isLate: true));
+        }
+
+        return (apply, failure ?? (reply.Applied?.Warnings is not [_, ..] missing ? null : new()
+        {
+            Kind = ChangeRejectionKind.Conflict, IsActive = true, Detail = string.Join("; ", missing),
+        }));
     }
 
     private async Task<ApplianceAnswer> ApplyAsync(
@@ -66,43 +81,29 @@ internal sealed class ApplianceDocuments(
         var plan = Plan(document, new(caller, options.Prune));
         if (plan.Denial is { } denial) return new(Rejection: denial);
 
-        var apply = Describe(document, options, plan);
+        Interlocked.Increment(ref begun);
         try
         {
-            var answer = await RunAsync(document, plan, apply, note);
-            pending.Delete(apply.Id);
-            return answer;
-        }
-        catch (AgentUnavailableException error) when (error.Fault != AgentFault.NoResponse)
-        {
-            pending.Delete(apply.Id);
-            throw;
+            return await RunAsync(document, plan, options, note);
         }
         finally
         {
-            pending.Release(apply.Id);
+            Interlocked.Increment(ref ended);
         }
     }
 
     private async Task<ApplianceAnswer> RunAsync(
-        ApplianceDocument document, SettingsPlan plan, PendingApply apply, AuditNote note)
+        ApplianceDocument document, SettingsPlan plan, ApplyOptions options, AuditNote note)
     {
-        var (options, caller) = (apply.Options, plan.Caller);
         var review = new RiskReview(agent.State.Snapshot?.ConfigurationVersion ?? "", [.. plan.Risks]);
         var isUnconfirmed = !options.DryRun && !review.Permits(options.Confirmation);
         // After an error, the agent still validates, so that one run lists all of them. The same holds for risks.
         var isDryRun = options.DryRun || isUnconfirmed || plan.Review.Errors.Count > 0;
-        if (!isDryRun && pending.Store(apply) is { } fault && plan.Steps.Count > 0)
-        {
-            return new(Rejection: new()
-            {
-                Kind = ChangeRejectionKind.Unavailable, Detail = $"ha-api cannot write ({fault}); nothing was changed",
-            });
-        }
-
+        var pending = isDryRun || plan.Steps.Count == 0 ? null : Describe(document, options, plan);
+        var rest = pending is null ? null : JsonSerializer.Serialize(pending, PendingJson.Default.PendingApply);
         var reply = await SendAsync(new(
             document with { Users = null, SignIn = null, AdmittedNetworks = null, Receivers = null, Alerts = null },
-            options with { DryRun = isDryRun }) { Id = apply.Id }, caller);
+            options with { DryRun = isDryRun }) { Rest = rest }, plan.Caller);
         if (plan.Review.Errors.Count > 0) plan.Review.Errors.AddRange(reply.Rejection?.Errors ?? []);
         if ((plan.Review.Rejection ?? reply.Rejection) is { } rejection) return new(Rejection: rejection);
 
@@ -111,11 +112,9 @@ internal sealed class ApplianceDocuments(
         if (isUnconfirmed) return new(Rejection: ChangeRejection.Of(review));
 
         note.Parts.AddRange(applied.Changes.Chunk(ChangesPerEntry).Select(NoteOf));
-        if (!options.DryRun && own.Changed)
-        {
-            pending.Store(apply with { IsCommitted = true });
-            if (Store(apply, caller, note, isLate: false) is { } failure) return new(Rejection: failure);
-        }
+        if (pending is not null
+            && await CompleteAsync(reply.Begun, () => Store(pending, plan.Caller, note, isLate: false)) is { } failure)
+            return new(Rejection: failure);
 
         return new(Result: new([.. applied.Changes.Select(ApplianceMasks.Hide), .. own.Changes],
             [.. applied.Kept, .. own.Kept], applied.Warnings)
@@ -124,8 +123,17 @@ internal sealed class ApplianceDocuments(
         });
     }
 
+    // The other nodes get the objects before the end, after which none of them would store those again.
+    private async Task<ChangeRejection?> CompleteAsync(BegunApply? apply, Func<ChangeRejection?> store)
+    {
+        var senders = sections.Select(static section => section.Replicator.Track()).ToList();
+        var failure = store();
+        foreach (var send in senders) await send();
+        if (apply is not null) await SendAsync(new() { End = apply.Id }, caller: null);
+        return failure;
+    }
+
     private PendingApply Describe(ApplianceDocument document, ApplyOptions options, SettingsPlan plan) => new(
-        Guid.NewGuid().ToString("N"),
         new()
         {
             Users = document.Users?.Select(user => user with
@@ -135,12 +143,10 @@ internal sealed class ApplianceDocuments(
             SignIn = document.SignIn, AdmittedNetworks = document.AdmittedNetworks, Receivers = document.Receivers,
             Alerts = document.Alerts,
         },
-        options, plan.Caller.Identity!.Name!, Rights.Of(plan.Caller), plan.PasswordHashes, BasisOf(plan));
+        options.Prune, Rights.Of(plan.Caller), plan.PasswordHashes, BasisOf(plan));
 
     private Dictionary<string, string> BasisOf(SettingsPlan plan)
     {
-        if (plan.Steps.Count == 0) return [];
-
         var present = ApplianceText.ToTree(sections.Aggregate(
             new ApplianceDocument(), (partial, section) => section.Export(partial, plan.Caller, withSecrets: true)));
         return plan.Review.Changes.Select(static change => change.Name).Distinct().ToDictionary(static name => name,
@@ -157,7 +163,7 @@ internal sealed class ApplianceDocuments(
         using var scope = administrators.Gate.EnterScope();
         try
         {
-            var plan = Plan(apply.Document, new(caller, apply.Options.Prune) { PasswordHashes = apply.PasswordHashes });
+            var plan = Plan(apply.Document, new(caller, apply.Prune) { PasswordHashes = apply.PasswordHashes });
             if ((plan.Denial ?? plan.Review.Rejection) is { } rejection) return Incomplete(rejection.Errors);
             // What others have changed during the interruption is newer than the document.
             if (isLate && BasisOf(plan).Except(apply.Basis).Any()) return Incomplete([]);
@@ -213,11 +219,11 @@ internal sealed class ApplianceDocuments(
     }
 
     // A client that disconnects must not leave a document half applied.
-    private async Task<ControlReply> SendAsync(ApplianceRequest appliance, ClaimsPrincipal caller)
+    private async Task<ControlReply> SendAsync(ApplianceRequest appliance, ClaimsPrincipal? caller)
     {
         var request = new ControlRequest(ControlMethod.Appliance)
         {
-            Appliance = appliance, Actor = caller.Identity!.Name,
+            Appliance = appliance, Actor = caller?.Identity!.Name,
         };
         if (JsonSerializer.SerializeToUtf8Bytes(request, HaJson.Default.ControlRequest).Length
             < ControlProtocol.MaxLineBytes)

@@ -30,8 +30,7 @@ internal static class ApplianceEndpoints
         .AddSingleton<IDeclaredSettings, DeclaredUsers>().AddSingleton<IDeclaredSettings, DeclaredProvider>()
         .AddSingleton<IDeclaredSettings, DeclaredAlertSettings>().AddSingleton<IDeclaredSettings, DeclaredReceivers>()
         .AddSingleton<IDeclaredSettings, DeclaredNetworks>()
-        .AddSingleton<PendingApplies>().AddRunning<InterruptedApplies>()
-        .AddSingleton<ApplianceDocuments>().AddHostedService<CommandSocket>();
+        .AddRunning<InterruptedApplies>().AddSingleton<ApplianceDocuments>().AddHostedService<CommandSocket>();
 
     public static void MapAppliance(this RouteGroupBuilder api)
     {

@@ -4,6 +4,7 @@ using Ha.Api.Alerts.CheckIns;
 using Ha.Api.Alerts.Settings;
 using Ha.Api.Alerts.Setup;
 using Ha.Api.Alerts.Webhooks;
+using Ha.Api.Infrastructure.Sharing;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
@@ -13,6 +14,8 @@ namespace Ha.Api.Appliance;
 /// <summary>The section <c>alerts</c>.</summary>
 internal sealed class DeclaredAlertSettings(AlertSettingsStore store, TargetGuard guard) : IDeclaredSettings
 {
+    public IReplicator Replicator => store;
+
     public ApplianceDocument Export(ApplianceDocument document, ClaimsPrincipal caller, bool withSecrets) =>
         document with { Alerts = new(WithoutDefaults(store.MailServer), store.DashboardUrl, store.DeadMansSwitch.Url) };
 

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Networks;
 using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Sharing;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Appliance;
@@ -10,6 +11,8 @@ namespace Ha.Api.Appliance;
 internal sealed class DeclaredNetworks(NetworkStore store) : IDeclaredSettings
 {
     private const string Name = "admittedNetworks", At = $"/{Name}";
+
+    public IReplicator Replicator => store;
 
     public ApplianceDocument Export(ApplianceDocument document, ClaimsPrincipal caller, bool withSecrets) =>
         !Rights.Has(caller, Right.Administer) ? document

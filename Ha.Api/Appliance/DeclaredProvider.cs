@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
@@ -12,6 +13,8 @@ namespace Ha.Api.Appliance;
 internal sealed class DeclaredProvider(ProviderStore store) : IDeclaredSettings
 {
     private const string Name = "signIn/singleSignOn", At = $"/{Name}";
+
+    public IReplicator Replicator => store;
 
     public ApplianceDocument Export(ApplianceDocument document, ClaimsPrincipal caller, bool withSecrets) =>
         !Rights.Has(caller, Right.Administer) ? document : document with

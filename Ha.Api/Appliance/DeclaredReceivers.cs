@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Alerts.Webhooks.Services;
+using Ha.Api.Infrastructure.Sharing;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
 using Ha.Core.Masking;
@@ -9,8 +10,11 @@ using Ha.Core.Masking;
 namespace Ha.Api.Appliance;
 
 /// <summary>The section <c>receivers</c>.</summary>
-internal sealed class DeclaredReceivers(WebhookStore store, TargetGuard guard) : IDeclaredSettings
+internal sealed class DeclaredReceivers(WebhookStore store, SharedWebhooks shared, TargetGuard guard)
+    : IDeclaredSettings
 {
+    public IReplicator Replicator => shared;
+
     public static string MaskedUrl(WebhookFormat? format, string url) =>
         format == WebhookFormat.Mail ? url : AlertService.Of(format)?.Mask(url) ?? SafeValues.Url(url);
 

@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.SignIn;
 using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Sharing;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
 
@@ -10,6 +11,8 @@ namespace Ha.Api.Appliance;
 /// <summary>The section <c>users</c>.</summary>
 internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDeclaredSettings
 {
+    public IReplicator Replicator => store;
+
     public ApplianceDocument Export(ApplianceDocument document, ClaimsPrincipal caller, bool withSecrets) =>
         !Rights.Has(caller, Right.Administer) ? document : document with
         {

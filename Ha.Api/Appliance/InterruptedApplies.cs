@@ -7,27 +7,23 @@ using Ha.Core.Contracts;
 
 namespace Ha.Api.Appliance;
 
-/// <summary>Ends the documents whose node, agent or ha-api failed while they were applied.</summary>
-internal sealed class InterruptedApplies(
-    AgentClient agent, PendingApplies pending, ApplianceDocuments documents, AuditLog audit) : BackgroundService
+/// <summary>Ends the documents whose node, agent or ha-api failed, and records the outcome.</summary>
+internal sealed class InterruptedApplies(AgentClient agent, ApplianceDocuments documents, AuditLog audit)
+    : BackgroundService
 {
     /// <summary>A view must last this long, so that the node has the changes that it has missed.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(10);
 
     public async Task ConcludeAsync()
     {
-        foreach (var apply in pending.Interrupted())
-        {
-            var note = new AuditNote { Target = AuditTargets.Cluster(agent.State.Snapshot) };
-            var rejection = await documents.ResumeAsync(apply, note);
-            if (rejection is { Kind: ChangeRejectionKind.Unavailable, IsActive: not true }) continue;
+        var note = new AuditNote { Target = AuditTargets.Cluster(agent.State.Snapshot) };
+        if (await documents.ResumeAsync(note) is not ({ } apply, var rejection)) return;
 
-            pending.Delete(apply.Id);
-            note.Reason = rejection?.Detail ?? apply.Options.Reason;
-            foreach (var part in note.Parts) audit.NoteOwn(apply.Actor, "Apply an interrupted document", part);
-            audit.NoteOwn(apply.Actor, "End an interrupted apply", note,
-                rejection?.ToProblem().StatusCode ?? StatusCodes.Status200OK);
-        }
+        note.Set("outcome", rejection is null ? "applied" : rejection.IsActive == true ? "partial" : "undone");
+        note.Reason = rejection?.Detail ?? apply.Reason;
+        foreach (var part in note.Parts) audit.NoteOwn(apply.Actor, "Apply an interrupted document", part);
+        audit.NoteOwn(apply.Actor, "End an interrupted apply", note,
+            rejection?.ToProblem().StatusCode ?? StatusCodes.Status200OK);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -42,7 +38,7 @@ internal sealed class InterruptedApplies(
             }
             catch (Exception error) when (error is AgentUnavailableException || SqliteFault.IsStorageFault(error))
             {
-                // The record stays for the next poll.
+                // The change stays for the next poll.
             }
 
             last = view;

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
+using Ha.Api.Infrastructure.Sharing;
 using Ha.Api.Rest.Problems;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
@@ -10,6 +11,8 @@ namespace Ha.Api.Appliance;
 /// <summary>A part of the appliance document that ha-api owns.</summary>
 internal interface IDeclaredSettings
 {
+    IReplicator Replicator { get; }
+
     /// <summary>Adds its sections with their secrets, as far as the caller may read the objects.</summary>
     ApplianceDocument Export(ApplianceDocument document, ClaimsPrincipal caller, bool withSecrets);
 

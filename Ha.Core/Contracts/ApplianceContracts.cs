@@ -18,12 +18,22 @@ public sealed record ApplyOptions(bool DryRun = false, bool Prune = false, bool 
 public sealed record ApplianceRequest(
     ApplianceDocument? Document = null, ApplyOptions? Options = null, bool WithSecrets = false)
 {
-    /// <summary>Names the change of a document. Without one, it asks for the end of that interrupted change.</summary>
-    public string? Id { get; init; }
+    /// <summary>What ha-api stores after the document. The agents keep it, unread, until <see cref="End"/>.</summary>
+    public string? Rest { get; init; }
+
+    /// <summary>In place of a document: complete or undo an interrupted change, if this node has to.</summary>
+    public bool Resume { get; init; }
+
+    /// <summary>In place of a document: the <see cref="BegunApply.Id"/> of a change whose rest is stored.</summary>
+    public string? End { get; init; }
 
     /// <summary>The change to undo, in place of a document.</summary>
     public UndoRequest? Undo { get; init; }
 }
+
+/// <summary>A document or an undo that the members store until it has ended.</summary>
+/// <param name="Rest">As <see cref="ApplianceRequest.Rest"/>.</param>
+public sealed record BegunApply(string Id, string Actor, string? Reason = null, string? Rest = null);
 
 /// <summary>What a document has changed, or would change.</summary>
 /// <param name="Changes">The objects that differ.</param>

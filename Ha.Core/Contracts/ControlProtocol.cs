@@ -218,6 +218,9 @@ public sealed record ControlReply
     /// <summary>What applying them has changed.</summary>
     public ApplyResult? Applied { get; init; }
 
+    /// <summary>The change whose outcome that is.</summary>
+    public BegunApply? Begun { get; init; }
+
     /// <summary>The rollout that a change started, or that was requested.</summary>
     public Rollout? Rollout { get; init; }
 

@@ -76,6 +76,9 @@ internal sealed class FakeAgent : IAsyncDisposable
     public Func<ControlRequest, Task<ControlReply>> OnLoadBalancer { get; set; } =
         static _ => Task.FromResult(new ControlReply { Id = 0, Error = "not a control request" });
 
+    /// <summary>Completes the reply to the poll for interrupted changes.</summary>
+    public Func<ControlReply, ControlReply> OnResume { get; set; } = static reply => reply;
+
     /// <summary>Responds to requests about agents and to tests of fence devices; by default as an older agent.
     /// </summary>
     public Func<ControlRequest, ControlReply> OnAgents { get; set; } =
@@ -243,7 +246,8 @@ internal sealed class FakeAgent : IAsyncDisposable
     }
 
     private async Task<ControlReply?> ReplyAsync(ControlRequest request) =>
-        request.Method is ControlMethod.Files or ControlMethod.Services or ControlMethod.Certificates
+        request.Appliance is { Resume: true } ? OnResume(new() { Id = request.Id })
+        : request.Method is ControlMethod.Files or ControlMethod.Services or ControlMethod.Certificates
             or ControlMethod.Appliance or ControlMethod.SendUrlTest or ControlMethod.Changes
             ? await OnLoadBalancer(request).WaitAsync(stop.Token) : Reply(request);
 

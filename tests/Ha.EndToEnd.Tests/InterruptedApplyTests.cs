@@ -1,4 +1,5 @@
 using Ha.Lab;
+using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
 using Xunit.Abstractions;
@@ -22,11 +23,12 @@ public sealed class InterruptedApplyTests(ITestOutputHelper output) : IDisposabl
     private readonly LoadBalancerCluster cluster = new(ClusterScenario.Calm);
 
     [Fact]
-    public void ConfigurationIsAdopted_TheRestFollowsWhenTheNodeReturns()
+    public void ConfigurationIsAdopted_TheOtherNodeCompletesTheRest()
     {
         var (s1, s2) = (cluster.Cluster.Nodes[0], cluster.Cluster.Nodes[1]);
         var before = s2.Snapshot!.ConfigurationVersion;
         s1.KeepApi();
+        s2.KeepApi();
         s1.Node.Write("/run/appliance.json", Document);
 
         using var apply = s1.Node.Start("ha-agent", "apply", "/run/appliance.json");
@@ -35,19 +37,25 @@ public sealed class InterruptedApplyTests(ITestOutputHelper output) : IDisposabl
         if (apply.HasExited) Assert.Fail(apply.StandardError.ReadToEnd());
         s1.Node.Die();
         Assert.Equal("", s2.Node.Read("/etc/b/file"));
+        AwaitDocument(s2);
+
         s1.Node.Boot();
         s1.StartAgent();
         s1.KeepApi();
-        s1.Node.Write("/run/appliance.json", Document);
-
-        CommandResult DryRun() => s1.Cli("apply", "/run/appliance.json", "--dry-run", "--exit-code");
-        LabClock.WaitUntil(() => s2.Node.Read("/etc/b/file") == "b" && DryRun().ExitCode == 0,
-            TimeSpan.FromMinutes(1), () => DryRun().Output);
+        AwaitDocument(s1);
     }
 
     public void Dispose()
     {
         output.WriteLine(cluster.Describe());
         cluster.Dispose();
+    }
+
+    private static void AwaitDocument(HaNode node)
+    {
+        node.Node.Write("/run/appliance.json", Document);
+        CommandResult DryRun() => node.Cli("apply", "/run/appliance.json", "--dry-run", "--exit-code");
+        LabClock.WaitUntil(() => node.Node.Read("/etc/b/file") == "b" && DryRun().ExitCode == 0,
+            TimeSpan.FromMinutes(1), () => DryRun().Output);
     }
 }

@@ -1,5 +1,3 @@
-using Ha.Agent.LoadBalancing.Appliance;
-using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Features;
 using Ha.Core.Configuration.Documents;
@@ -9,115 +7,129 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.Administration.Appliance;
 
 /// <summary>
-/// Carries out one plan. The configuration and HAProxy's files are one rollout; each other file set follows with its
-/// own. If one fails, the earlier ones are undone.
+/// Carries out the steps that the cluster lacks, and undoes all if one fails. It reads which are done, so the node that
+/// has begun a change and the node that ends it after an interruption do the same.
 /// </summary>
-internal sealed class ApplianceChange
+internal sealed class ApplianceChange(ChangeSteps steps, BegunChange change, ControlCall call)
 {
-    private readonly ChangeSteps steps;
-    private readonly AppliancePlan plan;
-    private readonly ControlCall call;
-    private readonly ApplyOptions options;
-    private readonly List<FileChange> attached, separate;
-    private readonly Dictionary<string, FileSetContent?> before;
-
-    public ApplianceChange(ChangeSteps steps, AppliancePlan plan, ControlCall call, ApplyOptions options)
-    {
-        (this.steps, this.plan, this.call, this.options) = (steps, plan, call, options);
-        var tried = plan.Next is null ? [] : ConfigurationTrial.SetsOf(plan.Present, plan.Next);
-        attached = plan.Files.FindAll(change => tried.Contains(change.Set));
-        separate = plan.Files.FindAll(change => !tried.Contains(change.Set));
-        before = plan.Files.ToDictionary(static change => change.Set, change => steps.Sets.Committed(change.Set));
-    }
+    private readonly ConfigurationDocument? present = Read(steps, change.Present), next = Read(steps, change.Next);
 
     /// <summary>Whether someone else has changed the plan's basis, so that its rejection proves nothing.</summary>
-    public bool IsOutdated =>
-        before.Any(set => !(steps.Sets.Committed(set.Key)?.Files ?? []).SequenceEqual(set.Value?.Files ?? []));
+    public bool IsOutdated => Files.Any(files => steps.Sets.Overview[files.Change.Set].Head?.Manifest != files.Before);
 
-    /// <returns>Null if the configuration stays.</returns>
-    /// <exception cref="RejectedException">The change has failed.</exception>
-    public RiskReview? Run()
+    /// <summary>Why the steps cannot run at the moment; null if they can.</summary>
+    public ChangeRejection? Obstacle =>
+        Files.Any() || (next is not null && ServiceTopology.ServicesDiffer(present!, next))
+            ? steps.Sets.Unavailable() : null;
+
+    private IEnumerable<BegunFiles> Files => change.Attached.Concat(change.Separate);
+
+    /// <summary>Validates the steps, except the first of a real run, which validates before it changes anything.
+    /// </summary>
+    public RiskReview? Check()
     {
-        if (plan.Files.Count > 0 || (plan.Next is { } next && ServiceTopology.ServicesDiffer(plan.Present, next)))
-            RejectedException.ThrowIf(steps.Sets.Unavailable());
-
-        var command = plan.Next is null ? null : Command(plan.Next, attached);
-        // The first rollout validates before it changes anything.
-        var review = command is not null && options.DryRun ? steps.Check(call, command) : null;
-        foreach (var change in separate.Skip(command is null && !options.DryRun ? 1 : 0)) steps.Check(change);
-        if (options.DryRun) return review;
-
-        if (command is not null) review = Configure(command);
-        // Not the active version, which may already be another operator's. The undo must then be rejected.
-        var configured = new ConfigurationVersion(plan.Present.Version.Epoch + 1, 0);
-        foreach (var (done, change) in separate.Index())
-        {
-            try
-            {
-                steps.Run(change, call.Cancellation);
-            }
-            catch (RejectedException failure) when (command is not null || done > 0)
-            {
-                throw Undo(failure, separate.Take(done).Reverse(), command is null ? null : configured);
-            }
-        }
-
+        RejectedException.ThrowIf(Obstacle);
+        var isDryRun = change.Options.DryRun;
+        var review = next is not null && isDryRun ? steps.Check(call, Command(next, change.Id)) : null;
+        foreach (var files in change.Separate.Skip(next is null && !isDryRun ? 1 : 0)) steps.Check(files.Change);
         return review;
     }
 
-    private RiskReview? Configure(OperatorCommand command)
+    /// <returns>The review of the configuration, and the sets that others have changed during an interruption.
+    /// </returns>
+    /// <exception cref="RejectedException">The change has failed.</exception>
+    public (RiskReview? Review, List<string> Skipped) Run(int turn)
+    {
+        var configures = next is not null && !IsAdopted();
+        var review = configures ? Configure(turn) : null;
+        List<string> skipped = [];
+        foreach (var files in (configures ? change.Separate : Files).Where(files => !files.IsCommitted(steps.Sets)))
+        {
+            if (turn > 1 && files.IsOverwritten(steps.Sets)) skipped.Add(files.Change.Set);
+            else Follow(files, turn);
+        }
+
+        return (review, skipped);
+    }
+
+    private static ConfigurationDocument? Read(ChangeSteps steps, string? blob) =>
+        blob is null ? null : ConfigurationText.Read(steps.Sets.Blobs.Read(blob));
+
+    private static string ContentOf(ConfigurationDocument document) =>
+        ConfigurationText.Hash(document with { Version = ConfigurationVersion.None });
+
+    private static RejectedException Outcome(RejectedException failure, RejectedException? ofUndo) => new(new()
+    {
+        Kind = ChangeRejectionKind.Conflict, IsActive = ofUndo is null ? null : true,
+        Detail = ofUndo is null ? "the change has failed, and was undone"
+            : "the change has failed, and a part of it could not be undone; a dry run shows what is missing",
+        Errors = failure.Findings.IsEmpty ? [new("", failure.Message)] : [],
+    }) { Findings = failure.Findings.AddRange(ofUndo?.Findings ?? []) };
+
+    // The version after it restores the previous one if the change was undone.
+    private bool IsAdopted() => steps.History.Records.Where(record => record.Version > present!.Version)
+        .Select(static record => ContentOf(record.Document)).SkipWhile(content => content != ContentOf(next!))
+        .Take(2).ToList() is [.., var last] && last != ContentOf(present!);
+
+    private RiskReview? Configure(int turn)
     {
         try
         {
-            return steps.Run(call, command, options.Confirmation);
+            return steps.Run(call, Command(next!, $"{change.Id}.{turn}"), change.Options.Confirmation);
         }
         catch (RejectedException failure) when (failure.Rejection.IsActive != true)
         {
             // The cluster returns to the previous services by itself, but these need the previous files too.
-            var committed = attached.FindAll(change => steps.Sets.Overview[change.Set].Head
-                ?.Committed(RecentRollouts.IdOfTrial(change.Set, command.Id)) is not null);
+            var committed = change.Attached.Where(files => files.IsCommitted(steps.Sets)
+                && Enumerable.Range(1, turn).Any(one => steps.Sets.Overview[files.Change.Set].Head?.Committed(
+                    RecentRollouts.IdOfTrial(files.Change.Set, $"{change.Id}.{one}")) is not null)).ToList();
             if (committed.Count == 0) throw;
 
-            throw Undo(failure, committed, configured: null);
+            // A version from the time of the interruption may rely on them.
+            throw turn > 1 && ContentOf(steps.History.Current!.Document) != ContentOf(present!)
+                ? Outcome(failure, new(failure.Rejection)) : Undo(failure, committed, previous: null);
         }
     }
 
-    private RejectedException Undo(
-        RejectedException failure, IEnumerable<FileChange> committed, ConfigurationVersion? configured)
+    private void Follow(BegunFiles files, int turn)
     {
-        var outcome = new ChangeRejection
-        {
-            Kind = ChangeRejectionKind.Conflict, Detail = "the change has failed, and was undone",
-            Errors = failure.Findings.IsEmpty ? [new("", failure.Message)] : [],
-        };
         try
         {
-            foreach (var change in committed) steps.Run(Reverse(change), call.Cancellation);
-            if (configured is { } version)
-            {
-                var previous = Command(plan.Present with { Version = version }, attached.ConvertAll(Reverse));
-                steps.Run(call, previous with { Force = true }, new Confirmation());
-            }
+            steps.Run(files.Change, call.Cancellation);
+        }
+        catch (RejectedException failure)
+        {
+            var committed = change.Separate.TakeWhile(earlier => earlier != files)
+                .Where(earlier => earlier.IsCommitted(steps.Sets)).Reverse().ToList();
+            if (present is null && committed.Count == 0) throw;
 
-            return new(outcome) { Findings = failure.Findings };
+            // Not the active version, which may already be another operator's. The undo must then be rejected.
+            throw Undo(failure, committed, present is null ? null : Command(
+                present with { Version = new(present.Version.Epoch + 1, 0) }, $"{change.Id}.{turn}.back", true));
+        }
+    }
+
+    private RejectedException Undo(RejectedException failure, List<BegunFiles> committed, OperatorCommand? previous)
+    {
+        try
+        {
+            foreach (var files in committed) steps.Run(files.Reversal, call.Cancellation);
+            if (previous is not null) steps.Run(call, previous, new Confirmation());
+            return Outcome(failure, ofUndo: null);
         }
         catch (RejectedException second)
         {
-            outcome = outcome with
-            {
-                Detail = "the change has failed, and a part of it could not be undone; a dry run shows what is missing",
-                IsActive = true,
-            };
-            return new(outcome) { Findings = failure.Findings.AddRange(second.Findings) };
+            return Outcome(failure, second);
         }
     }
 
-    private FileChange Reverse(FileChange change) => BegunFiles.Reverse(change, before[change.Set]);
-
-    private OperatorCommand Command(ConfigurationDocument document, List<FileChange> files) => new()
+    private OperatorCommand Command(ConfigurationDocument document, string id, bool isUndo = false) => new()
     {
-        Id = Guid.NewGuid().ToString("N"), Kind = CommandKind.Configure, Document = ConfigurationText.Write(document),
-        ExpectedVersion = $"{document.Version}", Files = files.Count == 0 ? null : [.. files.Select(steps.Sets.Stage)],
-        Actor = call.Request.Actor ?? "", Reason = options.Reason ?? "", Force = options.Force,
+        Id = id, Kind = CommandKind.Configure, Document = ConfigurationText.Write(document),
+        ExpectedVersion = $"{document.Version}", Actor = change.Actor ?? "", Reason = change.Options.Reason ?? "",
+        Force = isUndo || change.Options.Force,
+        Files = change.Attached.Where(files => files.IsCommitted(steps.Sets) == isUndo)
+            .Select(files => steps.Sets.Stage(isUndo ? files.Reversal : files.Change))
+            .ToImmutableArray() is [_, ..] staged ? staged : null,
     };
 }

@@ -9,19 +9,22 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.Administration.Appliance;
 
 /// <summary>The control method <c>appliance</c>. It handles one document or undo at a time.</summary>
-internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps steps, ChangeRecovery recovery)
-    : IDisposable
+internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps steps) : IDisposable
 {
     /// <summary>Long enough for a node that has just been set up, or for the same document on another node.</summary>
     private static readonly TimeSpan RetryLimit = TimeSpan.FromSeconds(30), RetryDelay = TimeSpan.FromSeconds(2);
 
     private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly ChangeTurns turns = new(steps);
 
     public async Task<ControlReply> RespondAsync(ControlCall call)
     {
+        var request = call.Request.Appliance ?? new();
+        if (request.Resume && (turns.Due is null || turn.CurrentCount == 0)) return call.Reply;
+
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(call.Cancellation);
         limit.CancelAfter(ApplyOptions.TimeLimit);
-        if (!await turn.WaitAsync(RetryLimit, limit.Token))
+        if (request.End is null && !await turn.WaitAsync(RetryLimit, limit.Token))
             return Unavailable(call, "another document is being applied on this node; retry when it is done");
 
         try
@@ -32,7 +35,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         }
         catch (OperationCanceledException) when (!call.Cancellation.IsCancellationRequested)
         {
-            return Unavailable(call, "the change has timed out, and may still take effect; check with a dry run");
+            return Unavailable(call, "the change has timed out, and may still take effect; see the audit log");
         }
         catch (Exception error) when (RevisionStore.IsFailure(error) || error is NetlinkException)
         {
@@ -40,7 +43,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         }
         finally
         {
-            turn.Release();
+            if (request.End is null) turn.Release();
         }
     }
 
@@ -55,7 +58,7 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         {
             var reply = Respond(call, call.Request.Appliance ?? new());
             if (reply.Rejection?.Kind is not (ChangeRejectionKind.Outdated or ChangeRejectionKind.Unavailable)
-                || call.Request.Appliance is { Document: null, Id: not null }
+                || reply is { Begun: not null } or { Rejection.IsActive: true }
                 || steps.Sets.Overview.Cluster.Maintenance || clock.Elapsed > RetryLimit
                 || call.Cancellation.WaitHandle.WaitOne(RetryDelay)) return reply;
         }
@@ -65,9 +68,11 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
     {
         try
         {
-            return request.Undo is { } undo ? Undo(call, undo, request.Options ?? new())
+            if (request.End is { } id) turns.End(id, call.Cancellation);
+            return request.End is not null ? call.Reply
+                : request.Undo is { } undo ? Undo(call, undo, request.Options ?? new())
                 : request.Document is { } document ? Apply(call, document, request.Options ?? new())
-                : request.Id is { } id ? call.Reply with { Applied = recovery.Conclude(id, call.Cancellation) }
+                : request.Resume ? turns.Resume(call)
                 : call.Reply with { Appliance = planner.Export(request.WithSecrets) };
         }
         catch (RejectedException rejected)
@@ -94,15 +99,17 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
 
     private ControlReply Run(ControlCall call, AppliancePlan plan, ApplyOptions options, ApplianceDocument? document)
     {
-        plan = plan with { Files = plan.Files.ConvertAll(files => files with { IsRehearsed = !options.Force }) };
-        var change = new ApplianceChange(steps, plan, call, options);
-        var id = options.DryRun || plan is { Next: null, Files: [] } ? null : call.Request.Appliance?.Id;
-        if (id is not null) recovery.Store(BegunChange.Of(id, plan, steps.Sets));
+        var begun = BegunChange.Of(plan, call, options, steps.Sets);
+        var change = new ApplianceChange(steps, begun, call);
         try
         {
+            var (named, review) = ((BegunApply?)null, change.Check());
+            if (!options.DryRun && (plan is not { Next: null, Files: [] } || begun.Rest is not null))
+                (named, review) = turns.Begin(begun, call);
             return call.Reply with
             {
-                Applied = change.Run() is not var (version, risks) ? plan.Result : plan.Result with
+                Begun = named,
+                Applied = review is not var (version, risks) ? plan.Result : plan.Result with
                 {
                     Risks = risks, BaseVersion = version,
                     Warnings = [.. plan.Result.Warnings.Except(risks.Select(static risk => risk.Text))],
@@ -111,7 +118,6 @@ internal sealed class ApplianceRequests(AppliancePlanner planner, ChangeSteps st
         }
         catch (RejectedException rejected)
         {
-            if (id is not null) recovery.Forget();
             var why = rejected.Rejection;
             return call.Reply with
             {

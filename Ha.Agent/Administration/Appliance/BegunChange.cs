@@ -1,60 +1,75 @@
 using Ha.Agent.LoadBalancing.Appliance;
-using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Features;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Contracts;
 
 namespace Ha.Agent.Administration.Appliance;
 
-/// <summary>The steps of one document, as they are stored before the first one runs.</summary>
-/// <param name="Basis">The version of the configuration at that time.</param>
-/// <param name="Before">The <see cref="ContentOf"/> that version.</param>
-/// <param name="After">That of the new configuration; null if it stays.</param>
+/// <summary>The steps of one document or undo, with all that another node needs to carry them out.</summary>
+/// <param name="Present">The blob of the configuration before the change; null if it stays.</param>
+/// <param name="Next">That of the new one.</param>
 /// <param name="Attached">The sets that change in one rollout with the configuration.</param>
 /// <param name="Separate">The sets that follow.</param>
-internal sealed record BegunChange(string Id, string Basis, string Before, string? After,
-    ImmutableArray<BegunFiles> Attached, ImmutableArray<BegunFiles> Separate)
+/// <param name="Rest">As <see cref="ApplianceRequest.Rest"/>.</param>
+internal sealed record BegunChange(string Id, string User, string? Actor, ApplyOptions Options, string? Present,
+    string? Next, ImmutableArray<BegunFiles> Attached, ImmutableArray<BegunFiles> Separate, string? Rest)
 {
-    public static BegunChange Of(string id, AppliancePlan plan, FileSets sets)
+    public static BegunChange Of(AppliancePlan plan, ControlCall call, ApplyOptions options, FileSets sets)
     {
         var tried = plan.Next is null ? [] : ConfigurationTrial.SetsOf(plan.Present, plan.Next);
-        var files = plan.Files.ToLookup(change => tried.Contains(change.Set), change => BegunFiles.Of(change, sets));
-        return new(id, $"{plan.Present.Version}", ContentOf(plan.Present),
-            plan.Next is null ? null : ContentOf(plan.Next), [.. files[true]], [.. files[false]]);
+        var files = plan.Files.ToLookup(change => tried.Contains(change.Set),
+            change => BegunFiles.Of(change with { IsRehearsed = !options.Force }, sets));
+        return new(Guid.NewGuid().ToString("N"), call.User, call.Request.Actor, options, BlobOf(plan.Present),
+            BlobOf(plan.Next), [.. files[true]], [.. files[false]], call.Request.Appliance?.Rest);
+
+        string? BlobOf(ConfigurationDocument? document) =>
+            plan.Next is null ? null : sets.Blobs.Add(ConfigurationText.Write(document!));
     }
 
-    public static string ContentOf(ConfigurationDocument document) =>
-        ConfigurationText.Hash(document with { Version = ConfigurationVersion.None });
+    public static BegunChange Read(PlanState plan, RevisionStore store) =>
+        store.Read(store.Read(plan.Id, RolloutJson.Default.ImmutableArrayString)[0], BegunJson.Default.BegunChange);
 
-    /// <summary>Whether the cluster has adopted the configuration, and has not undone it.</summary>
-    /// <param name="history">The stored versions, oldest first.</param>
-    public bool IsAdopted(IEnumerable<ConfigurationDocument> history) =>
-        ConfigurationVersion.TryParse(Basis, out var basis)
-        && history.Where(document => document.Version > basis).Select(ContentOf)
-            .SkipWhile(content => content != After).Take(2).ToList() is [.., var last] && last != Before;
+    /// <returns>The <see cref="PlanState.Id"/>.</returns>
+    public string AddTo(RevisionStore store)
+    {
+        var contents = Attached.Concat(Separate).SelectMany(static files => files.Change.Edits
+            .Select(static edit => edit.File).Concat(files.Change.Originals)).Select(static file => file?.Hash);
+        return store.Add(
+            [store.Add(this, BegunJson.Default.BegunChange), .. contents.Append(Present).Append(Next).OfType<string>()],
+            RolloutJson.Default.ImmutableArrayString);
+    }
 }
 
-/// <param name="Head">The hash of the set's revision before the change.</param>
-internal sealed record BegunFiles(FileChange Change, FileChange Reversal, string? Head)
+/// <summary>The change of one set, and its undo.</summary>
+/// <param name="Before">The set's manifest before the change.</param>
+internal sealed record BegunFiles(FileChange Change, FileChange Reversal, string? Before)
 {
-    public static BegunFiles Of(FileChange change, FileSets sets) =>
-        new(change, Reverse(change, sets.Committed(change.Set)), sets.Overview[change.Set].Head?.Hash);
-
-    public static FileChange Reverse(FileChange change, FileSetContent? before)
+    public static BegunFiles Of(FileChange change, FileSets sets)
     {
-        var earlier = (before?.Files ?? []).Concat(change.Originals).ToDictionary(static file => file.Path);
-        var edits = change.Edits.Select(edit =>
-            new FileEdit(edit.Path, earlier.GetValueOrDefault(edit.Path), edit.File?.Hash ?? FileEdit.Absent));
-        return new(change.Set, change.Author, "undo of a failed change", [.. edits])
+        var before = sets.Committed(change.Set);
+        var files = (before?.Files ?? []).ToDictionary(static file => file.Path);
+        var reversed = change.Edits.Select(edit => new FileEdit(edit.Path,
+            files.GetValueOrDefault(edit.Path) ?? change.Originals.FirstOrDefault(file => file.Path == edit.Path),
+            edit.File?.Hash ?? FileEdit.Absent));
+        var reversal = new FileChange(change.Set, change.Author, "undo of a failed change", [.. reversed])
         {
             Definition = change.Definition is null ? null : before?.Definition,
         };
+        return new(change, reversal, sets.Overview[change.Set].Head?.Manifest);
     }
 
-    public bool IsUntouched(FileSets sets) => sets.Overview[Change.Set].Head?.Hash == Head;
+    public bool IsCommitted(FileSets sets) => sets.Committed(Change.Set) is { } content
+        && FileEdits.Apply(content, Change.Edits).Files.ToHashSet().SetEquals(content.Files)
+        && Text(Change.Definition ?? content.Definition) == Text(content.Definition);
 
-    public bool IsCommitted(FileSets sets) => !IsUntouched(sets) && sets.Committed(Change.Set) is { } content
-        && Change.Edits.All(edit =>
-            content.Files.FirstOrDefault(file => file.Path == edit.Path)?.Hash == edit.File?.Hash);
+    /// <summary>Whether one of its files is neither as before the change nor as after it.</summary>
+    public bool IsOverwritten(FileSets sets) => (sets.Committed(Change.Set)?.Files ?? [])
+        .Except(sets.Store.FindContent(Before)?.Files ?? [])
+        .Any(file => Change.Edits.Any(edit => edit.Path == file.Path && edit.File != file));
+
+    private static string Text(FileSetDefinition one) =>
+        JsonSerializer.Serialize(one, HaJson.Default.FileSetDefinition);
 }
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -1,9 +1,7 @@
-using Ha.Agent.LoadBalancing;
 using Ha.Agent.ManagedFiles.Rollouts;
-using Ha.Agent.Node.Control;
 using Ha.Agent.Node.Features;
 using Ha.Core.Appliance;
-using Ha.Core.Configuration.Documents;
+using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Administration.Appliance;
@@ -12,21 +10,29 @@ namespace Ha.Agent.Administration.Appliance;
 /// Validates or submits one change through its usual path, and blocks until its outcome. A failure throws a
 /// <see cref="RejectedException"/>.
 /// </summary>
-internal sealed class ChangeSteps(
-    CommandRequests commands, LoadBalancerFeature balancer, Func<ClusterSnapshot?> cluster)
+internal sealed class ChangeSteps(FileSets sets, Func<ControlCall, Task<ControlReply>> submit,
+    Func<ControlCall, Task<ControlReply>> check, Func<ClusterSnapshot?> cluster, Func<ConfigurationHistory> history)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
-    public FileSets Sets => balancer.Files;
+    public FileSets Sets => sets;
+
+    public ConfigurationHistory History => history();
+
+    /// <summary>Whether a rollout or a change of the configuration has yet to end.</summary>
+    public bool IsChanging => sets.Overview.Sets.Keys.Any(set => sets.Latest(set)?.State == RolloutState.Running)
+        || cluster()?.Operations.Any(static one => one is { Kind: CommandKind.Configure, FinishedAt: null }) != false;
+
+    /// <summary>Returns when all members have the plan, if any, and this node has theirs.</summary>
+    public void Share(PlanState? plan, CancellationToken limit)
+    {
+        if (plan is not null) sets.Share(plan);
+        Await(() => sets.Plans.IsShared ? sets : null, limit);
+    }
 
     public void Check(FileChange change) => ThrowIfAny(Sets.Check(change));
 
-    public RiskReview? Check(ControlCall call, OperatorCommand command) =>
-        Accepted(commands.CheckAsync(With(call, command), ActiveVersion(), async (document, check) =>
-        {
-            ThrowIfAny(await balancer.CheckAsync(document, check));
-            return [];
-        })).Review;
+    public RiskReview? Check(ControlCall call, OperatorCommand command) => Accepted(check(With(call, command))).Review;
 
     public void Run(FileChange change, CancellationToken limit)
     {
@@ -38,24 +44,22 @@ internal sealed class ChangeSteps(
 
     public RiskReview? Run(ControlCall call, OperatorCommand command, Confirmation? confirmation)
     {
-        var reply = Accepted(commands.RespondAsync(With(call, command, confirmation)));
+        var reply = Accepted(submit(With(call, command, confirmation)));
         var id = reply.Answer?.OperationId;
         var ended = Await(() => cluster()?.Operations.FirstOrDefault(operation =>
             operation.Id == id && operation.State is CommandState.Succeeded or CommandState.Failed), call.Cancellation);
         if (ended.State == CommandState.Succeeded) return reply.Review;
 
         if (ended.Changed != true && Sets.Find(ended.RolloutId ?? "") is { } rollout) ThrowIfFailed(rollout);
+        var version = cluster()?.ConfigurationVersion;
         throw new RejectedException(new ChangeRejection
         {
             // Another change or a change of the members came between. One that was adopted and undone is not retried.
-            Kind = ended is { Steps.IsEmpty: true, Changed: null } || $"{ActiveVersion()}" == command.ExpectedVersion
+            Kind = ended is { Steps.IsEmpty: true, Changed: null } || version == command.ExpectedVersion
                 ? ChangeRejectionKind.Outdated : ChangeRejectionKind.Conflict,
             Detail = ended.Detail, IsActive = ended.Changed == true ? true : null,
         });
     }
-
-    public ConfigurationVersion? ActiveVersion() =>
-        ConfigurationVersion.TryParse(cluster()?.ConfigurationVersion ?? "", out var version) ? version : null;
 
     private static ControlCall With(ControlCall call, OperatorCommand command, Confirmation? confirmation = null) =>
         call with { Request = call.Request with { Command = command, Confirmation = confirmation } };
@@ -76,7 +80,7 @@ internal sealed class ChangeSteps(
         var reply => reply,
     };
 
-    private static void ThrowIfAny(ImmutableArray<FileError> errors)
+    public static void ThrowIfAny(ImmutableArray<FileError> errors)
     {
         if (!errors.IsEmpty) throw new RejectedException(ApplianceReview.Invalid([])) { Findings = errors };
     }

@@ -20,8 +20,6 @@ internal sealed class FileCollector(BackupLayout layout, Staging staging)
         "/" + SetupFileCopies.DirectoryName, "/" + AgentPaths.PendingSetupFile, "/" + AgentPaths.SettingsDirectory,
         // Its observations would be outdated at a restore. ha-api's archive has the incidents.
         "/" + IncidentFile.Name,
-        // A restore must not complete a change.
-        "/api/applies",
         // A node may be restored at another address.
         "/" + OwnAddressFile.Name,
         // Hundreds of megabytes, and no part of the configuration.

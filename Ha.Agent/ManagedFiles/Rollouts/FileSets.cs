@@ -66,6 +66,8 @@ internal sealed class FileSets : IDisposable
 
     public StoreOverview Overview => _node.Overview;
 
+    public SharedPlans Plans => _node.Plans;
+
     /// <summary>Whether this node leads rollouts, has the newest versions, and may change them.</summary>
     public bool IsLeader => Overview.IsLeader;
 
@@ -106,6 +108,12 @@ internal sealed class FileSets : IDisposable
     public void Try(ClusterEffect effect)
     {
         _node.Trials.Receive(effect);
+        _threads.Wake();
+    }
+
+    public void Share(PlanState plan)
+    {
+        Plans.Put(plan);
         _threads.Wake();
     }
 

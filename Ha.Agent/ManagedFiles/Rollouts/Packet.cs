@@ -18,8 +18,8 @@ internal sealed record Notice(NodeStatus? Node = null, SetStatus? Set = null, Ro
 
 /// <summary>A node's configuration, and the unfinished changes that were submitted on it.</summary>
 /// <param name="ConfigurationHash">Empty without a configuration.</param>
-internal sealed record NodeStatus(
-    ConfigurationVersion? Configuration, ImmutableArray<Submission> Queue, string? ConfigurationHash = null);
+internal sealed record NodeStatus(ConfigurationVersion? Configuration, ImmutableArray<Submission> Queue,
+    string? ConfigurationHash = null, ImmutableArray<PlanState>? Plans = null);
 
 /// <summary>A submitted change; <paramref name="Change"/> is the blob of its <see cref="FileChange"/>.</summary>
 internal sealed record Submission(string Id, string Set, string Change);

@@ -67,9 +67,9 @@ internal sealed class RevisionStore(IStoreDisk disk)
 
     /// <summary>Deletes the blobs that no record refers to. Nothing is deleted if a record is unreadable.</summary>
     /// <param name="erasesSecrets">Whether the history loses its <see cref="RetiredSecrets"/>.</param>
-    public void Prune(bool erasesSecrets)
+    public void Prune(bool erasesSecrets, IEnumerable<string> ofPlans)
     {
-        var keep = new HashSet<string>();
+        var keep = ofPlans.ToHashSet();
         foreach (var set in Names())
         {
             var (head, installed) = (ReadHead(set), ReadInstallation(set));

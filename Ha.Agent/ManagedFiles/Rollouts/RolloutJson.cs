@@ -11,4 +11,5 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 [JsonSerializable(typeof(FileSetContent))]
 [JsonSerializable(typeof(FileChange))]
 [JsonSerializable(typeof(ImportResult))]
+[JsonSerializable(typeof(ImmutableArray<PlanState>))]
 internal sealed partial class RolloutJson : JsonSerializerContext;

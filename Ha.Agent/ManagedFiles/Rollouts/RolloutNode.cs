@@ -31,6 +31,7 @@ internal sealed class RolloutNode
         _transfer = new BlobTransfer(context);
         Queries = new DiskQueries(context, _transfer);
         Trials = new ConfigurationTrials(context, _board);
+        Plans = new SharedPlans(context, _board, _transfer);
         _overview = Summarize();
     }
 
@@ -41,6 +42,8 @@ internal sealed class RolloutNode
     public DiskQueries Queries { get; }
 
     public ConfigurationTrials Trials { get; }
+
+    public SharedPlans Plans { get; }
 
     /// <summary>The state after the last step. Thread-safe.</summary>
     public StoreOverview Overview => _overview;
@@ -63,6 +66,7 @@ internal sealed class RolloutNode
             }
         }
 
+        Plans.Load();
         Publish();
     }
 
@@ -76,7 +80,8 @@ internal sealed class RolloutNode
         if (isNewView) EnterView();
         foreach (var (peer, packet) in packets) Receive(peer, packet);
         Recent.Expire(_context);
-        _board.Publish(new Notice(Node: new(cluster.Configuration?.Version, Recent.Queue, cluster.ConfigurationHash)));
+        _board.Publish(new Notice(
+            Node: new(cluster.Configuration?.Version, Recent.Queue, cluster.ConfigurationHash, Plans.Step())));
         var running = Recent.Where(static rollout => rollout.State == RolloutState.Running);
         foreach (var name in _board.SetsOfPeers.Concat(cluster.ImplicitSets).Concat(Trials.Open?.Sets ?? []))
             Open(name);
@@ -171,7 +176,7 @@ internal sealed class RolloutNode
         foreach (var set in _sets.Values) set.Replica.HasRetiredSecrets &= !erasesSecrets;
         try
         {
-            _context.Store.Prune(erasesSecrets);
+            _context.Store.Prune(erasesSecrets, Plans.Blobs);
         }
         catch (Exception error) when (RevisionStore.IsFailure(error))
         {

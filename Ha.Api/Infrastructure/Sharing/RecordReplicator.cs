@@ -6,12 +6,18 @@ using Ha.Core.Contracts;
 
 namespace Ha.Api.Infrastructure.Sharing;
 
+internal interface IReplicator
+{
+    /// <summary>Returns what sends the records that change from now on, without waiting for a round.</summary>
+    Func<Task> Track();
+}
+
 /// <summary>
 /// Replicates one kind of record through the agents. A node starts a round after each change, in each new membership
 /// view and twice a minute: it sends its digests, and both sides then send the records that differ.
 /// </summary>
-internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, TimeProvider clock) : BackgroundService
-    where T : class, IReplicated
+internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, TimeProvider clock)
+    : BackgroundService, IReplicator where T : class, IReplicated
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RoundInterval = TimeSpan.FromSeconds(30);
@@ -32,6 +38,14 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     {
         due = true;
         mailbox?.Interrupt();
+    }
+
+    public Func<Task> Track()
+    {
+        var before = OwnBuckets().Digests;
+        return () => SendAsync(
+            () => [.. OwnBuckets().Differing(before).Select(part => Message(null, new() { Part = part }))],
+            CancellationToken.None);
     }
 
     public List<PeerMessage> BeginRound() => [Message(null, new() { Digests = OwnBuckets().Digests, Asks = true })];
