@@ -133,10 +133,12 @@ internal sealed class ApplyingPair : IDisposable
           "resources": [{ "id": "lb", "type": "builtin:haproxy" }, { "id": "{{text}}", "type": "lsb:x" }] }
         """));
 
+    // The coordinator holds the virtual IP, which a node that returns has lost.
     private ClusterSnapshot SnapshotOf(Host host) => ExampleCluster.Pair() with
     {
         Node = host.Name, View = _view, ConfigurationVersion = $"{host.History.Current!.Version}",
         Operations = [.. _operations.Values],
+        Groups = [.. ExampleCluster.Pair().Groups.Select(group => group with { ActiveOn = [_view.Coordinator] })],
     };
 
     private void Observe(Host host, ConfigurationHistory history)
