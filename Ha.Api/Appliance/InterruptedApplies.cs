@@ -3,7 +3,6 @@ using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Rest.Problems;
-using Ha.Core.Contracts;
 
 namespace Ha.Api.Appliance;
 
