@@ -43,6 +43,9 @@ public sealed class AddressServed(string resource, string? node) : ClusterInput
 
     /// <summary>Null if no peer has reported that host's MAC address.</summary>
     public string? Node { get; } = node;
+
+    /// <summary>It counts at least this long. Only ARP needs that, which is too rare for the engine's pace.</summary>
+    public TimeSpan Validity { get; init; }
 }
 
 /// <summary>The prober's results, whenever one of them has changed. What is not listed is blind.</summary>

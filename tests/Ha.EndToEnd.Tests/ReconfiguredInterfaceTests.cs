@@ -25,7 +25,8 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
     {
         ["remove"] = (Remove, Restore),
         ["flush"] = ("ip addr flush dev eth0", Restore),
-        ["renumber"] = ($"ip addr add $other dev eth0; {Remove}", $"{Restore}; ip addr del $other dev eth0"),
+        ["renumber"] = ($"sysctl -q net.ipv4.conf.eth0.promote_secondaries=1; ip addr add $other dev eth0; {Remove}",
+            $"{Restore}; ip addr del $other dev eth0"),
         ["restart"] = ("ip addr flush dev eth0; ip link set eth0 down; sleep 4; ip link set eth0 up", Restore),
         ["bridge"] = ("ip link add br0 type bridge; ip link set br0 up; ip link set eth0 master br0; "
             + "ip addr flush dev eth0; ip addr add $own dev br0", $"ip link del br0; {Restore}"),
@@ -73,7 +74,9 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
             var owner = isOwner && change != "restart" ? victim : peer;
             Await(() => Cluster.Lab.Vip.IsOnlyOn(owner.Node), $"{owner.Node.Name} is not the only owner");
             var settled = isOwner ? LabClock.Now : from;
+            var decisions = Decisions(victim);
             Last(FaultSeconds);
+            Assert.InRange(Decisions(victim) - decisions, 0, 4);
             Print(string.Concat(Cluster.Nodes.Select(static node => node.Cli("status").Output)));
             Assert.All(Cluster.Nodes, static node => Assert.DoesNotContain(
                 Health(node).Problems, static problem => problem is { Level: VerdictLevel.Down, Group: not null }));
@@ -108,6 +111,9 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
     private static IEnumerable<ServiceOutage> Outages(HaNode node) =>
         Incidents(node).SelectMany(static incident => incident.Outages);
 
+    private static int Decisions(HaNode node) => node.Events.Count(
+        one => one.Kind == EventKind.AuthorityDecided && one.Node == node.Node.Name);
+
     private bool Owns(HaNode node) => Cluster.Lab.Vip.Holders.Contains(node.Node.Name);
 
     private void Serve()
@@ -115,6 +121,8 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
         BuildAndServe(TimerProfile.Setup, haproxy: ReferenceHaproxy.Setup);
         Await(() => Cluster.Nodes.All(static node => node.Snapshot!.Nodes.All(static one => !one.Hardware.IsEmpty)),
             "the nodes have not exchanged reports");
+        Await(() => Cluster.Nodes.All(static node => node.Snapshot is { ClientLooks: [{ Problem: null }] }),
+            "s2 does not reach the service");
     }
 
     private static void Run(HaNode node, string script) =>

@@ -36,8 +36,8 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
         S2.Node.Run("nft", "table ip test { chain c { type filter hook input priority 0; "
             + "iifname eth0 tcp dport 80 drop; }; }");
         WaitUntil(() => Cluster.Nodes.All(static node => node.Snapshot is { } cluster
-            && FailoverCandidates.Of(cluster, cluster.Groups.Single(static group => group.Id == "address"))
-                is [{ Obstacle: not null }]), "s2 still counts as ready");
+            && cluster.Groups.Single(static group => group.Id == "address") is { Unreachable: not null } address
+            && FailoverCandidates.Of(cluster, address) is [{ Obstacle: not null }]), "s2 still counts as ready");
 
         AssertEndsOn(S1, exitCode: 4, S1.Cli("switchover", "--to", "s2"));
         AssertEndsOn(S1, exitCode: 4, S1.Cli("move", "address", "--to", "s2", "--wait"));

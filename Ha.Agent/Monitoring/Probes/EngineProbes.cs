@@ -99,7 +99,10 @@ internal sealed class EngineProbes : IDisposable
 
         if (copy == vip.Resolved) wire.Connect(vip, copy, ProbePurpose.Served, others: 2);
         if (!vip.ReliesOnArp(copy) || (node is null && map.KnowsHardware && reply.Hardware != vip.VirtualMac)) return;
-        view.Post(new AddressServed(vip.Resource, node ?? copy.Peer.Node));
+        view.Post(new AddressServed(vip.Resource, node ?? copy.Peer.Node)
+        {
+            Validity = SearchInterval * ProbeSeries.MaxMisses,
+        });
     }
 
     public void Dispose() => Connections.Dispose();

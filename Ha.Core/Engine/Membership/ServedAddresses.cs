@@ -42,7 +42,7 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
     /// <summary>Whether a peer has served an address since it was last a member, and serves none now.</summary>
     public bool HasStopped(Peer peer) => (seenServing & NodeTable.Bit(peer.Index)) != 0 && !Any;
 
-    public void Note(AddressServed response) => Note(response.Resource, response.Node);
+    public void Note(AddressServed response) => Note(response.Resource, response.Node, response.Validity);
 
     public void Note(RequestsFailed failed)
     {
@@ -105,14 +105,15 @@ internal sealed class ServedAddresses(EngineOptions options, EngineStep step, No
         return null;
     }
 
-    private void Note(string resource, string? node)
+    private void Note(string resource, string? node, TimeSpan validity = default)
     {
         if (nextProbeAt == MonotonicTime.Never || running.Active.Find(resource) is not { } vip) return;
+        var until = step.At + (validity > Interval * ProbesPerResponse ? validity : Interval * ProbesPerResponse);
         foreach (var peer in nodes.Peers)
         {
             // An unknown host is a stranger, unless a peer may have its MAC address.
             if (node is null ? !HasContact(peer) && (peer.Hardware.IsEmpty || vip.Parameters.ContainsKey("mac"))
-                : node == peer.Name) responses[resource] = (peer, step.At + (Interval * ProbesPerResponse));
+                : node == peer.Name) responses[resource] = (peer, until);
         }
     }
 

@@ -38,7 +38,8 @@ public sealed class ApplianceDocumentTests
     {
         var encoding = Encoding.GetEncoding(name);
         var file = new ApplianceFile([.. encoding.Preamble, .. encoding.GetBytes(Saved.ReplaceLineEndings("\r\n"))]);
-        Assert.True(JsonSchema.FromText(Encoding.UTF8.GetString(ApplianceSchema.Write()))
+        var schema = Encoding.UTF8.GetString(ApplianceSchema.Write());
+        Assert.True(JsonSchema.FromText(schema, new() { SchemaRegistry = new() })
             .Evaluate(JsonElement.Parse(file.Tree.ToJsonString())).IsValid);
 
         file.Resolve(Values);

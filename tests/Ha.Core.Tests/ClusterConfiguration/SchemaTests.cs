@@ -191,7 +191,8 @@ public class SchemaTests
     [Fact]
     public void Schema_IsValidJsonSchema() => Assert.True(MetaSchemas.Draft202012.Evaluate(Schema).IsValid);
 
-    private static JsonSchema Validator() => JsonSchema.FromText(Schema.GetRawText());
+    private static JsonSchema Validator() =>
+        JsonSchema.FromText(Schema.GetRawText(), new() { SchemaRegistry = new() });
 
     private static void Compare(JsonTypeInfo type, JsonElement schema, HashSet<Type> compared)
     {
