@@ -217,27 +217,8 @@ internal sealed class ProbeMap(
             foreach (var resource in group.Resources)
             {
                 if (Find(resource.Id) is not { } vip) continue;
-                foreach (var copy in vip.Copies) Follow(copy, resource, cluster);
+                foreach (var copy in vip.Copies) copy.Follow(resource, cluster);
             }
         }
-    }
-
-    private static void Follow(AddressCopy copy, ResourceSnapshot resource, ClusterSnapshot cluster)
-    {
-        var (isOnline, isStarted, isDraining, runsElsewhere) = (false, false, false, false);
-        foreach (var node in cluster.Nodes) isOnline |= node.Name == copy.Peer.Node && node.State == NodeState.Online;
-        foreach (var on in resource.Nodes)
-        {
-            if (on.Node != copy.Peer.Node) runsElsewhere |= on.State == ResourceState.Started;
-            else (isStarted, isDraining) = (on.State == ResourceState.Started, on.Drain is not null);
-        }
-
-        if (isOnline || isStarted || isDraining) copy.IsDraining = isDraining && !isStarted;
-        var wasHolder = copy.IsHolder;
-        copy.IsHolder = isStarted || (!isOnline && wasHolder && !runsElsewhere && !copy.IsDraining);
-        copy.IsProbed = isStarted || (!isOnline && !copy.IsDraining);
-        // The misses of a node without the address say nothing about it as the holder.
-        if (!copy.IsProbed || (copy.IsHolder && !wasHolder && copy.Address.Series.Misses > 0))
-            copy.Address.Series.Restart();
     }
 }

@@ -109,7 +109,8 @@ internal sealed class ProbeWire(FrameSocket frames)
         var slot = ++sequence % ProbeSegment.Slots;
         var number = probe.Purpose == ProbePurpose.Host ? ProbeSegment.TagOf(probe.Vip.Address) + slot
             : sequence & ~ProbeSegment.Tagged;
-        var syn = probe.Segment with { SourcePort = probe.Ports.NextSourcePort(), Port = port, Sequence = number };
+        var source = probe.Ports.NextSourcePort(ProbeSegment.FirstPort, ProbeSegment.PortCount);
+        var syn = probe.Segment with { SourcePort = source, Port = port, Sequence = number };
         pending[slot] = probe with { Segment = syn };
         Send(probe.Vip.Link, probe.Hardware, syn);
     }

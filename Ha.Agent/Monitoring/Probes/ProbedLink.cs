@@ -1,29 +1,7 @@
 using Ha.Agent.Linux.Netlink;
-using Ha.Core.Contracts;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Probes;
-
-/// <summary>Another host on a link. Its addresses are remembered while it is lost; 0 means unknown.</summary>
-/// <param name="node">Null for the host that answers ARP for a virtual IP, whichever that is.</param>
-internal sealed class LinkPeer(string? node)
-{
-    public string? Node => node;
-
-    public ulong Hardware { get; set; }
-
-    /// <summary>Its own address on the link.</summary>
-    public UInt128 Address { get; set; }
-
-    /// <summary>The ARP requests or neighbour solicitations for that address.</summary>
-    public ProbeSeries Resolution { get; } = new();
-
-    /// <summary>The same for a virtual IP that it serves, while its own address gets no reply.</summary>
-    public ProbeSeries VirtualResolution { get; } = new();
-
-    public bool IsUnresolved =>
-        Resolution is { HasAnswered: true, Result: Sight.Failed } && VirtualResolution.Result != Sight.Served;
-}
 
 /// <summary>An interface and this node's address on it, from which virtual IPs are probed.</summary>
 /// <param name="own">Null if the interface has no address besides virtual IPs.</param>

@@ -22,7 +22,7 @@ internal sealed class SightReadings(TimeProvider clock)
     public Reading? Take() => queue.TryDequeue(out var reading) ? reading : null;
 
     /// <summary>Call after each round. Allocates only for a new virtual IP.</summary>
-    public void Record(List<ProbedAddress> addresses, MonotonicTime now)
+    public void Record<T>(List<T> addresses, MonotonicTime now) where T : SightedAddress
     {
         var before = roundAt;
         roundAt = now;
@@ -46,7 +46,7 @@ internal sealed class SightReadings(TimeProvider clock)
         }
     }
 
-    private void RecordPeers(ProbedAddress vip, State state, MonotonicTime now)
+    private void RecordPeers(SightedAddress vip, State state, MonotonicTime now)
     {
         var (served, holder, isReached) = ((AddressCopy?)null, (AddressCopy?)null, false);
         foreach (var copy in vip.Copies)
