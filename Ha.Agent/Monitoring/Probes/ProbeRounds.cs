@@ -145,6 +145,13 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
                 && (link.Source != 0 || ClientConnection.IsIPv4(peer.Address))) series.NoteSent(now, link.AnsweredAt);
         }
 
+        foreach (var vip in map.Addresses)
+        {
+            if (vip.Link != link) continue;
+            vip.Uplink = !link.NeedsEvidence ? Sight.Served
+                : link.AnsweredAt + HostInterval < link.NextEvidenceAt ? Sight.Failed : Sight.Blind;
+        }
+
         link.NeedsEvidence = false;
         if (!seeksEvidence) return;
         link.NextEvidenceAt = now + HostInterval;

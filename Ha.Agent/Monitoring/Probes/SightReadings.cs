@@ -14,6 +14,9 @@ internal sealed class SightReadings(TimeProvider clock)
 
     private static readonly TimeSpan Doubt = ProbeSeries.Round * ProbeSeries.MaxMisses;
 
+    /// <summary>The clients of a busy site are sampled more often than this.</summary>
+    private static readonly TimeSpan MaxPause = ProbeSeries.Round * 5.5;
+
     private readonly ConcurrentQueue<Reading> queue = new();
     private readonly Dictionary<string, State> states = new(StringComparer.Ordinal);
     private MonotonicTime roundAt;
@@ -33,8 +36,8 @@ internal sealed class SightReadings(TimeProvider clock)
             var hasStalled = now - before > Doubt;
             if (hasStalled) Set(state, Sight.Blind, on: null, before - ProbeSeries.Round);
             else RecordPeers(vip, state, now);
-            if (hasStalled || vip.Own.Result != Sight.Served) state.AnswersFrom = null;
-            RecordClients(vip.Own, state);
+            if (hasStalled) state.AnswersFrom = null;
+            RecordClients(vip, state, now);
             state.RoundAt = now;
         }
 
@@ -81,14 +84,17 @@ internal sealed class SightReadings(TimeProvider clock)
         }
     }
 
-    private void RecordClients(OwnSighting own, State state)
+    private void RecordClients(SightedAddress vip, State state, MonotonicTime now)
     {
-        if (own.Result != Sight.Served || own.ServedAt < state.AnsweredAt + Doubt) return;
-        state.AnsweredAt = own.ServedAt;
-        Enqueue(new(state.Resource, Sight.Served, On: null, state.AnswersFrom ??= WallOf(own.ServedAt))
-        {
-            AnsweredAt = WallOf(own.ServedAt),
-        });
+        var servedAt = vip.Own.ServedAt;
+        state.AnswersFrom = now - servedAt >= MaxPause ? null : state.AnswersFrom ?? WallOf(servedAt);
+        // A node whose frames are lost answers its clients too.
+        if (vip.Uplink == Sight.Failed && state.AnswersFrom < WallOf(now - Doubt))
+            state.AnswersFrom = WallOf(now - Doubt);
+        if (vip.Uplink != Sight.Served || state.AnswersFrom is not { } from || servedAt < state.AnsweredAt + Doubt)
+            return;
+        state.AnsweredAt = servedAt;
+        Enqueue(new(state.Resource, Sight.Served, On: null, from) { AnsweredAt = WallOf(servedAt) });
     }
 
     private void Set(State state, Sight sight, string? on, MonotonicTime from)

@@ -15,6 +15,12 @@ internal class SightedAddress(string resource, ushort[] ports)
     public List<AddressCopy> Copies { get; } = [];
 
     public OwnSighting Own { get; } = new();
+
+    /// <summary>
+    /// Whether this node's frames arrive: blind after a missed probe until any host answers, and failed if the last
+    /// search has found none.
+    /// </summary>
+    public Sight Uplink { get; set; }
 }
 
 /// <summary>Another host on a link. Its addresses are remembered while it is lost; 0 means unknown.</summary>
