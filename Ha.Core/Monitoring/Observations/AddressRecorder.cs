@@ -17,7 +17,9 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         cluster.Nodes.FirstOrDefault(node => node.Name == name) switch
         {
             { SilentSince: { } since } => since,
-            { IsLocal: true } when ClientProblems.Isolation(cluster) is not null => cluster.GatewayLoss?.LastReplyAt,
+            // The gateway is rarely asked while a peer responds.
+            { IsLocal: true } when cluster.GatewayLoss is { } loss && ClientProblems.Isolation(cluster) is not null =>
+                cluster.Nodes.Select(static node => node.LastHeardAt).Append(loss.LastReplyAt).Max(),
             { State: NodeState.Dead or NodeState.HalfConnected } node => node.HostRespondedAt ?? node.LastHeardAt,
             _ => null,
         };
@@ -42,7 +44,14 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         }
         else
         {
+            last = Period.Later(reading.From, last);
             clients.Note(subject, new(reading.From, last));
+            // A node serves before it has a view, and before it notices the end of its isolation.
+            var knownFrom = log.OpenRun(subject, RunKind.Running) is { } run && run.On == cluster.Node
+                ? run.From : Period.Open;
+            if (reading.From < knownFrom
+                && !log.Find(subject)!.Periods(RunKind.Served, cluster.Node).Any(known => known.To >= knownFrom))
+                log.Put(subject, new(RunKind.Served, cluster.Node, reading.From, last));
         }
 
         void Set(Sight sight, RunKind kind) =>
@@ -54,9 +63,11 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
     {
         foreach (var (subject, _) in Subjects.Groups(cluster).SelectMany(Subjects.Of))
         {
-            if (log.Find(subject)?.Periods(RunKind.Running, cluster.Node).Any(ran => ran.To >= period.From) == true
-                || log.OpenRun(subject, RunKind.Running)?.On == cluster.Node)
-                log.Put(subject, new(RunKind.Failed, cluster.Node, period.From, period.To));
+            if (log.Find(subject)?.Periods(RunKind.Running, cluster.Node).Any(ran => ran.To >= period.From) != true
+                && log.OpenRun(subject, RunKind.Running)?.On != cluster.Node) continue;
+            // It is dated by the peers' silence, which may have begun earlier.
+            foreach (var part in period.Without(clients.Of(subject)).OrderBy(static part => part.Length).TakeLast(1))
+                log.Put(subject, new(RunKind.Failed, cluster.Node, part.From, part.To));
         }
     }
 
@@ -116,8 +127,9 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
             if (log.OpenRun(subject, RunKind.Failed) is not { } failure) continue;
             if (serves && !cluster.Nodes.Any(node => node.Name == failure.On && node.State == NodeState.HalfConnected))
                 continue;
+            // A peer that is back sends its log, which says since when.
             log.Set(subject, RunKind.Served, serves ? failure with { Kind = RunKind.Served } : null,
-                LostAt(cluster, failure.On) ?? now);
+                LostAt(cluster, failure.On) ?? failure.From);
         }
     }
 
@@ -135,18 +147,37 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         }
 
         var before = last is { To: null } ? last.On : null;
-        var endedAt = Period.Earlier(LostAt(cluster, before) ?? now, now);
+        var answeredAt = before == cluster.Node ? clients.Of(subject).LastOrDefault().To : default;
+        var endedAt = Period.Earlier(Period.Later(LostAt(cluster, before) ?? now, answeredAt), now);
         log.Set(subject, RunKind.Running, holder is null ? null : new(RunKind.Running, holder, now), endedAt);
-        // A quick takeover comes before the prober's result, which refutes this if only the heartbeats were lost.
-        var stoppedAt = before is null ? log.OpenRun(subject, RunKind.Stopped)?.From : endedAt;
-        if (holder != before && LostAt(cluster, last?.On) is { } lostAt && lostAt == stoppedAt && !IsCutOff(cluster)
-            && vip?.Vip is { IsRouted: not true }) log.Put(subject, new(RunKind.Failed, last?.On, lostAt, now));
+        if (vip?.Vip is { IsRouted: not true })
+        {
+            var stoppedAt = before is null ? log.OpenRun(subject, RunKind.Stopped)?.From : endedAt;
+            RecordLostPeers(cluster, subject, holder is null || holder == before ? null : stoppedAt, now);
+        }
+
         if (!IsCutOff(cluster) && (holder is null || endedAt < now))
             log.Set(subject, RunKind.Stopped, new(RunKind.Stopped, On: null, endedAt), now);
         if (holder is not null || IsCutOff(cluster)) log.Set(subject, RunKind.Stopped, next: null, now);
 
         var fault = RecordFailures(cluster, group, condition, subject, vip, (before, holder), now);
         return new(last?.On, holder, HasEnded: before is not null && before != holder, fault);
+    }
+
+    /// <param name="stoppedAt">Since when no member had run the address, if one has just taken it.</param>
+    private void RecordLostPeers(ClusterSnapshot cluster, string subject, DateTimeOffset? stoppedAt, DateTimeOffset now)
+    {
+        foreach (var peer in cluster.Nodes)
+        {
+            if (peer.IsLocal || LostAt(cluster, peer.Name) is not { } lostAt) continue;
+            // This node may have restarted by the time that it learns what the peer has seen.
+            clients.Refute(subject, cluster.Node, Period.Of(lostAt, to: null));
+            // A quick takeover comes before the prober's result, and after one the former holder is not judged. Any
+            // success refutes this if only the heartbeats were lost.
+            if (lostAt <= stoppedAt && stoppedAt < now && !IsCutOff(cluster)
+                && log.Find(subject)!.Periods(RunKind.Running, peer.Name).Any())
+                log.Put(subject, new(RunKind.Failed, peer.Name, stoppedAt.Value, now));
+        }
     }
 
     // A failure counts only from when its node has had the address. A check that moves the group has failed before.

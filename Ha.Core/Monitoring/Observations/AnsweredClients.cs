@@ -8,9 +8,6 @@ internal sealed class AnsweredClients(ObservationLog log)
 {
     private const int MaxPeriods = 64;
 
-    /// <summary>A period can contain a pause of this length, because the node samples the handshakes.</summary>
-    private static readonly TimeSpan MaxPause = 2 * Timeline.Blip;
-
     private readonly Dictionary<string, List<Period>> answered = [];
 
     /// <param name="period">Extends the last one if it has the same start.</param>
@@ -24,6 +21,9 @@ internal sealed class AnsweredClients(ObservationLog log)
         periods.Add(period);
     }
 
+    /// <summary>In order. Each can contain pauses, which are shorter than a blip.</summary>
+    public List<Period> Of(string subject) => answered.GetValueOrDefault(subject, []);
+
     /// <returns>Whether a period has been appended.</returns>
     public bool Refute(string localNode)
     {
@@ -31,17 +31,20 @@ internal sealed class AnsweredClients(ObservationLog log)
         foreach (var track in log.Others.Where(track => answered.ContainsKey(track.Subject)).ToList())
         {
             foreach (var run in track.Runs.Where(run => run.Kind == RunKind.Failed && run.On == localNode))
-            {
-                var doubted = Period.Of(run.From + MaxPause, run.To);
-                if (doubted.From >= doubted.To || log.Find(track.Subject) is not { } own
-                    || own.CompleteFrom > doubted.To
-                    || own.Periods(RunKind.Served, localNode).Any(doubted.Meets)) continue;
-                if (answered[track.Subject].Find(doubted.Meets) is var first && first == default) continue;
-                log.Put(track.Subject, new(RunKind.Served, localNode, first.From, first.To));
-                hasRefuted = true;
-            }
+                hasRefuted |= Refute(track.Subject, localNode, Period.Of(run.From, run.To));
         }
 
         return hasRefuted;
+    }
+
+    /// <param name="failure">When a peer has not reached this node.</param>
+    public bool Refute(string subject, string localNode, Period failure)
+    {
+        var doubted = failure with { From = failure.From + Timeline.Blip };
+        if (doubted.From >= doubted.To || log.Find(subject) is not { } own || own.CompleteFrom > doubted.To
+            || own.Periods(RunKind.Served, localNode).Any(doubted.Meets)) return false;
+        if (Of(subject).Find(doubted.Meets) is var first && first == default) return false;
+        log.Put(subject, new(RunKind.Served, localNode, first.From, first.To));
+        return true;
     }
 }

@@ -67,6 +67,17 @@ internal sealed class ObservationLog(string localNode)
     /// <summary>The open run cannot be confirmed. If it turns out to have ended, it ended at this time.</summary>
     public void Doubt(string subject, RunKind kind, DateTimeOffset since) => unconfirmed.TryAdd((subject, kind), since);
 
+    /// <summary>The agent has not run in a period, so it knows nothing of what ran meanwhile.</summary>
+    public void NoteStall(Period stall)
+    {
+        foreach (var subject in Own.Select(static track => track.Subject).ToList())
+        {
+            if (OpenRun(subject, RunKind.Running)?.On == localNode)
+                Put(subject, new(RunKind.Stalled, localNode, stall.From, stall.To));
+            Set(subject, RunKind.Running, next: null, stall.From);
+        }
+    }
+
     /// <summary>Continues the log of a run of the agent that has observed nothing since a time.</summary>
     /// <param name="mayHaveLasted">The kinds whose runs continue if the next observation agrees with them.</param>
     public void Restore(IEnumerable<Track> stored, DateTimeOffset since, Predicate<RunKind> mayHaveLasted)
@@ -76,8 +87,10 @@ internal sealed class ObservationLog(string localNode)
         {
             foreach (var run in track.Runs.Where(static run => run.To is null))
             {
-                if (mayHaveLasted(run.Kind)) Doubt(track.Subject, run.Kind, since);
-                else Set(track.Subject, run.Kind, next: null, since);
+                // A success outweighs all else, so it ends where it was stored, and not at the last sign of life.
+                if (mayHaveLasted(run.Kind) && (run.Kind != RunKind.Running || run.On == localNode))
+                    Doubt(track.Subject, run.Kind, since);
+                else Set(track.Subject, run.Kind, next: null, run.Kind == RunKind.Served ? track.Until : since);
             }
         }
     }

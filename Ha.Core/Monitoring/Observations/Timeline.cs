@@ -5,7 +5,7 @@ namespace Ha.Core.Monitoring.Observations;
 /// <param name="After">The node that served next; null if that is unknown, or none has yet.</param>
 internal sealed record Downtime(Period Period, string? Before, string? After)
 {
-    /// <summary>Whether it may have begun later, because a node that may have served has not reported since.</summary>
+    /// <summary>Whether it may be shorter, because a node that may have served has stalled or not reported.</summary>
     public bool IsUpperBound { get; init; }
 
     /// <summary>A node that ran the resources meanwhile, but that clients could not reach.</summary>
@@ -33,12 +33,13 @@ internal sealed class Timeline
         foreach (var node in tracks.SelectMany(static track => track.Runs).Select(static run => run.On).OfType<string>()
             .Distinct())
         {
-            var (running, broken) = (Of(RunKind.Running, node), Of(RunKind.Broken, node));
-            // A node's own report of a short stop is more precise than the probes before and after it.
-            var stops = tracks.Where(track => track.Observer == node)
-                .SelectMany(static track => track.Periods(RunKind.Stopped))
-                .Where(static stop => stop.Length < Blip).ToList();
-            var served = Of(RunKind.Served, node).SelectMany(period => period.Without(stops)).ToList();
+            // A node knows of its stop before its peers do. A short one is also more precise than the probes around it.
+            var stopped = tracks.Where(track => track.Observer == node)
+                .SelectMany(static track => track.Periods(RunKind.Stopped)).ToList();
+            var running = Of(RunKind.Running, node).SelectMany(period => period.Without(stopped));
+            var (stops, broken) = (stopped.FindAll(static stop => stop.Length < Blip), Of(RunKind.Broken, node));
+            var served = Of(RunKind.Served, node)
+                .SelectMany(period => period.From == period.To ? [period] : period.Without(stops)).ToList();
             var failed = failures[node] = Period.Union(tracks.SelectMany(track => FailuresOf(track, node))
                 .Select(failure => Unrefuted(failure, served)).Where(static failure => failure.From < failure.To));
             serving.AddRange(Period.Union(served.Concat(running.SelectMany(period => period.Without(failed))))
@@ -72,8 +73,10 @@ internal sealed class Timeline
             var down = isWhole ? gap : new(seen[0].From, seen[^1].To);
             yield return new(down, before, after)
             {
-                IsUpperBound = isWhole && tracks.Any(track => track.Until < gap.To)
-                    && !seen.Exists(first => first.From - gap.From <= Blip),
+                IsUpperBound = (isWhole && tracks.Any(track => track.Until < gap.To)
+                        && !seen.Exists(first => first.From - gap.From <= Blip))
+                    || failures.Any(node => down.Within(Of(RunKind.Stalled, node.Key))
+                        .SelectMany(stall => stall.Without(node.Value)).Any(static part => part.Length > Blip / 2)),
                 Unreachable = failures.Keys.FirstOrDefault(node => down.Within(failures[node])
                     .SelectMany(part => part.Within(Of(RunKind.Running, node)))
                     .Any(part => part.Length >= down.Length / 2)),

@@ -29,8 +29,8 @@ public sealed record Run(RunKind Kind, string? On, DateTimeOffset From, DateTime
 }
 
 /// <summary>
-/// The first six kinds measure, and <see cref="Timeline"/> reads only those. The others explain. A blind node has no
-/// run. The numbers are stored.
+/// The first six kinds and the last measure, and <see cref="Timeline"/> reads only those. The others explain. A blind
+/// node has no run. The numbers are stored.
 /// </summary>
 public enum RunKind
 {
@@ -68,6 +68,9 @@ public enum RunKind
     Maintenance = 10,
 
     Drill = 11,
+
+    /// <summary>The agent of the node that ran the resources has stalled. The node may have gone on serving.</summary>
+    Stalled = 12,
 }
 
 /// <summary>A result of the prober for a virtual IP, which holds from <paramref name="From"/> until the next one.
