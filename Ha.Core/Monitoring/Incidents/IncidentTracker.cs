@@ -214,7 +214,7 @@ public sealed class IncidentTracker
     {
         if (aliveAt is { } last && now - last > Stall)
         {
-            foreach (var track in log.Own.ToList()) log.Set(track.Subject, RunKind.Running, next: null, last);
+            log.NoteStall(new(last, now));
             writer.NoteStall();
             hasInput = true;
         }
