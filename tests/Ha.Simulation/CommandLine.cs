@@ -66,6 +66,7 @@ public sealed record CommandLine
                           witness: the pair of setup with a witness, which may fail or lose its state
                           guarantees: the clusters of setup, judged by what their clients experience
                           reach: the same clusters, with a firewall or a changed host on one node
+                          outages: the same clusters and faults that overlap, judged by the outages that they record
           --mode NAME     classic, fencing, quorum or arbiter: what all clusters have against two owners (drawn)
           --large         engines ration plans and reports as with 400 resources
           --jobs N        seeds that run side by side (all processors)
@@ -149,7 +150,8 @@ public sealed record CommandLine
         "--nodes" => $"a number from 2 to {SimulatedWorld.MaxNodes}",
         "--seeds" => $"a number from 1 to {MaxSeeds}",
         "--jobs" => "a number from 1 to 64",
-        "--profile" => "drawn, lan250, ties, checks, troubles, all, warm, stalls, witness, guarantees or reach",
+        "--profile" =>
+            "drawn, lan250, ties, checks, troubles, all, warm, stalls, witness, guarantees, reach or outages",
         "--mode" => "classic, fencing, quorum or arbiter",
         _ => "a whole number",
     };

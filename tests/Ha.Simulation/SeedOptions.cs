@@ -43,6 +43,9 @@ public enum ClusterMix
 
     /// <summary>The same clusters, with one firewall or changed host of <see cref="Faults.ReachMatrix"/>.</summary>
     Reach = 10,
+
+    /// <summary>The same clusters with their records of outages, and faults that overlap.</summary>
+    Outages = 11,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

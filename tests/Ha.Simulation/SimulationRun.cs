@@ -54,6 +54,7 @@ public static class SimulationRun
     {
         options = options.Of(seed);
         if (options.Mix == ClusterMix.Guarantees) return GuaranteeDraw.Draw(new SplitMix64(seed ^ 0x6A7E));
+        if (options.Mix == ClusterMix.Outages) return OverlapDraw.Draw(new SplitMix64(seed ^ 0x0A7A));
         if (options.Mix == ClusterMix.Reach) return ReachMatrix.Draw(seed);
         if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
         if (options.Mix == ClusterMix.Witness) options = options with { Nodes = 2, Mode = SafetyMode.Arbiter };
@@ -136,7 +137,8 @@ public static class SimulationRun
         profile = profile.WithSetupGroups();
         var trace = new Trace(live);
         var world = new SimulatedWorld(profile, plan, seed, trace);
-        var violation = world.Run(until) ?? world.Clients?.Rule.CompareWithoutEarlyTakeover(plan, seed, until);
+        var violation = world.Run(until) ?? world.Clients?.Record?.Compare(world)
+            ?? world.Clients?.Rule?.CompareWithoutEarlyTakeover(plan, seed, until);
         return new SimulationResult
         {
             Seed = seed,

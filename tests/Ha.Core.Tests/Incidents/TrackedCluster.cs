@@ -77,9 +77,6 @@ internal sealed class TrackedCluster
     /// <summary>The periods in which no reachable node ran the whole group.</summary>
     public List<Period> ClientOutages { get; } = [];
 
-    /// <summary>Those of them in which every node that ran was cut off too, so that none could know.</summary>
-    public List<Period> BlindOutages { get; } = [];
-
     /// <summary>The events that the trackers have raised.</summary>
     public List<ShellReported> Events { get; } = [];
 
@@ -247,15 +244,8 @@ internal sealed class TrackedCluster
     private void RecordClient()
     {
         if (Cluster.Names.Any(Serves)) return;
-        Extend(ClientOutages);
-        if (agents.Keys.Except(frozen).ToList() is [_, ..] running && running.TrueForAll(unplugged.Contains))
-            Extend(BlindOutages);
-
-        void Extend(List<Period> periods)
-        {
-            if (periods is [.., var last] && last.To == Now - Tick) periods[^1] = last with { To = Now };
-            else periods.Add(new(Now - Tick, Now));
-        }
+        if (ClientOutages is [.., var last] && last.To == Now - Tick) ClientOutages[^1] = last with { To = Now };
+        else ClientOutages.Add(new(Now - Tick, Now));
     }
 
     private sealed class Agent(IncidentTracker tracker)

@@ -23,7 +23,7 @@ public static class ReachMatrix
         Blocked.Heartbeats | Blocked.ServicePorts | Blocked.Icmp | Blocked.OtherPorts,
     ];
 
-    private static readonly (FaultKind Kind, int Amount)[] Causes =
+    internal static readonly (FaultKind Kind, int Amount)[] Causes =
     [
         .. from target in Targets
            from direction in (Blocked[])[Blocked.Inbound, Blocked.Outbound, Blocked.Inbound | Blocked.Outbound]

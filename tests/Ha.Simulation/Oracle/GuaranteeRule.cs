@@ -80,7 +80,7 @@ public sealed class GuaranteeRule(SimulationProfile profile)
         var world = new SimulatedWorld(
             profile with { EarlyTakeover = null, StallTolerance = null }, plan, seed, new Trace(null));
         if (world.Run(until) is { } broken) return broken with { Sentence = $"with off: {broken.Sentence}" };
-        var off = world.Clients!.Rule;
+        var off = world.Clients!.Rule!;
         if (off.active != active) return null;
         // The phase of the heartbeats decides when a deadtime ends. A deaf owner also waits for guarantee 2.
         var isDeaf = fault is not null && (fault.Kind == FaultKind.Deaf || !HostPaths.Of(fault).ReceivesHeartbeats);

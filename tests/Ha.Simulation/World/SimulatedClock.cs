@@ -28,6 +28,13 @@ public sealed class SimulatedClock
         offset = random.Next(1_000_000, 90_000_000) - Monotonic(now).Microseconds;
     }
 
+    /// <summary>World time as a date.</summary>
+    public static DateTimeOffset DateOf(long now) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(EpochMilliseconds) + Micros.Span(now);
+
+    /// <summary>Leaves the wall clock wrong by at most 10 ms, as NTP does.</summary>
+    public void Synchronize() => wallOffset /= 500;
+
     /// <summary>The wall clock is set.</summary>
     public void JumpWall(long milliseconds) => wallOffset += milliseconds;
 

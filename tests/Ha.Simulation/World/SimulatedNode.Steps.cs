@@ -93,6 +93,7 @@ public sealed partial class SimulatedNode
             world.Checker.Steps.StepDone(now, Index, input, effects, replayed);
             if (world.Execute(now, this, effects))
             {
+                Incidents?.Halt();
                 Host.AgentEnded();
                 EndGeneration(now);
                 world.Checker.LifeEnded(now, Index);
@@ -101,6 +102,7 @@ public sealed partial class SimulatedNode
             }
         }
 
+        Incidents?.Publish();
         ScheduleWake(now);
     }
 

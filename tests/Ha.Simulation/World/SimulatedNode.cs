@@ -49,6 +49,12 @@ public sealed partial class SimulatedNode
         Index = index;
         Disk = new SimulatedDisk((uint)random.Next(1, 1000), random.Split());
         Clock = new SimulatedClock(random);
+        if (profile.IsTracked)
+        {
+            Clock.Synchronize();
+            Incidents = new SimulatedIncidents(world, this);
+        }
+
         ImmutableArray<ResourceDefinition> resources = [.. profile.Groups.SelectMany(group => group.Resources)];
         Host = new SimulatedHost(resources, random.Split());
         carriersLost = new bool[profile.Media];
@@ -74,6 +80,9 @@ public sealed partial class SimulatedNode
 
     /// <summary>Its watchdog; null when it has none.</summary>
     public SimulatedWatchdog? Watchdog { get; }
+
+    /// <summary>Null unless the profile is tracked.</summary>
+    internal SimulatedIncidents? Incidents { get; }
 
     /// <summary>True when its agent is started with another key than the cluster's.</summary>
     public bool HasOtherKey { get; set; }
@@ -111,6 +120,7 @@ public sealed partial class SimulatedNode
         ShutdownAskedAt = -1;
         wakeAt = long.MaxValue;
         Watchdog?.AgentStarted();
+        Incidents?.Start();
         world.Checker.LifeStarted(now, Index, generation);
         world.Checker.Configuration.Runs(now, Index, Documents.Newest);
         world.Trace.World(now, Index, "agent starts, generation", (int)generation);
@@ -166,6 +176,7 @@ public sealed partial class SimulatedNode
         EndGeneration(now);
         Watchdog?.Disarm();
         Disk.LosePower();
+        Incidents?.LosePower();
         SeenFullView = false;
         Host.PowerLost();
         world.Checker.PowerLost(now, Index);

@@ -34,6 +34,10 @@ public sealed partial class SimulatedWorld
                 case AppendEvent append:
                     Trace.Event(at, node.Index, append.Event);
                     EvaluateStandby(at, node, append.Event);
+                    node.Incidents?.Observe(append.Event);
+                    break;
+                case SideMessageReceived message:
+                    node.Incidents!.Receive(message);
                     break;
                 case RespondToCommand response:
                     NoteAnswer(response.Answer);

@@ -53,9 +53,10 @@ public sealed partial class SimulatedWorld
 
     /// <summary>Whether a node's kernel has a virtual IP whose lease has not ended.</summary>
     internal bool Holds(SimulatedNode node, string resource) =>
-        node.Host[Checker.Cluster.IndexOf(resource)] == ResourceTruth.Running
-        && (node.State == AgentState.Running
-            || now - node.RanUntil < Micros.From(Profile.StallTolerance ?? TimeSpan.FromSeconds(SetupTimers.Lease)));
+        node.Host[Checker.Cluster.IndexOf(resource)] == ResourceTruth.Running && HasLease(node);
+
+    internal bool HasLease(SimulatedNode node) => node.State == AgentState.Running
+        || now - node.RanUntil < Micros.From(Profile.StallTolerance ?? TimeSpan.FromSeconds(SetupTimers.Lease));
 
     /// <summary>Whether frames pass between two hosts in both directions.</summary>
     internal bool Connects(SimulatedNode from, SimulatedNode to) => !IsFrozen(now, to) && !poweredOff[to.Index]

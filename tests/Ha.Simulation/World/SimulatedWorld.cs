@@ -63,7 +63,8 @@ public sealed partial class SimulatedWorld
         heardGeneration = new uint[profile.Nodes, profile.Nodes];
         wasSilent = new bool[profile.Nodes, profile.Nodes];
         poweredOff = new bool[profile.Nodes];
-        if (profile.IsFromSetup) Clients = new SimulatedClients(this, areBusy: clients.Chance(1, 2));
+        if (profile.IsFromSetup)
+            Clients = new SimulatedClients(this, areBusy: profile.IsTracked || clients.Chance(1, 2));
     }
 
     /// <summary>The clients of a cluster that setup has generated; otherwise null.</summary>
@@ -89,6 +90,8 @@ public sealed partial class SimulatedWorld
 
     /// <summary>The machines.</summary>
     public ImmutableArray<SimulatedNode> Nodes => nodes;
+
+    internal ImmutableArray<Fault> Faults => plan.Faults;
 
     /// <summary>Runs to the end of the plan or to the first violation.</summary>
     /// <param name="until">World time at which it ends at the latest.</param>

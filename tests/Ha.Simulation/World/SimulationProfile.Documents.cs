@@ -19,6 +19,9 @@ public sealed partial record SimulationProfile
     /// <summary>Whether setup generates the configuration, which then defines the groups.</summary>
     public bool IsFromSetup { get; init; }
 
+    /// <summary>Whether such a cluster has synchronized clocks, and its agents record outages.</summary>
+    public bool IsTracked { get; init; }
+
     /// <summary>What a document must fit.</summary>
     public ClusterFacts Facts => new([.. Names.Take(Nodes)], Deadtime, Keepalive);
 

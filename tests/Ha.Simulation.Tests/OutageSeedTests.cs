@@ -1,0 +1,26 @@
+using Ha.Simulation.Faults;
+
+namespace Ha.Simulation.Tests;
+
+/// <summary>Guarantee 6 of docs/concepts/guarantees.md, in virtual time.</summary>
+[Trait(Category.Name, Category.Ci)]
+public sealed class OutageSeedTests
+{
+    [Theory]
+    [InlineData(198, FaultKind.OneWay, "an owner that cannot send does not refute its peers")]
+    [InlineData(379, FaultKind.Deaf, "clients before and after an outage do not refute it")]
+    [InlineData(388, FaultKind.Isolate, "a single answered client is a success")]
+    [InlineData(192, FaultKind.Isolate, "an isolation does not begin at the gateway's last reply")]
+    [InlineData(99, FaultKind.AgentKilled, "a restarted agent does not vouch for a peer")]
+    [InlineData(144, FaultKind.ServiceKilled, "an isolated former owner does not hide its successor's outage")]
+    [InlineData(371, FaultKind.Isolate, "an isolated standby invents no outage")]
+    [InlineData(373, FaultKind.Pause, "a time that no agent saw is an upper bound")]
+    [InlineData(12, FaultKind.CutPair, "an owner's clients refute a peer even after a power loss")]
+    public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
+    {
+        var result = SimulationRun.Seed(seed, new SeedOptions { Mix = ClusterMix.Outages });
+
+        Assert.Contains(result.Plan.Faults, drawn => drawn.Kind == fault);
+        Assert.True(result.Violation is null, $"{expected}: {result.Violation}");
+    }
+}

@@ -1,0 +1,101 @@
+using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Incidents;
+using Ha.Core.Monitoring.Observations;
+using Ha.Simulation.World;
+
+namespace Ha.Simulation.Oracle;
+
+/// <summary>Guarantee 6 of docs/concepts/guarantees.md: the recorded outages are those that clients had.</summary>
+internal sealed class RecordRule
+{
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(0.5), Unrecorded = TimeSpan.FromSeconds(0.7);
+
+    private readonly List<Period> outages = [];
+    private readonly List<Period> invisible = [];
+    private readonly List<Period> lost = [];
+    private readonly List<(long At, int Observers, int Remembering)> attempts = [];
+
+    /// <summary>Call for each attempt of a client.</summary>
+    /// <param name="observers">A bit for each node that could know the result.</param>
+    public void Note(long now, bool isServed, int observers)
+    {
+        if (attempts.Count == 0 && !isServed) return;
+        attempts.Add((now, observers, observers));
+        if (!isServed) Extend(outages, now);
+    }
+
+    /// <summary>A node or its agent has crashed, and lost what it has observed since a time.</summary>
+    public void Forget(int node, long since)
+    {
+        for (var at = attempts.Count - 1; at >= 0 && attempts[at].At >= since; at--)
+            attempts[at] = attempts[at] with { Remembering = attempts[at].Remembering & ~(1 << node) };
+    }
+
+    /// <summary>Call at the end of a run.</summary>
+    public Violation? Compare(SimulatedWorld world)
+    {
+        foreach (var (at, observers, _) in attempts.Where(static attempt => attempt.Remembering == 0))
+            Extend(observers == 0 ? invisible : lost, at);
+        var trackers = world.Nodes.Select(static node => node.Incidents!.Tracker).ToList();
+        var incidents = trackers[0].Own.Incidents;
+        var recorded = incidents.SelectMany(static incident => incident.Outages).ToList();
+        // A shutdown waits for a drain, and these clients never close their connections.
+        var open = incidents.FirstOrDefault(incident => incident.EndedAt is null
+            && (!incident.Outages.IsEmpty || world.Nodes.All(static node => node.ShutdownAskedAt < 0)));
+        var (rule, what) = open is not null ? ("G6 open", $"incident {open.Id} has not ended: {open.Title}")
+            : trackers.Select(Describe).Distinct().Count() > 1 ? ("G6 copies", "the nodes have different incidents")
+            : Compare(recorded);
+        return rule is null ? null : new(rule, world.Now, string.Join("\n    ", (IEnumerable<string>)
+        [
+            $"{what} ({world.Nodes.Length} nodes, {world.Profile.Mode})",
+            .. world.Faults.Select(static fault => fault.ToString()),
+            $"clients: {Text(outages)}; invisible: {Text(invisible)}; lost: {Text(lost)}",
+            .. trackers.Select(Describe).Distinct(),
+            .. trackers.SelectMany(static tracker => tracker.Own.Tracks)
+                .Where(static track => track.Subject.StartsWith("address/", StringComparison.Ordinal))
+                .Select(static track => $"{track.Observer} saw: " + string.Join(", ", track.Runs
+                    .OrderBy(static run => run.From)
+                    .Select(static run => $"{run.Kind} {run.On} {Text([Period.Of(run.From, run.To)])}"))),
+        ]));
+    }
+
+    private static void Extend(List<Period> periods, long now)
+    {
+        var (from, to) = (SimulatedClock.DateOf(now), SimulatedClock.DateOf(now + SimulatedClients.Interval));
+        if (periods is [.., var last] && last.To == from) periods[^1] = last with { To = to };
+        else periods.Add(new(from, to));
+    }
+
+    private static string Describe(IncidentTracker tracker) => "recorded: " + string.Join(", ", tracker.Own.Incidents
+        .Select(static incident => $"{incident.Id} [{Text(incident.Outages.Select(PeriodOf))}]"));
+
+    private static Period PeriodOf(ServiceOutage outage) => Period.Of(outage.From, outage.To);
+
+    private static TimeSpan Sum(IEnumerable<Period> periods) => new(periods.Sum(static period => period.Length.Ticks));
+
+    private static string Text(IEnumerable<Period> periods) => string.Join(' ', periods.Select(static period =>
+        $"{Text(period.From)}-{(period.To == Period.Open ? "" : Text(period.To))}"));
+
+    private static string Text(DateTimeOffset time) => $"{(time - SimulatedClock.DateOf(0)).TotalSeconds:0.00}";
+
+    // What no node could see may be missing, or be part of an upper bound. No node knows what a crash has erased.
+    private (string? Rule, string? What) Compare(List<ServiceOutage> recorded)
+    {
+        var all = recorded.ConvertAll(PeriodOf);
+        if (Sum(all) > Sum(Period.Union(all)) + Tolerance) return ("G6 twice", "outages overlap");
+        var bounds = recorded.Where(static outage => outage.IsUpperBound).Select(PeriodOf)
+            .SelectMany(bound => bound.Within(invisible)).Concat(lost).ToList();
+        foreach (var span in Period.Union(all.Concat(outages)))
+        {
+            var missing = Sum(span.Within(outages)
+                .SelectMany(outage => outage.Without([.. all, .. invisible, .. lost])));
+            var invented = Sum(span.Without(outages.Concat(bounds)));
+            if (invented > Tolerance)
+                return ("G6 invented", $"{invented.TotalSeconds:0.00} s of {Text([span])} were served");
+            if (missing > Tolerance && (missing >= Unrecorded || all.Exists(span.Meets)))
+                return ("G6 missing", $"{missing.TotalSeconds:0.00} s of {Text([span])} are not recorded");
+        }
+
+        return default;
+    }
+}
