@@ -68,6 +68,17 @@ internal sealed class ReportingRules(
             .. AlertRule.CheckQuiet(raised, WasDisturbed)];
     }
 
+    /// <summary>The same for faults that overlap, whose outages need not have one incident each.</summary>
+    /// <param name="tolerance">The seconds by which the record of a service may deviate.</param>
+    internal List<string> CheckOverlapping(long from, Func<string, double> tolerance) => Settle(() =>
+    {
+        var incidents = reports.Incidents;
+        return clients.SelectMany(client => OverlapRule
+                .Check(client, from, incidents, period => tolerance(client.Service!) + pauses.Delay(period))
+                .Select(client.Label))
+            .Concat(CheckRecovery(incidents, mustBeClosed: false));
+    });
+
     // The health of the whole cluster also counts faults that its one client does not notice.
     private IEnumerable<string> CheckHealth(ReportedClient client, ClientRecord record)
     {

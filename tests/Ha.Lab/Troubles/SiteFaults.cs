@@ -16,8 +16,12 @@ internal sealed record SiteFault(string Name, string What, Action<SiteFaults> Ha
 /// <summary>The faults of <see cref="SiteRing"/>. An instance injects one, with choices from its seed.</summary>
 internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
 {
+    internal static readonly SiteFault Overlap = new(
+        "overlap", "faults, edits and host changes that do not wait for a recovery", static on => on.Overlapping());
+
     internal static readonly IReadOnlyList<SiteFault> All =
     [
+        Overlap,
         new("site-down", "all servers of one service fail", static on => on.SiteDown()),
         new("sites-down", "the servers of two services fail, one after the other", static on => on.SitesDown()),
         new("site-blocked", "the switch drops the port of one service", static on => on.SiteBlocked()),
@@ -54,6 +58,16 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
     private void Overload(Action<Overloads> fault) => fault(new(at, random.Next(12, 20)));
 
     private void WithWitness(Action<WitnessFaults> fault) => WitnessFaults.Inject(at, random, fault);
+
+    private void Overlapping()
+    {
+        new OverlappingFaults(at, random.Split(), site =>
+        {
+            lock (Struck) return Down(site).Dispose;
+        }).Run();
+        // As after a blocked port.
+        at.Active.Cli("cleanup", "--wait");
+    }
 
     private void SiteDown()
     {

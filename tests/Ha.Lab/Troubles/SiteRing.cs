@@ -20,6 +20,9 @@ internal sealed class SiteRing(MachinePauses pauses) : IDisposable
     /// </summary>
     private const double CheckSeconds = 3;
 
+    /// <summary>The precision of guarantee 6, and the timeout of a client's request.</summary>
+    private const double RecordSeconds = 0.5 + 1;
+
     private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(40);
 
     private SiteCluster? kept;
@@ -40,9 +43,10 @@ internal sealed class SiteRing(MachinePauses pauses) : IDisposable
             broken.Add(e.Message);
         }
 
-        if (broken.Count == 0 || kept is null) return broken;
-        Ring.SaveReport(id, [.. broken, kept.Cluster.Transcript, kept.Reports.Describe()]);
-        Forget();
+        if (broken.Count > 0 && kept is not null)
+            Ring.SaveReport(id, [.. broken, kept.Cluster.Transcript, kept.Reports.Describe()]);
+        // Its edits and moves would change what the next fault does.
+        if (broken.Count > 0 || fault == SiteFaults.Overlap) Forget();
         return broken;
     }
 
@@ -62,6 +66,12 @@ internal sealed class SiteRing(MachinePauses pauses) : IDisposable
         var ended = LabClock.Now;
         if (!LabClock.Holds(() => at.Clients.All(client => client.Probe.LastAnswer > ended), Recovery,
             ClusterReports.PollInterval)) return ["a service has not recovered"];
+        if (fault == SiteFaults.Overlap)
+        {
+            return at.Reporting.CheckOverlapping(
+                began, service => RecordSeconds + (faults.Struck.Contains(service) ? 2 * CheckSeconds : 0));
+        }
+
         var allowed = fault.IsHarmless ? SwitchoverSeconds : FailoverSeconds;
         return
         [

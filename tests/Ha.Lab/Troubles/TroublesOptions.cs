@@ -38,7 +38,8 @@ internal sealed record TroublesOptions(
 
     /// <summary>The fault of <see cref="SiteKinds"/> with that number, and the source of its choices.</summary>
     internal (SiteFault Fault, SplitMix64 Random) DrawSite(int number) =>
-        (Trouble.Deal(SiteKinds, Seed, 7, number - 1), Trouble.From(Seed, 8, number));
+        (number % 3 == 0 && SiteKinds.Contains(SiteFaults.Overlap) ? SiteFaults.Overlap
+            : Trouble.Deal(SiteKinds, Seed, 7, number - 1 - (number / 3)), Trouble.From(Seed, 8, number));
 
     /// <summary>The options that run one fault of <see cref="SiteKinds"/> again.</summary>
     internal string ReproducingSite(int number) =>
