@@ -15,6 +15,7 @@ public sealed class OutageSeedTests
     [InlineData(144, FaultKind.ServiceKilled, "an isolated former owner does not hide its successor's outage")]
     [InlineData(371, FaultKind.Isolate, "an isolated standby invents no outage")]
     [InlineData(373, FaultKind.Pause, "a time that no agent saw is an upper bound")]
+    [InlineData(1108, FaultKind.AgentKilled, "a time without the owner's agent is an upper bound")]
     [InlineData(12, FaultKind.CutPair, "an owner's clients refute a peer even after a power loss")]
     public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
     {

@@ -102,6 +102,7 @@ public sealed class IncidentTracker
         if (stored.Node != localNode || Period.IsFuture(lastAlive, now)) return;
         log.Restore(stored.State.Tracks, lastAlive, kind => kind is RunKind.Ordered or RunKind.Maintenance
             || (!hasRebooted && kind is RunKind.Running or RunKind.Broken));
+        if (!hasRebooted) log.NoteAbsence(new(Period.Earlier(lastAlive, now), now));
     }
 
     /// <summary>Merges the state that another node has sent.</summary>

@@ -70,12 +70,15 @@ internal sealed class ObservationLog(string localNode)
     /// <summary>The agent has not run in a period, so it knows nothing of what ran meanwhile.</summary>
     public void NoteStall(Period stall)
     {
-        foreach (var subject in Own.Select(static track => track.Subject).ToList())
-        {
-            if (OpenRun(subject, RunKind.Running)?.On == localNode)
-                Put(subject, new(RunKind.Stalled, localNode, stall.From, stall.To));
-            Set(subject, RunKind.Running, next: null, stall.From);
-        }
+        NoteAbsence(stall);
+        foreach (var track in Own.ToList()) Set(track.Subject, RunKind.Running, next: null, stall.From);
+    }
+
+    /// <summary>The host has run without its agent, and may have gone on serving what it held.</summary>
+    public void NoteAbsence(Period absence)
+    {
+        foreach (var track in Own.Where(track => OpenRun(track.Subject, RunKind.Running)?.On == localNode).ToList())
+            Put(track.Subject, new(RunKind.Stalled, localNode, absence.From, absence.To));
     }
 
     /// <summary>Continues the log of a run of the agent that has observed nothing since a time.</summary>
