@@ -54,7 +54,8 @@ public sealed class DeclaredConfiguration
             })],
         };
 
-        static T? Unless<T>(T? value, T preset) where T : struct => preset.Equals(value) ? null : value;
+        // Not preset.Equals(value): for an enum and null, the optimized code of .NET 11.0.0 throws.
+        static T? Unless<T>(T? value, T preset) where T : struct => Nullable.Equals(value, preset) ? null : value;
     }
 
     /// <summary>The objects that differ, and the sections whose order does.</summary>

@@ -103,7 +103,9 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         {
             throw sent
                 ? new AgentUnavailableException(AgentFault.NoResponse,
-                    $"The local agent received the request but did not respond within {timeout.TotalSeconds:0} s. " +
+                    "The local agent received the request but " + (error is OperationCanceledException
+                        ? $"did not respond within {timeout.TotalSeconds:0} s. "
+                        : "closed the connection; 'journalctl -u ha-agent' has the cause. ") +
                     "The request may or may not have run.", error)
                 : NotRunning(error);
         }
