@@ -32,13 +32,14 @@ internal sealed class ProbeFeature : Feature
         var (listeners, requests) = (new MissingListeners(), new FailingRequestSearch());
         var installation = new InstallationFindings(agent.Paths, TimeProvider.System);
         var ports = new PortSearch(haproxy.NewClientRequests(), new ResourceProcesses(agent.Environment).Owns);
-        var sources = new ServiceSources(() => haproxy.Instances.PeriodicStatus(LoopClocks.Monotonic),
-            id => haproxy.TurnOf(id) == HaproxyTurn.Serves,
+        Func<string, bool> serves = id => haproxy.TurnOf(id) == HaproxyTurn.Serves;
+        var sources = new ServiceSources(() => haproxy.Instances.PeriodicStatus(LoopClocks.Monotonic), serves,
             (cluster, haproxies) =>
             [
                 .. firstFrontend.FindProblems(haproxies), .. stoppedUnits.Find(agent.Configuration, cluster),
                 .. listeners.Find(cluster, haproxies), .. installation.Find(cluster), .. features.FindProblems(),
-                .. requests.Find(haproxies, DateTimeOffset.UtcNow),
+                // A former owner's last failures would stand beside its successor's.
+                .. requests.Find(haproxies.Where(one => serves(one.Resource)), DateTimeOffset.UtcNow),
             ],
             new ProbePlanner(agent.View.Configuration, ports, agent.Inputs.TryPost)) { Prober = prober };
         watch = new(agent.Publication, sources, agent.Inputs.TryPost, agent.Shortages, agent.Reports.Warn);

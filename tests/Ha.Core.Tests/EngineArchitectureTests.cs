@@ -11,7 +11,7 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
     [Theory]
     [InlineData("Transport", "ClusterTransport",
         "Arrival EventLog KnownCopies LinkMonitor MessageSender NodeIdentity OwnAddress ReceptionMonitor "
-        + "Retransmission")]
+        + "Retransmission UnknownSenders")]
     [InlineData("Executor", "ResourceExecutor",
         "LocalOperation LocalResource LocalResourceSet PendingOrder ServiceFiles")]
     [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork ServedAddresses Sightings SilentOwner ViewChange")]

@@ -33,7 +33,7 @@ internal sealed class EmptyBackendSearch
             foreach (var backend in haproxy.Backends.Where(static backend => !backend.Servers.IsEmpty))
             {
                 var key = (haproxy.Resource, backend.Name);
-                (histories[key] = before.GetValueOrDefault(key) ?? new(backend.Traffic, now))
+                (histories[key] = before.GetValueOrDefault(key) ?? new(backend, now))
                     .Read(new(haproxy.Node, haproxy.Resource, backend.Name), backend, isOneLeft, now);
             }
         }
@@ -41,11 +41,12 @@ internal sealed class EmptyBackendSearch
         return [.. histories.Values.Select(static history => history.Finding).OfType<EmptyBackend>()];
     }
 
-    private sealed class History(HaproxyTraffic first, DateTimeOffset since)
+    private sealed class History(HaproxyBackend first, DateTimeOffset since)
     {
-        private HaproxyTraffic last = first;
+        private HaproxyTraffic last = first.Traffic;
         private DateTimeOffset healthyAt = since, failedAt;
         private int failingReadings;
+        private long evidence, serverErrors = ServerErrors(first);
         private bool wasEmpty, hasHadClients, isHealthy;
 
         public EmptyBackend? Finding { get; private set; }
@@ -63,7 +64,8 @@ internal sealed class EmptyBackendSearch
             if (failingReadings == 0 && isHealthy) healthyAt = now;
             // A backend of the user's own files that is disabled on purpose, beside one that serves, gets no clients.
             var isFailing = backend.IsUp
-                ? failingReadings >= MinFailingReadings : isService || !isOneLeft || hasHadClients;
+                ? failingReadings >= MinFailingReadings && evidence >= FailingRequestSearch.MinFailures
+                : isService || !isOneLeft || hasHadClients;
             Finding = !isFailing ? null : name with
             {
                 IsPartial = isService || isOneLeft, FailsRequests = backend.IsUp,
@@ -76,14 +78,22 @@ internal sealed class EmptyBackendSearch
         private static bool IsHealthy(HaproxyServer server) => server is { Status: "UP" or "no check" }
             or { State: HaproxyServerState.Up, Check.Result: "L4OK" or "L6OK" or "L7OK" };
 
+        // The backend's own count includes HAProxy's maintenance page.
+        private static long ServerErrors(HaproxyBackend backend) =>
+            backend.Servers.Sum(static server => server.Traffic.Responses.ElementAtOrDefault(4));
+
         // The probes do not reach a service's servers, and its check may be absent or only open a connection.
         private void CountFailures(HaproxyBackend backend, DateTimeOffset now)
         {
             var (traffic, isHttp) = (backend.Traffic, backend.Mode == "http");
+            var before = serverErrors;
+            serverErrors = ServerErrors(backend);
             if (traffic.SessionsTotal < last.SessionsTotal) return;
-            if (!backend.IsUp || Successes(traffic) > Successes(last)) failingReadings = 0;
-            else if (Failures(traffic) > Failures(last)) (failingReadings, failedAt) = (failingReadings + 1, now);
-            else if (now - failedAt > FailureMemory) failingReadings = 0;
+            // Status 500 may be that of one broken page, so it takes more of those.
+            var added = Failures(traffic) > Failures(last) ? FailingRequestSearch.MinFailures : serverErrors - before;
+            if (!backend.IsUp || Successes(traffic) > Successes(last)) (failingReadings, evidence) = (0, 0);
+            else if (added > 0) (failingReadings, evidence, failedAt) = (failingReadings + 1, evidence + added, now);
+            else if (now - failedAt > FailureMemory) (failingReadings, evidence) = (0, 0);
 
             long Failures(HaproxyTraffic of) => of.ConnectionErrors + (isHttp ? of.ResponseErrors : 0);
 

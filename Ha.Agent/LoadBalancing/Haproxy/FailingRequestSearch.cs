@@ -11,7 +11,7 @@ namespace Ha.Agent.LoadBalancing.Haproxy;
 internal sealed class FailingRequestSearch
 {
     /// <summary>Fewer failures may be those of one client, or of one broken page of a quiet site.</summary>
-    private const int MinFailures = 10;
+    public const int MinFailures = 10;
 
     private const double MinShare = 0.05;
     private const int MaxFindings = 16;
@@ -72,7 +72,8 @@ internal sealed class FailingRequestSearch
 
     /// <param name="Requests">HAProxy's total, like <paramref name="Failures"/>.</param>
     /// <param name="Recent">The weighted number of recent requests, of which <paramref name="Failed"/> failed.</param>
-    private readonly record struct Counts(long Requests, long Failures, double Recent, double Failed)
+    /// <param name="Missed">The failures that were to be expected since the last one.</param>
+    private readonly record struct Counts(long Requests, long Failures, double Recent, double Failed, double Missed = 0)
     {
         public static Counts Of(HaproxyBackend backend, HaproxyServer server, Counts last, double weight)
         {
@@ -83,8 +84,11 @@ internal sealed class FailingRequestSearch
                 : (traffic.SessionsTotal, errors);
             // A new worker counts from zero.
             if (requests < last.Requests || failures < last.Failures) last = last with { Requests = 0, Failures = 0 };
-            return new(requests, failures, (last.Recent * weight) + requests - last.Requests,
-                (last.Failed * weight) + failures - last.Failures);
+            var (added, failed) = (requests - last.Requests, failures - last.Failures);
+            var missed = failed > 0 || last.Failed == 0 ? 0 : last.Missed + (added * last.Failed / last.Recent);
+            // A failed check explains the failures before it. Many successes in a row show a repair.
+            return server.State != HaproxyServerState.Up || missed >= MinFailures ? new(requests, failures, 0, 0)
+                : new(requests, failures, (last.Recent * weight) + added, (last.Failed * weight) + failed, missed);
         }
     }
 }

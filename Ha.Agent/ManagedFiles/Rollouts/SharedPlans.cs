@@ -2,7 +2,7 @@ namespace Ha.Agent.ManagedFiles.Rollouts;
 
 internal enum PlanStage
 {
-    /// <summary>Only the other members store it, so that its node cannot return with a plan that nobody knew.</summary>
+    /// <summary>Only the other members store it, so that its node cannot return with an unknown plan.</summary>
     Offered = 0,
     Running = 1,
 

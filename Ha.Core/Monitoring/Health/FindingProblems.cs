@@ -28,9 +28,12 @@ internal static class FindingProblems
     private static VerdictProblem Of(ServiceFinding finding)
     {
         var problem = Problems.Warning(finding.Resource, ClusterHealthMessages.HealthServiceFinding(finding.Sentence))
-            .About(finding.Kind).On(finding.Node) with
+            .About(finding.Kind);
+        // A server's failures stay the same problem when its clients move to another node.
+        problem = (finding.Kind == ServiceFinding.RequestsFailing ? problem : problem.On(finding.Node)) with
         {
-            Remedy = finding.Remedy, RemedyCode = finding.Kind, Title = finding.Title, IsUrgent = finding.IsUrgent,
+            Node = finding.Node, Remedy = finding.Remedy, RemedyCode = finding.Kind, Title = finding.Title,
+            IsUrgent = finding.IsUrgent,
             Topic = finding.Kind switch
             {
                 ServiceFinding.ConfigurationConflict => "configuration",

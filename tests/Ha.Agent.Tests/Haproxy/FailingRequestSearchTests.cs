@@ -8,6 +8,9 @@ public sealed class FailingRequestSearchTests
 {
     private readonly FailingRequestSearch search = new();
     private readonly (long Good, long Bad)[] totals = new (long, long)[2];
+    private readonly EmptyBackendSearch empty = new();
+    private List<EmptyBackend> down = [];
+    private string second = "UP";
     private DateTimeOffset now = DateTimeOffset.UnixEpoch;
 
     [Theory]
@@ -39,7 +42,31 @@ public sealed class FailingRequestSearchTests
         Array.Clear(totals);
         Assert.Single(Run(readings: 1, (10, 0), (0, 10)));
 
-        Assert.Empty(Run(readings: 45, (10, 0), (10, 0)));
+        Assert.Empty(Run(readings: 2, (10, 0), (10, 0)));
+    }
+
+    [Fact]
+    public void FailuresBeforeAFailedCheck_RaiseNothingWhenTheServerReturns()
+    {
+        Run(readings: 2, (10, 0), (0, 0));
+        Run(readings: 1, (10, 0), (0, 30));
+        second = "DOWN";
+        Run(readings: 1, (10, 0), (0, 0));
+        second = "UP";
+
+        Assert.Empty(Run(readings: 1, (10, 0), (0, 0)));
+    }
+
+    [Theory]
+    [InlineData(10, true)]
+    [InlineData(1, false)]
+    public void EveryResponseIsAnError_TheServiceIsDown_UnlessTheyAreFew(int perReading, bool isDown)
+    {
+        Run(readings: 5, (0, perReading), (0, 0));
+        Assert.Equal(isDown, down is [{ FailsRequests: true }]);
+
+        Run(readings: 1, (1, perReading), (0, 0));
+        Assert.Empty(down);
     }
 
     [Fact]
@@ -55,7 +82,7 @@ public sealed class FailingRequestSearchTests
 
     private List<ServiceFinding> Run(int readings, params (int Good, int Bad)[] perReading)
     {
-        var (status, found) = (WithServers("UP", "UP"), new List<ServiceFinding>());
+        var (status, found) = (WithServers("UP", second), new List<ServiceFinding>());
         var backend = status.Backends[0];
         for (var reading = 0; reading < readings; reading++)
         {
@@ -68,9 +95,11 @@ public sealed class FailingRequestSearchTests
             });
             var shop = backend with
             {
-                Name = "ha.shop", Servers = [.. servers], Traffic = backend.Traffic with { SessionsTotal = 1 },
+                Name = "ha.shop", Servers = [.. servers],
+                Traffic = backend.Traffic with { SessionsTotal = 1, Responses = [0, totals.Sum(one => one.Good)] },
             };
             found = search.Find([status with { Backends = [shop] }], now = now.AddSeconds(2));
+            down = empty.In([status with { Backends = [shop] }], now);
         }
 
         return found;
