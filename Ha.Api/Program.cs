@@ -48,8 +48,7 @@ internal static class Program
         var parts = builder.Services;
         NetworkAdmission.AddTo(parts);
         ApiJson.AddTo(parts);
-        RequestLimits.AddTo(builder);
-        TlsCertificate.AddTo(builder, options);
+        RequestLimits.AddTo(builder, options);
         BearerAuthentication.AddTo(parts);
         UserParts.AddTo(parts);
         SignInEndpoints.AddTo(parts);

@@ -95,8 +95,6 @@ internal static class WebApplicationRun
         builder.Services.AddSingleton(
             services => ActivatorUtilities.CreateInstance<IdleExit>(services, options.IdleTimeout, sockets));
         builder.Services.AddHostedService(static services => services.GetRequiredService<IdleExit>());
-        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.ConfigureEndpointDefaults(listen =>
-            listen.Use(kestrel.ApplicationServices.GetRequiredService<IdleExit>().Count)));
     }
 
     private static string KeyFolder(WebOptions options) => Path.Combine(options.StateDirectory, "keys");
@@ -117,8 +115,16 @@ internal static class WebApplicationRun
 
         // Lets an unpublished build find its static assets.
         builder.WebHost.UseStaticWebAssets();
-        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Limits.MaxRequestBodySize = MaxBodyBytes);
-        builder.WebHost.ConfigureKestrel(static kestrel => ManagedTls.AddTo(kestrel, "ha-web"));
+        builder.WebHost.ConfigureKestrel(static kestrel =>
+        {
+            kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
+            var tls = ManagedTls.AddTo(kestrel, "ha-web");
+            kestrel.ConfigureEndpointDefaults(listen =>
+            {
+                if (kestrel.ApplicationServices.GetService<IdleExit>() is { } idle) listen.Use(idle.Count);
+                tls(listen);
+            });
+        });
         EndedSessions.KeepIn(KeyFolder(options));
         builder.Services.AddScoped<CircuitHandler, SessionCircuit>();
         builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection", LogLevel.Error);

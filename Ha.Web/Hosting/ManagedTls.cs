@@ -26,7 +26,8 @@ public sealed partial class ManagedTls(string path, ILogger log)
     /// Serves the copy that the agent with this runtime directory exports for a program. Kestrel's own selector could
     /// not send the chain. <paramref name="own"/> is null if Kestrel's settings name the program's own certificate.
     /// </summary>
-    public static void AddTo(
+    /// <returns>The step for each endpoint. Kestrel keeps only one such default, so the caller combines them.</returns>
+    public static Action<ListenOptions> AddTo(
         KestrelServerOptions kestrel, string program, string runtimeDirectory = "/run/ha-appliance",
         Lazy<X509Certificate2>? own = null)
     {
@@ -34,8 +35,6 @@ public sealed partial class ManagedTls(string path, ILogger log)
             kestrel.ApplicationServices.GetRequiredService<IConfiguration>()[PathSetting]
                 ?? $"{Path.TrimEndingDirectorySeparator(runtimeDirectory)}-tls/{program}.pem",
             kestrel.ApplicationServices.GetRequiredService<ILogger<ManagedTls>>());
-        kestrel.ConfigureEndpointDefaults(endpoint => endpoint.UseTlsClientHelloListener(
-            (connection, hello) => connection.Features.Set(managed.Select(ClientHello.ServerName(hello)))));
         kestrel.ConfigureHttpsDefaults(https =>
         {
             https.ServerCertificate = own?.Value;
@@ -46,6 +45,8 @@ public sealed partial class ManagedTls(string path, ILogger log)
                 tls.ServerCertificateContext = selected;
             };
         });
+        return endpoint => endpoint.UseTlsClientHelloListener(
+            (connection, hello) => connection.Features.Set(managed.Select(ClientHello.ServerName(hello))));
     }
 
     private SslStreamCertificateContext? Select(string? name) =>

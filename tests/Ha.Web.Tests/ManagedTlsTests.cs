@@ -36,7 +36,8 @@ public sealed class ManagedTlsTests : IAsyncLifetime
         var builder = WebApplication.CreateBuilder(
             ["--urls=https://127.0.0.1:0", $"--Kestrel:Certificates:Default:Path={folder}/own.pfx"]);
         builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(kestrel => ManagedTls.AddTo(kestrel, "ha-web", $"{folder}/run"));
+        builder.WebHost.ConfigureKestrel(
+            kestrel => kestrel.ConfigureEndpointDefaults(ManagedTls.AddTo(kestrel, "ha-web", $"{folder}/run")));
         server = builder.Build();
         server.MapGet("/", static () => "ok");
         await server.StartAsync();

@@ -17,7 +17,7 @@ internal static class RequestLimits
     // Headroom, so that ConnectionLimiter, which knows the trusted clients, rejects before Kestrel does.
     private const int MaxConnections = ApiOptions.MaxConnections + 200;
 
-    public static void AddTo(WebApplicationBuilder builder)
+    public static void AddTo(WebApplicationBuilder builder, ApiOptions options)
     {
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
@@ -28,8 +28,12 @@ internal static class RequestLimits
             // Headroom, so that most overlong URLs get a problem response instead of Kestrel's rejection.
             kestrel.Limits.MaxRequestLineSize = 2 * LargeRequests.MaxTargetLength;
             var places = kestrel.ApplicationServices.GetRequiredService<ConnectionLimiter>();
+            var tls = TlsCertificate.AddTo(kestrel, options);
             kestrel.ConfigureEndpointDefaults(listen =>
-                listen.Use(next => connection => places.ServeAsync(connection, next)));
+            {
+                listen.Use(next => connection => places.ServeAsync(connection, next));
+                tls(listen);
+            });
         });
         builder.Services.AddSingleton<ConnectionLimiter>();
     }

@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Ha.Api.Access.Security;
 
@@ -16,17 +17,15 @@ internal static class TlsCertificate
     /// <summary>
     /// Every https address without a certificate of its own uses the self-signed one, loaded when first needed.
     /// </summary>
-    public static void AddTo(WebApplicationBuilder builder, ApiOptions options)
+    /// <returns>The step for each endpoint.</returns>
+    public static Action<ListenOptions> AddTo(KestrelServerOptions kestrel, ApiOptions options)
     {
-        var isConfigured = builder.Configuration.GetSection("Kestrel:Certificates:Default").Exists();
-        builder.WebHost.ConfigureKestrel(kestrel =>
-        {
-            var parts = kestrel.ApplicationServices;
-            var log = parts.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(TlsCertificate).FullName!);
-            var certificate = new Lazy<X509Certificate2>(
-                () => LoadOrMake(options, parts.GetRequiredService<TimeProvider>(), log));
-            ManagedTls.AddTo(kestrel, "ha-api", options.RuntimeDirectory, isConfigured ? null : certificate);
-        });
+        var parts = kestrel.ApplicationServices;
+        var isConfigured =
+            parts.GetRequiredService<IConfiguration>().GetSection("Kestrel:Certificates:Default").Exists();
+        var log = parts.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(TlsCertificate).FullName!);
+        return ManagedTls.AddTo(kestrel, "ha-api", options.RuntimeDirectory,
+            isConfigured ? null : new(() => LoadOrMake(options, parts.GetRequiredService<TimeProvider>(), log)));
     }
 
     public static X509Certificate2 LoadOrMake(ApiOptions options, TimeProvider clock, ILogger log)
