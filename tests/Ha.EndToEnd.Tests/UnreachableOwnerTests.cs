@@ -1,4 +1,5 @@
 using Ha.Core.Catalog;
+using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Lab;
 using Ha.Lab.Clusters;
@@ -74,6 +75,25 @@ public sealed class UnreachableOwnerTests(ITestOutputHelper output) : ClusterSce
 
         Print($"outage: {OutageMs(from)} ms\n{S1.Cli("events").Output}");
         Assert.InRange(OutageMs(from), 1, 3000);
+    }
+
+    [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void OwnerBehindAFirewall_ReleasesTheAddress_AlsoToAPeerThatWasStillDraining()
+    {
+        Begin(TimerProfile.Setup);
+        using var clients = new ConnectedClients(Cluster.Lab, 5);
+        AssertEndsOn(S2, exitCode: 0, S2.Cli("takeover", "--wait"));
+        WaitUntil(() => Address(S2).Nodes.Any(static on => on.Drain is not null), "s1 does not drain");
+
+        S2.Node.Run("nft", "table ip test { chain c { type filter hook input priority 0; iif eth0 drop; }; }");
+
+        Probe.WaitUntilServedBy(S1.Node, Soon);
+        WaitUntil(() => !Address(S2).Nodes.Any(static on => on is { Node: "s2", State: ResourceState.Started }),
+            "s2 keeps the address, and answers ARP for it");
+
+        static ResourceSnapshot Address(HaNode on) =>
+            on.Snapshot!.Groups.Single(static group => group.Id == "address").Resources[0];
     }
 
     [Fact]

@@ -72,6 +72,7 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         foreach (var copy in vip.Copies)
         {
             if (copy.Peer.Node == node && copy.Peer.Hardware == 0) copy.Peer.Hardware = reply.Hardware;
+            copy.HasResumed |= copy.MayHaveResumed && copy.Peer.Node == node;
             if (vip.ReliesOnArp(copy) && (copy.Peer.Node == node || vip.HardwareOf(copy) == reply.Hardware))
                 copy.Address.Series.NoteAnswer(now);
             if (copy.IsHolder && vip.HardwareOf(copy) == reply.Hardware) copy.Peer.VirtualResolution.NoteAnswer(now);
@@ -113,8 +114,9 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         {
             EndRound(copy.Address.Series, vip.Link, now);
             EndRound(copy.Host.Series, vip.Link, now);
-            if (!copy.IsHolder || vip.HardwareOf(copy) != 0 || now < vip.NextSearchAt) continue;
-            if (wire.Resolve(vip.Link, vip.Address, hardware: 0)) vip.NextSearchAt = now + SlowInterval;
+            var isSought = copy.IsHolder ? vip.HardwareOf(copy) == 0 : copy.MayHaveResumed && !copy.Peer.IsUnresolved;
+            if (isSought && now >= vip.NextSearchAt && wire.Resolve(vip.Link, vip.Address, vip.HardwareOf(copy)))
+                vip.NextSearchAt = now + SlowInterval;
         }
     }
 

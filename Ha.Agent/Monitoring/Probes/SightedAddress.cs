@@ -87,6 +87,12 @@ internal sealed class AddressCopy(LinkPeer peer)
     /// <summary>By its last report. A draining node accepts a SYN, but no client sends it one.</summary>
     public bool IsDraining { get; set; }
 
+    /// <summary>Whether it was lost while it drained. Only its ARP reply can show that it has the address again.
+    /// </summary>
+    public bool MayHaveResumed { get; private set; }
+
+    public bool HasResumed { get; set; }
+
     public Sight AddressSight => !IsProbed ? Sight.Blind
         : (peer.IsUnresolved ? Sight.Failed : Address.Series.Result) is var sight && (IsHolder || sight == Sight.Served)
             ? sight : Sight.Blind;
@@ -102,6 +108,9 @@ internal sealed class AddressCopy(LinkPeer peer)
         }
 
         if (isOnline || isStarted || isDraining) IsDraining = isDraining && !isStarted;
+        HasResumed &= !isOnline;
+        IsDraining &= !HasResumed;
+        MayHaveResumed = IsDraining && !isOnline;
         var wasHolder = IsHolder;
         IsHolder = isStarted || (!isOnline && wasHolder && !runsElsewhere && !IsDraining);
         IsProbed = isStarted || (!isOnline && !IsDraining);
