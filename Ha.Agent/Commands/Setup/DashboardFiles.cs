@@ -40,7 +40,7 @@ internal sealed partial class DashboardFiles(
         "ha_" + Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(SecretBytes)),
         SetupCertificates.OfCluster("ha-cluster", ["localhost", "127.0.0.1", .. names]),
         SessionKey(DateTimeOffset.UtcNow),
-        [.. nodes.Select(ports.ApiOf)]) { Ports = ports };
+        [.. nodes.Select(ports.ApiOf)], ports);
 
     /// <summary>The ports in this node's settings.</summary>
     public DashboardPorts ReadPorts()
@@ -92,10 +92,8 @@ internal sealed partial class DashboardFiles(
             .FirstOrDefault(static line => line.StartsWith(ApiSetting, StringComparison.Ordinal));
         var session = Directory.EnumerateFiles(keys, "key-*.xml").Order(StringComparer.Ordinal).FirstOrDefault();
         return session is null || apis is null ? null : new DashboardKeys(File.ReadAllText(TokenFile).Trim(),
-            File.ReadAllBytes(CertificateFile), File.ReadAllText(session), [.. apis[ApiSetting.Length..].Split(',')])
-        {
-            Ports = ReadPorts(),
-        };
+            File.ReadAllBytes(CertificateFile), File.ReadAllText(session), [.. apis[ApiSetting.Length..].Split(',')],
+            ReadPorts());
     }
 
     /// <summary>Writes the keys, and the settings by which the services find them.</summary>

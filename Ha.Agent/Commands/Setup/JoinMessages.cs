@@ -56,12 +56,9 @@ internal sealed record ClusterAccess
 /// <param name="Certificate">Certificate with its key, PKCS#12.</param>
 /// <param name="SessionKey">The key that sessions of the dashboard are encrypted with, as ASP.NET keeps it.</param>
 /// <param name="Apis">The API of each node.</param>
+/// <param name="Ports">Releases before 0.4.0 omit it, which is the only sign of them in a response.</param>
 internal sealed record DashboardKeys(
-    string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis)
-{
-    /// <summary>Releases before 0.4.0 omit this member, which is the only sign of them in a response.</summary>
-    public DashboardPorts Ports { get; init; } = new();
-}
+    string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis, DashboardPorts Ports);
 
 /// <summary>The join messages as length-prefixed JSON.</summary>
 /// <remarks>The generated fast path would write a null byte array as an empty one.</remarks>

@@ -121,7 +121,7 @@ public sealed class OperationResultsTests
 
     private void Add(string id, OperationKind kind, ProgramEnd? program, OperationResult result) =>
         results.Add(new RunOperation(++number, Resource(id), kind, TimeSpan.FromSeconds(5), Urgent: false), result,
-            program, At, TimeSpan.FromMilliseconds(12.3456));
+            program, At, TimeSpan.FromTicks(123_456));
 
     private ImmutableArray<ResourceResult> Of(string resource) =>
         Assert.Single(results.Read(resource, "s1")).Results;
