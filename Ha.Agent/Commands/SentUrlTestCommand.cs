@@ -5,7 +5,7 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
 
-/// <summary><c>service test --send</c> (docs/operating/diagnosing-a-service.md).</summary>
+/// <summary><c>service test --send</c> (docs/operating/request-log.md).</summary>
 internal static class SentUrlTestCommand
 {
     /// <summary>Prints one line for each request; the result is the exit code.</summary>

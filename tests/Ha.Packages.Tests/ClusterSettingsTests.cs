@@ -10,7 +10,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>The tasks of docs/operating/cluster-settings.md in a browser, while no client's request may fail.</summary>
+/// <summary>The tasks of docs/operating/routine-tasks.md in a browser, while no client's request may fail.</summary>
 public sealed class ClusterSettingsTests(ITestOutputHelper output) : PackageScenario(nodes: 3)
 {
     private const string Backups = "/var/backups/ha-appliance", NewAddress = "192.168.1.110";

@@ -7,7 +7,7 @@ namespace Ha.Agent.Administration.Backups;
 
 /// <summary>
 /// Masks the content of a support bundle by the rules that ha-api applies to a read-only token
-/// (docs/reference/secret-masking.md), and also the keys and tokens that only root can read.
+/// (docs/internals/secret-masking.md), and also the keys and tokens that only root can read.
 /// </summary>
 internal sealed partial class BundleMask
 {

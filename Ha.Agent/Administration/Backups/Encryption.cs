@@ -1,7 +1,7 @@
 namespace Ha.Agent.Administration.Backups;
 
 /// <summary>
-/// Encrypts an archive with a passphrase (docs/reference/archives.md). Each chunk's nonce holds its number
+/// Encrypts an archive with a passphrase (docs/internals/archives.md). Each chunk's nonce holds its number
 /// and whether it is the last, so chunks cannot be reordered or cut off unnoticed. The key is new for each archive,
 /// because the salt is.
 /// </summary>

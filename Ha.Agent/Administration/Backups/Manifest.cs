@@ -1,6 +1,6 @@
 namespace Ha.Agent.Administration.Backups;
 
-/// <summary>The first entry of every archive (docs/reference/archives.md).</summary>
+/// <summary>The first entry of every archive (docs/internals/archives.md).</summary>
 internal sealed record Manifest
 {
     /// <summary>The format of a backup, and the newest that this version reads.</summary>

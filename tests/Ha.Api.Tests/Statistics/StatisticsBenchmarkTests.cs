@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace Ha.Api.Tests.Statistics;
 
-/// <summary>Measures the figures in docs/reference/statistics-reference.md.</summary>
+/// <summary>Measures the figures in docs/internals/statistics-storage.md.</summary>
 [Collection(AloneInTheProcess.Name)]
 [Trait(Category.Name, Category.Benchmark)]
 public sealed class StatisticsBenchmarkTests(ITestOutputHelper output)
