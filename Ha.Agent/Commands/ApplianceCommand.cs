@@ -1,6 +1,4 @@
-using Ha.Agent.Administration.Backups;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.Node.Control;
 using Ha.Agent.Node.State;
 using Ha.Core.Appliance;
 using Ha.Core.Contracts;
@@ -10,8 +8,6 @@ namespace Ha.Agent.Commands;
 /// <summary><c>ha-agent export</c> and <c>apply</c>. They ask ha-api, which owns the users and receivers.</summary>
 internal static class ApplianceCommand
 {
-    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(15), StartInterval = TimeSpan.FromSeconds(0.25);
-
     public static int PrintSchema()
     {
         Console.Out.Write(Encoding.UTF8.GetString(ApplianceSchema.Write()));
@@ -22,7 +18,7 @@ internal static class ApplianceCommand
     {
         if (directory is "") throw Symbols.UsageError("--secrets needs the name of a directory");
 
-        var answer = Call(paths, new(SecretsDirectory: directory));
+        var answer = new LocalApi(paths).Call(new(SecretsDirectory: directory));
         if (answer.Rejection is { } rejection) throw new CommandException(rejection.Detail, ExitCode.Failed);
         if (directory is not null) WriteSecrets(directory, answer.Secrets!);
         Console.Out.Write(answer.Export);
@@ -36,9 +32,9 @@ internal static class ApplianceCommand
         List<ProblemError> errors = [.. file.Errors];
         var values = ReadValues(file, Path.GetDirectoryName(path)!, errors);
         var answer = errors.Count > 0 ? new(Rejection: ApplianceReview.Invalid(file.Locate(errors)))
-            : Call(paths, new(text, values, options));
+            : new LocalApi(paths).Call(new(text, values, options));
         while (answer.Rejection?.Review is { } review && RiskPrompt.Ask(review, Console.Error) is { } given)
-            answer = Call(paths, new(text, values, options with { Confirmation = given }));
+            answer = new LocalApi(paths).Call(new(text, values, options with { Confirmation = given }));
         if (answer.Result is { } result)
         {
             Console.Out.WriteLine(asJson ? JsonSerializer.Serialize(result, HaJson.Default.ApplyResult)
@@ -131,51 +127,5 @@ internal static class ApplianceCommand
         {
             throw new CommandException($"the secrets cannot be written: {error.Message}", ExitCode.Failed);
         }
-    }
-
-    private static ApplianceAnswer Call(AgentPaths paths, ApplianceCall call)
-    {
-        ControlClient.Connect(paths.RuntimeDirectory).Dispose();
-        using var stream = new NetworkStream(Connect(paths), ownsSocket: true);
-        stream.ReadTimeout = stream.WriteTimeout = (int)(2 * ApplyOptions.TimeLimit).TotalMilliseconds;
-        try
-        {
-            JsonSerializer.Serialize(stream, call, HaJson.Default.ApplianceCall);
-            stream.Socket.Shutdown(SocketShutdown.Send);
-            return JsonSerializer.Deserialize(stream, HaJson.Default.ApplianceAnswer)!;
-        }
-        catch (Exception error) when (error is IOException or SocketException or JsonException)
-        {
-            throw new RequestFailedException(
-                "ha-api did not respond, so the outcome is unknown; see 'journalctl -u ha-api', and run this again");
-        }
-    }
-
-    // Without the package, ha-api shares the agent's state directory. A playbook may just have restarted it.
-    private static Socket Connect(AgentPaths paths)
-    {
-        var places = new[] { BackupLayout.State, BackupLayout.Api }.Select(state =>
-            new BackupLayout(paths).HostPath($"{state}/api/{ApplianceCall.SocketName}"))
-            .Take(paths.StateDirectory == AgentPaths.DefaultStateDirectory ? 2 : 1).ToList();
-        for (var clock = Stopwatch.StartNew(); clock.Elapsed < StartLimit; Thread.Sleep(StartInterval))
-        {
-            foreach (var path in places.Where(static path => ControlServer.PathProblem(path) is null))
-            {
-                var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-                try
-                {
-                    socket.Connect(new UnixDomainSocketEndPoint(path));
-                    return socket;
-                }
-                catch (SocketException error)
-                {
-                    socket.Dispose();
-                    if (error.SocketErrorCode == SocketError.AccessDenied)
-                        throw new RequestFailedException($"permission denied for {path}; run this as root");
-                }
-            }
-        }
-
-        throw new NotRunningException("this command needs ha-api on this node; run 'systemctl restart ha-api'");
     }
 }

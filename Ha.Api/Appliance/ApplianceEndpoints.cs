@@ -29,7 +29,8 @@ internal static class ApplianceEndpoints
     public static void AddTo(IServiceCollection parts) => parts
         .AddSingleton<IDeclaredSettings, DeclaredUsers>().AddSingleton<IDeclaredSettings, DeclaredProvider>()
         .AddSingleton<IDeclaredSettings, DeclaredAlertSettings>().AddSingleton<IDeclaredSettings, DeclaredReceivers>()
-        .AddSingleton<IDeclaredSettings, DeclaredNetworks>()
+        .AddSingleton<IDeclaredSettings, DeclaredNetworks>().AddSingleton<LocalRequests>()
+        .AddSingleton<IStartupFilter>(static provider => provider.GetRequiredService<LocalRequests>())
         .AddRunning<InterruptedApplies>().AddSingleton<ApplianceDocuments>().AddHostedService<CommandSocket>();
 
     public static void MapAppliance(this RouteGroupBuilder api)

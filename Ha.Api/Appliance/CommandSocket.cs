@@ -10,11 +10,11 @@ using Ha.Core.Contracts;
 namespace Ha.Api.Appliance;
 
 /// <summary>
-/// Serves <c>ha-agent export</c> and <c>ha-agent apply</c>, one at a time. Root needs no token: a user who can open the
-/// socket can also write the files beside it.
+/// Serves the commands of <c>ha-agent</c>, one at a time. Root needs no token: a user who can open the socket can also
+/// write the files beside it.
 /// </summary>
-internal sealed class CommandSocket(
-    ApiOptions options, ApplianceDocuments documents, AuditLog audit, ILogger<CommandSocket> log) : BackgroundService
+internal sealed class CommandSocket(ApiOptions options, ApplianceDocuments documents, LocalRequests requests,
+    AuditLog audit, ILogger<CommandSocket> log) : BackgroundService
 {
     private static readonly TimeSpan TransferLimit = TimeSpan.FromSeconds(30);
     private static readonly ClaimsPrincipal Root = new(new ClaimsIdentity(Rights.Claims("command line", Rights.All)));
@@ -47,7 +47,8 @@ internal sealed class CommandSocket(
         {
             var call = await JsonSerializer.DeserializeAsync(stream, HaJson.Default.ApplianceCall, stopping).AsTask()
                 .WaitAsync(TransferLimit, stopping);
-            var answer = await RespondAsync(call!);
+            var answer = call!.Request is { } request
+                ? new(Response: await requests.RespondAsync(request, stopping)) : await RespondAsync(call);
             await JsonSerializer.SerializeAsync(stream, answer, HaJson.Default.ApplianceAnswer, stopping)
                 .WaitAsync(TransferLimit, stopping);
         }

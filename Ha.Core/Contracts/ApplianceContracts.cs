@@ -106,9 +106,20 @@ public sealed record ApplianceCall(byte[]? File = null, Dictionary<string, byte[
 {
     /// <summary>In the private directory of ha-api, which only root can enter besides it.</summary>
     public const string SocketName = "commands.sock";
+
+    /// <summary>A request of any other command, in place of an export.</summary>
+    public LocalRequest? Request { get; init; }
 }
+
+/// <summary>A REST request of root.</summary>
+/// <param name="Path">The path, with its query.</param>
+/// <param name="Body">JSON text.</param>
+public sealed record LocalRequest(string Method, string Path, string? Body = null);
+
+/// <summary>The response to a <see cref="LocalRequest"/>.</summary>
+public sealed record LocalResponse(int Status, string Body);
 
 /// <summary>The response to an <see cref="ApplianceCall"/>.</summary>
 /// <param name="Secrets">The files of an export's references, by their names within the directory.</param>
 public sealed record ApplianceAnswer(string? Export = null, Dictionary<string, byte[]>? Secrets = null,
-    ApplyResult? Result = null, ChangeRejection? Rejection = null);
+    ApplyResult? Result = null, ChangeRejection? Rejection = null, LocalResponse? Response = null);

@@ -45,8 +45,12 @@ internal sealed class BearerAuthentication(
 
     private AuthenticateResult Authenticate()
     {
-        if (Presented() is not { Length: > 0 } token) return AuthenticateResult.NoResult();
-        if (holders.Authenticate(token) is not { } holder)
+        // Only a request from root's socket comes with its holder.
+        var (holder, token) = (Context.Features.Get<TokenHolder>(), Presented() ?? "");
+        if (holder is null && token.Length == 0) return AuthenticateResult.NoResult();
+
+        holder ??= holders.Authenticate(token);
+        if (holder is null)
         {
             if (!sessions.HasEnded(token)) refused.Count(Context);
             return AuthenticateResult.Fail("The token is not valid.");
