@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Ha.Agent.Commands;
 
-/// <summary>The examples that follow a command's help, and appear in the command reference.</summary>
+/// <summary>The examples in a command's help and in the command reference.</summary>
 internal static class CommandExamples
 {
     /// <summary>The arguments of each example.</summary>
@@ -61,10 +61,6 @@ internal static class CommandExamples
         return [.. All.Where(example => prefix.Length > 0 && example.StartsWith(prefix, StringComparison.Ordinal))
             .Select(static example => $"ha-agent {example}")];
     }
-
-    /// <summary>The section for a command's help; empty if it has no examples.</summary>
-    public static string Help(Command command) =>
-        Of(command) is [_, ..] examples ? $"Examples:\n  {string.Join("\n  ", examples)}\n" : "";
 
     private static string Prefix(Command command) =>
         command.Parents.FirstOrDefault() is Command parent ? $"{Prefix(parent)}{command.Name} " : "";

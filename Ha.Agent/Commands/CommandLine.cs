@@ -16,9 +16,10 @@ internal static class CommandLine
     public static int Run(string[] arguments)
     {
         var parsed = Parse(arguments);
-        var code = UsageErrors.InvokeOrReport(parsed, arguments, "ha-agent");
-        if (parsed.Action is HelpAction) Console.Out.Write(CommandExamples.Help(parsed.CommandResult.Command));
-        return code;
+        if (parsed is not { Errors.Count: > 0, UnmatchedTokens: [], CommandResult.Command: { Action: null } family })
+            return UsageErrors.InvokeOrReport(parsed, arguments, "ha-agent");
+        Console.Error.Write(HelpPage.Of(family, all: false, TerminalText.Width()));
+        return ExitCode.Usage;
     }
 
     // Taken for the help option, the path /h would stay unprotected, with exit code 0.
@@ -33,13 +34,14 @@ internal static class CommandLine
     internal static RootCommand Tree()
     {
         var root = new RootCommand("Run and manage an HaAppliance high-availability cluster");
+        root.Options.OfType<HelpOption>().Single().Action = new HelpPage();
         foreach (var option in GlobalOptions) root.Add(option);
         Command[] commands =
         [
             .. SetupVerbs.Build(), .. Running(), .. ReportVerbs.Build(), .. PlacementVerbs.Build(),
             .. FencingVerbs.Build(), WitnessVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(),
             ServiceVerbs.Build(), AccessListVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(),
-            .. ApplianceVerbs.Build(), .. BackupVerbs.Build(),
+            .. ApplianceVerbs.Build(), .. BackupVerbs.Build(), HelpPage.Build(root),
         ];
         foreach (var command in commands) root.Add(command);
         return root;

@@ -60,7 +60,8 @@ internal static partial class TerminalText
         RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex State();
 
-    private static int? Width()
+    /// <summary>The columns of the terminal; null if the output is redirected.</summary>
+    public static int? Width()
     {
         if (Console.IsOutputRedirected) return null;
         try

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using System.Text.RegularExpressions;
 using Ha.Agent.Linux.Hosting;
@@ -10,25 +9,28 @@ namespace Ha.Agent.Commands;
 /// <summary>Explains command-line errors without internal names.</summary>
 internal static partial class UsageErrors
 {
-    /// <summary>Runs the command, or prints each error and a pointer to the help.</summary>
+    /// <summary>Runs the command, or prints its first error and a pointer to the help.</summary>
     public static int InvokeOrReport(ParseResult parsed, string[] words, string program)
     {
-        var mistake = OptionValues.FindMistake(parsed, words);
-        var option = parsed.Action is HelpAction ? null : FindUnknownOption(parsed);
-        if (mistake is null && option is null && parsed.Errors.Count == 0)
+        if ((OptionValues.FindMistake(parsed, words) ?? FindError(parsed)) is not { } error)
         {
             // The program handles its own signals, and a crash must look like one.
             return parsed.Invoke(new() { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false });
         }
 
-        var errors = mistake is not null ? [mistake] : option is not null ? [$"Unrecognized option '{option}'."]
-            : parsed.Errors.Select(static error => Plain(error.Message));
-        foreach (var error in errors) Console.Error.WriteLine($"{program}: {error}");
-        if (mistake is null && (option ?? parsed.UnmatchedTokens.ElementAtOrDefault(0)) is { } word
-            && Suggest(parsed.CommandResult.Command, word) is { } meant)
-            Console.Error.WriteLine($"did you mean '{meant}'?");
+        Console.Error.WriteLine($"{program}: {error}");
         Console.Error.WriteLine($"'{program}{Verb(parsed.CommandResult)} --help' shows the usage");
         return ExitCode.Usage;
+    }
+
+    /// <summary>Names an unknown word, and the nearest of the command's subcommands or options.</summary>
+    public static string Unrecognized(string word, Command command)
+    {
+        var kind = word.StartsWith('-') ? "option" : command.Subcommands.Count > 0 ? "command" : "argument";
+        var meant = new NearestName().Find(word, word.StartsWith('-')
+            ? command.Options.Select(static option => option.Name)
+            : command.Subcommands.Where(static other => !other.Hidden).Select(static other => other.Name));
+        return $"Unrecognized {kind} '{word}'{(meant is null ? "." : $"; did you mean '{meant}'?")}";
     }
 
     /// <summary>Replaces .NET type names in the parser's message with the accepted input.</summary>
@@ -41,15 +43,17 @@ internal static partial class UsageErrors
             _ => ": invalid format",
         });
 
+    // An unknown word causes further errors, such as a missing command, which would only distract.
+    private static string? FindError(ParseResult parsed) => parsed.Action is { ClearsParseErrors: true } ? null
+        : (FindUnknownOption(parsed) ?? parsed.UnmatchedTokens.ElementAtOrDefault(0)) is { } word
+            ? Unrecognized(word, parsed.CommandResult.Command)
+            : parsed.Errors is [var first, ..] ? Plain(first.Message) : null;
+
     // The parser takes an unknown option for a missing argument, such as a group's name. After '--', it is one.
     private static string? FindUnknownOption(ParseResult parsed) => parsed.Tokens
         .TakeWhile(static token => token.Type != TokenType.DoubleDash)
         .Intersect(parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(static result => result.Tokens))
         .FirstOrDefault(static token => token.Value.StartsWith("--", StringComparison.Ordinal))?.Value;
-
-    private static string? Suggest(Command command, string word) => new NearestName().Find(word, word.StartsWith('-')
-        ? command.Options.Select(static option => option.Name)
-        : command.Subcommands.Select(static other => other.Name));
 
     // Includes parent commands: 'ha-agent config diff', not 'ha-agent diff'.
     private static string Verb(CommandResult command) => command.Command is RootCommand ? ""

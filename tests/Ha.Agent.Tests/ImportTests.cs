@@ -131,8 +131,8 @@ public sealed class ImportTests : IDisposable
         var (code, output, _) = Run("import", "--help");
 
         Assert.Equal(0, code);
-        Assert.Contains("--cib <FILE>", output, StringComparison.Ordinal);
-        Assert.Contains("--output <FILE>", output, StringComparison.Ordinal);
+        Assert.Contains("--cib FILE", output, StringComparison.Ordinal);
+        Assert.Contains("--output FILE", output, StringComparison.Ordinal);
     }
 
     public void Dispose() => folder.Dispose();
