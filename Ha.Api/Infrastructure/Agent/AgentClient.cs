@@ -142,13 +142,10 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
             {
                 await FollowAsync(() => retry = FirstRetry, stoppingToken);
             }
-            catch (Exception error) when (!stoppingToken.IsCancellationRequested && IsConnectionFault(error))
+            catch (Exception error) when (IsConnectionFault(error))
             {
+                if (stoppingToken.IsCancellationRequested) return;
                 if (state.Connected || retry == FirstRetry) log.AgentLost(path, Reason(error));
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
             }
             SetState(static now => now with { Connected = false });
             await Task.Delay(retry, clock, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
