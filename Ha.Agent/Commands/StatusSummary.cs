@@ -1,6 +1,5 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Catalog;
-using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 
@@ -9,7 +8,7 @@ namespace Ha.Agent.Commands;
 /// <summary>The default output of <c>ha-agent status</c>: cluster health, nodes, groups and active problems.</summary>
 internal static class StatusSummary
 {
-    private const int MaxEvents = 5, MaxOnlineServices = 20;
+    private const int MaxEvents = 5;
 
     /// <param name="open">The warnings and errors that still apply, oldest first.</param>
     public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> open, DateTimeOffset now)
@@ -19,13 +18,8 @@ internal static class StatusSummary
             .ToLookup(static reported => reported.Kind == EventKind.ConfigurationWarning);
         var text = new StringBuilder().AppendLine($"{Level(verdict.Level)}: {verdict.Sentence}");
         text.AppendTable(["NODE", "STATE", "DETAILS"], cluster.Nodes.Select(node => NodeRow(node, now)));
-        if (!cluster.Groups.IsEmpty)
-        {
-            text.AppendTable(["GROUP", "STATE", "NODES", "DURATION", "RESOURCES"],
-                cluster.Groups.Select(group => GroupRow(group, now)));
-        }
-
-        AppendServices(text, cluster, verdict.Services);
+        AppendGroups(text, cluster.Groups, now);
+        AppendServices(text, verdict.Services);
         if (!cluster.VirtualServers.IsEmpty)
         {
             text.AppendTable(["VIRTUAL SERVER", "REAL SERVER", "STATE", "WEIGHT", "CONNECTIONS", "DETAILS"],
@@ -41,31 +35,33 @@ internal static class StatusSummary
         return text.ToString();
     }
 
-    // Services that need attention come first, and are all listed.
-    private static void AppendServices(
-        StringBuilder text, ClusterSnapshot cluster, ImmutableArray<ServiceHealth> states)
+    // What runs on every node for another group, such as HAProxy, is a part of that group's row while it works.
+    private static void AppendGroups(StringBuilder text, ImmutableArray<GroupSnapshot> groups, DateTimeOffset now)
     {
-        if (states.IsEmpty) return;
-        var services = states.Zip(cluster.Services).ToLookup(static pair => pair.First.State == ServiceState.Online);
-        text.AppendTable(["SERVICE", "STATE", "NODE", "LISTEN", "DETAILS"], services[false]
-            .Concat(services[true].Take(MaxOnlineServices)).Select(static pair => new[]
-            {
-                pair.First.Id, ValueText.Of(pair.First.State), pair.First.Node ?? "-",
-                ValueText.Some([.. pair.Second.Listen
-                    .Select(static port => $"{new HostPort(port.Address, port.Port)}")]),
-                string.Join("; ", Details(pair.First, pair.Second.Protocol)),
-            }));
-        if (services[true].Count() - MaxOnlineServices is > 0 and var more)
-            text.AppendLine($"{more} more services are online; see 'ha-agent service list'.");
+        var parts = groups.Where(group => group.State == GroupState.Active
+            && groups.Any(other => other.Needs.Contains(group.Id))).ToList();
+        if (groups.Except(parts).ToList() is not [_, ..] listed) return;
+        text.AppendTable(["GROUP", "STATE", "NODES", "DURATION", "RESOURCES"], listed.Select(group => GroupRow(
+            group, parts.Where(part => group.Needs.Contains(part.Id)).SelectMany(static part => part.Resources), now)));
     }
 
-    private static IEnumerable<string> Details(ServiceHealth service, ForwardedProtocol? protocol)
+    // Counts all services, and gives those with the same exception one row.
+    private static void AppendServices(StringBuilder text, ImmutableArray<ServiceHealth> services)
     {
-        if (protocol is not (null or ForwardedProtocol.Tcp))
-            yield return protocol == ForwardedProtocol.Udp ? "UDP" : "TCP and UDP";
-        if (service.Cause is { } cause) yield return cause;
-        if (service.Mirroring is { } state) yield return ForwardingMessages.MirrorSummary(state).Text;
+        if (services.IsEmpty) return;
+        var counts = services.CountBy(static service => service.State).OrderBy(static count => count.Key)
+            .Select(static count => $"{count.Value} {ValueText.Of(count.Key)}");
+        text.AppendLine().AppendLine($"Services: {string.Join(", ", counts)}");
+        var exceptions = services.Where(static service =>
+                service is not { State: ServiceState.Online, Mirroring: null or MirrorState.InSync })
+            .GroupBy(static service => (service.State, Details: Details(service)), static service => service.Id)
+            .Select(static same => new[] { ValueText.Some([.. same]), ValueText.Of(same.Key.State), same.Key.Details })
+            .ToList();
+        if (exceptions.Count > 0) text.AppendTable(["SERVICE", "STATE", "DETAILS"], exceptions);
     }
+
+    private static string Details(ServiceHealth service) =>
+        service.Cause ?? (service.Mirroring is { } state ? ForwardingMessages.MirrorSummary(state).Text : "");
 
     private static string Level(VerdictLevel level) => level switch
     {
@@ -80,7 +76,6 @@ internal static class StatusSummary
         string?[] details =
         [
             StatusText.Standby(node),
-            node.IsCoordinator ? "coordinator" : null,
             node.Product == NodeProduct.Heartbeat ? "Linux-HA Heartbeat" : null,
             node.Product == NodeProduct.Keepalived ? "keepalived" : null,
             node.IsLocal ? "this node"
@@ -96,11 +91,11 @@ internal static class StatusSummary
         server.Detail ?? (server.IsBackup ? "backup" : ""),
     ];
 
-    private static string[] GroupRow(GroupSnapshot group, DateTimeOffset now) =>
+    private static string[] GroupRow(GroupSnapshot group, IEnumerable<ResourceSnapshot> needed, DateTimeOffset now) =>
     [
         group.Id, StatusText.State(group), group.ActiveOn.IsEmpty ? "-" : string.Join(' ', group.ActiveOn),
         ValueText.Duration(now - group.Since),
-        string.Join(", ", group.Resources.Select(static resource => resource.Vip?.Address ?? resource.Id)),
+        string.Join(", ", group.Resources.Concat(needed).Select(static one => one.Vip?.Address ?? one.Id)),
     ];
 
     private static IEnumerable<string> WithRemedy(VerdictProblem problem, DateTimeOffset now)

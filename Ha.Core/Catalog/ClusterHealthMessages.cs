@@ -22,7 +22,8 @@ public static class ClusterHealthMessages
         Message.Of($"{service} is {(isProbed ? "responding" : "active")} on {nodes:and}");
 
     public static Message HealthGroupsActive(int count, IReadOnlyList<string> nodes) =>
-        Message.Of($"all {count} groups are active on {nodes:and}");
+        count == 2 ? Message.Of($"both groups are active on {nodes:and}")
+            : Message.Of($"all {count} groups are active on {nodes:and}");
 
     public static Message HealthClonesActive() => Message.Of($"all resources are active on their nodes");
 

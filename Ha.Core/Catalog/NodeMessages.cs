@@ -50,7 +50,7 @@ public static class NodeMessages
             + $"Check its switch port.");
 
     public static Message NodeInitdeadExpired(TimeSpan initdead) =>
-        Message.Of($"no heartbeat within {initdead:s} of startup (initdead)");
+        Message.Of($"no heartbeat within {initdead:s} of startup");
 
     public static Message NodeFencedWhileReachable(string node, Message evidence) =>
         Message.Of($"Node {node} has been fenced and is no longer a cluster member: {evidence}.");

@@ -45,15 +45,18 @@ public static class NodeReasonMessages
             NodeReasonKind.MultipleActive =>
                 Message.Of($"is banned because the resource was active on several nodes (multiple-active=stop_only)"),
             NodeReasonKind.CloneNodeMax => Message.Of($"has its maximum number of instances (clone-node-max)"),
-            NodeReasonKind.RunsPrimary => Message.Of($"hosts the colocated resource {subject}"),
-            NodeReasonKind.LacksPrimary => Message.Of($"does not host the colocated resource {subject} "
+            NodeReasonKind.RunsPrimary => Message.Of($"has the resources that it needs"),
+            NodeReasonKind.LacksPrimary => Message.Of($"does not run {subject}, which it needs "
                 + $"({(detail.Length == 0 ? "not running" : $"on {detail}")})"),
-            NodeReasonKind.LacksInstance => Message.Of($"hosts no instance of the colocated clone {subject}"),
+            NodeReasonKind.LacksInstance => Message.Of($"runs no instance of {subject}, which it needs"),
             NodeReasonKind.MustBeApart => Message.Of($"hosts {subject}, which must run on a different node"),
             NodeReasonKind.ShouldBeApart => Message.Of($"hosts {subject}, which should run on a different node"),
-            NodeReasonKind.DependentBanned => Message.Of($"cannot run the colocated resource {subject}"),
-            NodeReasonKind.DependentPrefers => Message.Of($"scores higher for the colocated resource {subject}"),
-            NodeReasonKind.DependentAvoids => Message.Of($"scores lower for the colocated resource {subject}"),
+            NodeReasonKind.DependentBanned =>
+                Message.Of($"cannot run {subject}, which belongs on the same node"),
+            NodeReasonKind.DependentPrefers =>
+                Message.Of($"is better for {subject}, which belongs on the same node"),
+            NodeReasonKind.DependentAvoids =>
+                Message.Of($"is worse for {subject}, which belongs on the same node"),
             NodeReasonKind.CheckUnhealthy => Message.Of($"fails health check {subject}{Aside(detail)}"),
             NodeReasonKind.CheckFailing => Message.Of($"has started to fail health check {subject}{Aside(detail)}"),
             NodeReasonKind.CheckUnknown => Message.Of($"has not passed health check {subject} yet"),

@@ -20,9 +20,9 @@ public sealed class StatusSummaryTests
         Assert.All(lines, static line => Assert.InRange(line.Length, 0, 80));
         Assert.Equal($"OK: {VerdictRules.Of(pair, pair.TakenAt).Sentence}", lines[0]);
         Assert.Matches(@"\ns1 +ONLINE .*\ns2 +ONLINE\n", text);
-        Assert.Matches(@"\nhaproxy-clone +ACTIVE +s1 s2 .*\nvip +ACTIVE +s1 .* 192\.168\.1\.100\n", text);
+        Assert.Matches(@"RESOURCES\nvip +ACTIVE +s1 .* 192\.168\.1\.100, haproxy\n", text);
         Assert.Contains("--verbose", lines[^1], StringComparison.Ordinal);
-        Assert.All([pair.Promise, pair.Warnings[0], advice.Event.Sentence, "ucast"],
+        Assert.All([pair.Promise, pair.Warnings[0], advice.Event.Sentence, "ucast", "clone", "coordinator"],
             detail => Assert.DoesNotContain(detail, text, StringComparison.Ordinal));
     }
 
@@ -61,6 +61,22 @@ public sealed class StatusSummaryTests
 
         Assert.StartsWith("CRITICAL: ", text, StringComparison.Ordinal);
         Assert.Contains("vip on s1: no such device", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(GroupState.Active)]
+    [InlineData(GroupState.Failed)]
+    public void ServicesInTheSameState_TakeNoMoreLines(GroupState state)
+    {
+        var cluster = state == GroupState.Active ? pair : WithVip(state, new("s1", ResourceState.Failed, "no device"));
+
+        Assert.Equal(Lines(5), Lines(500));
+
+        int Lines(int count) => StatusSummary.Of(cluster with
+        {
+            Services = [.. Enumerable.Range(1, count).Select(static number =>
+                new ServiceSnapshot($"site{number}", "haproxy", [new("192.168.1.100", 80, "vip")], Servers: 1))],
+        }, [], pair.TakenAt).Count('\n');
     }
 
     [Fact]

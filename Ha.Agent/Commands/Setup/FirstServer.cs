@@ -52,7 +52,7 @@ internal sealed class FirstServer(AgentPaths paths, NodeFiles files)
         {
             var served = string.Join(", ", addresses);
             Console.Out.WriteLine($"Started. {files.Node} serves {served} in about "
-                + $"{ValueText.Duration(reading.Configuration!.HaCf.Initdead)} (initdead). It waits that long in case "
+                + $"{ValueText.Duration(reading.Configuration!.HaCf.Initdead)}. It waits that long in case "
                 + "another node is already active.");
         }
 
