@@ -30,6 +30,29 @@ public sealed record ApiFault(ApiFaultKind Kind, string Title, string Detail, st
     /// <summary>Whether the object changed after it was read.</summary>
     public bool IsOutdated => Status == HttpStatusCode.PreconditionFailed;
 
+    /// <summary>Adds what the API has said. Pointers and trace IDs mean nothing to a user who has mistyped.</summary>
+    public ApiFault With(Problem problem)
+    {
+        var isInput = Status == HttpStatusCode.BadRequest && !problem.Errors.IsEmpty;
+        return this with
+        {
+            Title = isInput ? "Invalid input" : problem.Title,
+            Detail = isInput ? string.Join(' ', problem.Errors.Select(Describe)) : problem.Detail,
+            TraceId = Status >= HttpStatusCode.InternalServerError ? problem.TraceId : null,
+            Errors = problem.Errors,
+            Review = problem is { BaseVersion: { } version, Risks: { } risks } ? new(version, risks) : null,
+        };
+    }
+
+    /// <summary>An error with its place in words: <c>/servers/0/tlsName</c> is "Servers 1 tls name".</summary>
+    public static string Describe(ProblemError error)
+    {
+        var place = string.Join(' ', error.Pointer.Split(['/', '?'], StringSplitOptions.RemoveEmptyEntries)
+            .Select(static part => int.TryParse(part, out var index) ? $"{index + 1}"
+                : JsonNamingPolicy.KebabCaseLower.ConvertName(part).Replace('-', ' ')));
+        return place.Length == 0 ? error.Detail : $"{char.ToUpperInvariant(place[0])}{place[1..]}: {error.Detail}";
+    }
+
     public static ApiFault OfStatus(HttpStatusCode status, string api) => status switch
     {
         HttpStatusCode.Unauthorized =>

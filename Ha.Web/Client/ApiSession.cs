@@ -142,13 +142,7 @@ internal sealed partial record ApiSession(string Token)
         {
             var body = await reply.Content.ReadAsStreamAsync(cancellationToken);
             var problem = await JsonSerializer.DeserializeAsync<Problem>(body, Json, cancellationToken);
-            return problem is null
-                ? general
-                : general with
-                {
-                    Title = problem.Title, Detail = problem.Detail, TraceId = problem.TraceId, Errors = problem.Errors,
-                    Review = problem is { BaseVersion: { } version, Risks: { } risks } ? new(version, risks) : null,
-                };
+            return problem is null ? general : general.With(problem);
         }
         catch (JsonException)
         {

@@ -12,6 +12,8 @@ public sealed record Moment(DateTimeOffset ClusterNow, TimeZoneInfo Zone)
     {
         { TotalSeconds: < 10 } => $"{Math.Max(0, span.TotalSeconds):0.0} s",
         { TotalSeconds: < 60 } => $"{(int)span.TotalSeconds} s",
+        { TotalMinutes: < 60, Seconds: 0 } or { TotalHours: >= 1 and < 24, Minutes: 0 }
+            or { TotalDays: >= 1, Hours: 0 } => RoughSpan(span),
         { TotalMinutes: < 60 } => $"{(int)span.TotalMinutes} min {span.Seconds} s",
         { TotalHours: < 24 } => $"{(int)span.TotalHours} h {span.Minutes} min",
         _ => $"{(int)span.TotalDays} d {span.Hours} h",

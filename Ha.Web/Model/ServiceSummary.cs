@@ -69,7 +69,8 @@ public static class ServiceSummary
         var isProtected = Needs(AccessRules.Of(service), service.ClientAuthorities).Length > 0;
         var isMixed = service.PathRules.Any(rule => Needs(rule.Access, rule.ClientAuthorities).Length > 0
             ? !isProtected : isProtected && rule.Public == true);
-        return isMixed ? "partly restricted" : isProtected ? "restricted" : "public";
+        return isMixed ? "partly restricted" : isProtected ? "restricted"
+            : service.Deny.IsEmpty ? "public" : "deny list";
     }
 
     private static string Needs(AccessRule? access, string? authorities) => string.Join(", and ",

@@ -22,7 +22,9 @@ internal sealed class AccountClient(ImmutableArray<ApiEndpoint> apis, TimeProvid
     // Asked first, so that a dead node delays no sign-in.
     private volatile ApiEndpoint responsive = apis[0];
 
-    public static string AddressOf(HttpContext context) => context.Connection.RemoteIpAddress?.ToString() ?? "";
+    public static string AddressOf(HttpContext context) =>
+        context.Connection.RemoteIpAddress is { IsIPv4MappedToIPv6: true } mapped ? $"{mapped.MapToIPv4()}"
+            : $"{context.Connection.RemoteIpAddress}";
 
     /// <summary>The ways to sign in; null if no API reports them.</summary>
     public Task<SignInMethods?> MethodsAsync()

@@ -23,7 +23,7 @@ public sealed class HistoryPageTests(Browser browser, DashboardSite site) : Dash
         await page.GetByRole(AriaRole.Link, new() { Name = incident.Title }).ClickAsync();
 
         await Assertions.Expect(page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = Back }))
-            .ToContainTextAsync("+1 min 0 s");
+            .ToContainTextAsync("+1 min");
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class ServicesPageTests(Browser browser, DashboardSite site) : Loa
         await Expect("#service-deny-error").ToHaveTextAsync("[a] is bad");
         Assert.Equal("none", await Page.Locator("#service-deny-error").EvaluateAsync<string>(
             "error => getComputedStyle(error, '::first-letter').textTransform"));
-        await Expect("#form-errors code").ToHaveTextAsync("/other");
+        await Expect("#form-errors [data-pointer='/other']").ToHaveTextAsync("Other: unknown");
         await Page.EvaluateAsync("document.querySelectorAll('details').forEach(section => section.open = true)");
         await Page.ClickAsync("#add-request-header");
         await Page.FillAsync("#service-requestHeaders-0-name", "X-Site");

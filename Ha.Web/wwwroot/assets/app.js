@@ -225,10 +225,12 @@
   // The backup form: a typing error would make the archive useless, and the passphrase must not stay on the page.
   document.addEventListener('input', ({ target }) => {
     const { passphrase, repeated } = target.form?.elements ?? {};
-    repeated?.setCustomValidity(repeated.value === passphrase.value ? '' : 'The passphrases do not match.');
+    if (passphrase && repeated) {
+      repeated.setCustomValidity(repeated.value === passphrase.value ? '' : 'The passphrases do not match.');
+    }
   });
   document.addEventListener('submit', ({ target }) => {
-    if (target.elements.repeated) {
+    if (target.elements.passphrase && target.elements.repeated) {
       setTimeout(() => target.reset());
     }
   });

@@ -13,7 +13,7 @@ const formats = {
   count: new Intl.NumberFormat("en", {
     maximumFractionDigits: 0, maximumSignificantDigits: 3, roundingPriority: "morePrecision",
   }).format,
-  // An axis passes its largest value as the scale, so that all its labels have one unit.
+  // The scale is a chart's largest value, so that all its figures have one unit.
   rate: (value, scale) => {
     const [factor, period] = scale === 0 || scale >= 1 ? [1, "s"] : scale * 60 >= 1 ? [60, "min"] : [3600, "h"];
     return `${compact(value * factor).replace("K", "k")}/${period}`;
@@ -160,7 +160,8 @@ class TimeChart extends HTMLElement {
   }
 
   #format(value) {
-    return Number.isFinite(value) ? formats[this.#chart.unit](value, value) : "no data";
+    const scale = Math.max(0, ...this.#chart.lines.flatMap(line => line.values).filter(Number.isFinite));
+    return Number.isFinite(value) ? formats[this.#chart.unit](value, scale) : "no data";
   }
 
   #placeMarkers(plot) {
