@@ -47,11 +47,11 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
         var (databases, files) = (Examples("databases"), Examples("managed-files"));
         string[] commands =
         [
-            Files, .. Examples("failure-scenarios"), .. Examples("troubleshooting"), .. Examples("sign-in"),
+            Files, .. Examples("../concepts/guarantees"), .. Examples("troubleshooting"), .. Examples("sign-in"),
             .. Examples("security"), .. Examples("services"),
             .. Examples("certificates")[1..], Sites, .. Examples("forward-authentication"),
             "ha-agent service set wiki --unset forward-auth --yes", .. Examples("routing-and-access"),
-            .. Examples("diagnosing-a-service"), .. Examples("request-log"), .. Examples("statistics"),
+            .. Examples("request-log"),
             .. databases.SelectMany(static add => new[] { add, $"ha-agent service remove {add.Split(' ')[3]}" }),
             .. Examples("forwarded-services"), .. files[..^3].Select(static one => one.Replace(
                 " --resource nginx", "", StringComparison.Ordinal)),
@@ -62,7 +62,8 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
         S2.Shell("echo '# drifted' >>/etc/haproxy/haproxy.cfg");
         Eventually(() => S1.StatusText().Contains("haproxy.cfg", StringComparison.Ordinal), S1.StatusText);
         Assert.All([.. files[^3..], .. Examples("automation"), .. Examples("backup-and-restore"),
-            .. Examples("cluster-settings")], Type);
+            Examples("../reference/rest-api").Single(static one => one.Contains("rename", StringComparison.Ordinal))],
+            Type);
     }
 
     private static string[] Examples(string page) =>
