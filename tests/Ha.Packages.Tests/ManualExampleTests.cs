@@ -78,7 +78,7 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
 
     private void Type(string command)
     {
-        var input = command.StartsWith("ha-api", StringComparison.Ordinal) ? "correct horse battery" : "y";
+        var input = command.Contains(" user add ", StringComparison.Ordinal) ? "correct horse battery" : "y";
         var result = S1.Try("bash", "-ec", $$"""
             cd /root; exec <<<'{{input}}'
             export EDITOR=/root/editor TOKEN=$(cat /etc/ha-appliance/api-token)
