@@ -135,7 +135,7 @@ internal sealed class ServiceGenerator(
         return new(layout.Directory, layout.Certificate, layout.ServerStateFile)
         {
             HasLog = user.HasLog,
-            MaySampleLog = !user.FiltersDebug,
+            MaySampleLog = !user.LogsEachRequest,
             TicketKeys = user.ForbidsTickets ? null : layout.TicketKeysFile,
             MaxConnections = user.MaxConnections,
             LimitsOldWorkers = user.LimitsOldWorkers,

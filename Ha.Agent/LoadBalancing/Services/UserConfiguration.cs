@@ -20,8 +20,8 @@ internal sealed class UserConfiguration
     /// <summary>Whether the <c>global</c> section has a log target.</summary>
     public bool HasLog { get; private set; }
 
-    /// <summary>Whether such a target takes requests, but not those of the level debug.</summary>
-    public bool FiltersDebug { get; private set; }
+    /// <summary>Whether such a target names the level info, which is that of requests.</summary>
+    public bool LogsEachRequest { get; private set; }
 
     /// <summary>Whether it switches TLS session tickets off, which no later line can undo.</summary>
     public bool ForbidsTickets { get; private set; }
@@ -100,7 +100,7 @@ internal sealed class UserConfiguration
         else if (section == "global")
         {
             HasLog |= words[0] == "log";
-            FiltersDebug |= words[0] == "log" && words.Contains("info");
+            LogsEachRequest |= words[0] == "log" && words.Contains("info");
             ForbidsTickets |= words[0] == "ssl-default-bind-options" && words.Contains("no-tls-tickets");
             ConfiguresSockets |= words[0] == "unix-bind";
             LimitsOldWorkers |= words[0] == "mworker-max-reloads";

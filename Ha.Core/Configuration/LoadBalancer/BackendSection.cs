@@ -178,7 +178,7 @@ internal sealed class BackendSection(
         WriteHeaders("http-response", service.ResponseHeaders);
         responses.Write();
         if (context.MaySampleLog && backend.Owner.RequestLog != RequestLogMode.Off)
-            Array.ForEach(RequestLogFormat.Sampling(context.HasLog), output.Line);
+            foreach (var rule in RequestLogFormat.Sampling) output.Line(rule);
         if (service.Hsts is not { } scope) return;
         // Unlike http-response, this also applies to HAProxy's own responses.
         output.Line("http-after-response set-header Strict-Transport-Security "

@@ -147,8 +147,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         if (!LogsRequests) return;
         // Without a format for the message, HAProxy sends nothing.
         if (!context.HasLog) output.Line("log-format -");
-        output.Line($"log 127.0.0.1:{RequestLogFormat.Port} len {RequestLogFormat.MaxBytes} format rfc5424 local0"
-            + (context.MaySampleLog ? " info" : ""));
+        output.Line($"log 127.0.0.1:{RequestLogFormat.Port} len {RequestLogFormat.MaxBytes} format rfc5424 local0");
         output.Line($"log-format-sd {Quote(RequestLogFormat.Fields(IsHttp))}");
     }
 

@@ -9,7 +9,7 @@ public sealed record RenderContext(string Directory, Func<string, string> Certif
     /// <summary>Whether the user's <c>global</c> section has a log target.</summary>
     public bool HasLog { get; init; }
 
-    /// <summary>Whether the user's log targets keep the requests that the request log leaves out.</summary>
+    /// <summary>Whether none of the user's log targets asks for each request.</summary>
     public bool MaySampleLog { get; init; }
 
     /// <summary>The file with the cluster's keys for TLS session tickets; null if tickets are off.</summary>

@@ -55,13 +55,14 @@ public static class RequestLogFormat
     private const string Mark = $"{MarkStart}%[var({MarkVariable})]\"]";
 
     /// <summary>
-    /// The rules of a backend that spare HAProxy most datagrams under load. The user's own log keeps the other lines.
+    /// The rules of a backend that leave most successes out of all logs under load. The journal would otherwise take
+    /// nearly half of a node's CPU, and drop errors at its own rate limit.
     /// </summary>
-    internal static string[] Sampling(bool hasLog) =>
+    internal static ImmutableArray<string> Sampling =>
     [
         $"http-response set-var({MarkVariable}) rand({SampleSize}) "
             + $"if {{ be_sess_rate gt {SampledFrom} }} {{ status 200:399 }}",
-        $"http-response set-log-level {(hasLog ? "debug" : "silent")} if {{ var({MarkVariable}) -m int gt 0 }}",
+        $"http-response set-log-level silent if {{ var({MarkVariable}) -m int gt 0 }}",
     ];
 
     internal static string Fields(bool isHttp) => isHttp

@@ -7,7 +7,7 @@ using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 
 namespace Ha.Agent.Tests.LoadBalancer;
 
-/// <summary>The sampling of the request log and the resumption of TLS sessions, with a real HAProxy.</summary>
+/// <summary>The sampling of the logs and the resumption of TLS sessions, with a real HAProxy.</summary>
 public sealed class DataPathTests : TimeProvider, IDisposable
 {
     private readonly ServiceCluster cluster = new();
@@ -28,12 +28,14 @@ public sealed class DataPathTests : TimeProvider, IDisposable
         cluster.Dispose();
     }
 
-    [Fact]
-    public void BusyService_LogsASampleOfItsSuccesses_AndEveryError()
+    [Theory]
+    [InlineData(RequestLogFormat.Port)]
+    [InlineData(514)]
+    public void BusyService_LogsASampleOfItsSuccesses_AndEveryError(int port)
     {
-        using var log = running.Host.Run(static () =>
-            new UdpClient(new IPEndPoint(IPAddress.Loopback, RequestLogFormat.Port)));
+        using var log = running.Host.Run(() => new UdpClient(new IPEndPoint(IPAddress.Loopback, port)));
         log.Client.ReceiveTimeout = 60_000;
+        File.AppendAllText(cluster.MainFile, "global\n log 127.0.0.1:514 format rfc5424 local0\n");
         cluster.Put(Site("shop"));
         cluster.Generate();
         // Any rate counts as load, so that the machine's speed does not matter.
@@ -56,7 +58,7 @@ public sealed class DataPathTests : TimeProvider, IDisposable
     [Theory]
     [InlineData("log 127.0.0.1 local0 info", "# none")]
     [InlineData("# none", "log 127.0.0.1 local0")]
-    public void LogThatCouldLoseLines_IsNotSampled(string global, string frontend)
+    public void LogThatAsksForEachRequest_IsNotSampled(string global, string frontend)
     {
         File.AppendAllText(cluster.MainFile, $"global\n {global}\n");
         cluster.Put(Site("shop") with { FrontendLines = [frontend] });
