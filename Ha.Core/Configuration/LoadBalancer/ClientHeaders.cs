@@ -24,9 +24,14 @@ internal sealed class ClientHeaders(IEnumerable<ServiceDefinition> services)
         + "|x-goog-authenticated-user-.*|x-amzn-oidc-identity|cf-access-authenticated-user-email"
         + "|(x-)?ssl-client-.*|(x-)?client-cert(-chain)?|x-client-(subject|verify|dn)|x-arr-clientcert";
 
+    private const string All = $"{Addresses}|{Schemes}|{Identities}";
+
     // The frontend replaces X-Forwarded-Proto.
-    private static readonly string Names =
-        "(?!x-forwarded-proto$)" + Spellings($"{Addresses}|{Schemes}|{Identities}");
+    private static readonly string Names = "(?!x-forwarded-proto$)" + Spellings(All);
+
+    // One search in the list of a request's headers costs less than one in each. It also finds longer names.
+    private static readonly string MayBePresent =
+        $"{{ req.hdr_names -m reg {Quote($"(^|,){Spellings(All).TrimEnd('$')}")} }}";
 
     private readonly Dictionary<HostPort, HashSet<string>> proxies = services.SelectMany(ServiceListener.Of)
         .GroupBy(static listener => listener.Address).ToDictionary(static port => port.Key,
@@ -42,7 +47,7 @@ internal sealed class ClientHeaders(IEnumerable<ServiceDefinition> services)
     {
         ImmutableArray<string> trusted = [.. ProxiesOf(listeners).Distinct()];
         output.Networks("ha_proxy", trusted);
-        output.Line(Removal(Names) + (trusted.IsEmpty ? "" : " unless ha_proxy"));
+        output.Line(Removal(Names) + If(trusted.IsEmpty ? "" : "!ha_proxy", MayBePresent));
         if (trusted.IsEmpty) return;
         output.Line($"http-request set-var({SparedVariable}) int(1) if ha_proxy");
         output.Line($"http-request set-var({ForwardingLines.ProtocolVariable}) req.hdr(x-forwarded-proto) if ha_proxy");
