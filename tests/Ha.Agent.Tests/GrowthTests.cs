@@ -57,6 +57,32 @@ public sealed class GrowthTests
         Assert.InRange(time, 0, Growth.MaxTime);
     }
 
+    // Large arrays make the agent collect its whole heap, and no failover begins meanwhile.
+    [Fact]
+    public void StatusOfThousandsOfServers_IsReadAndSent_WithoutACopyOfItsText()
+    {
+        var text = Encoding.UTF8.GetBytes("# pxname,svname,type,unused\n"
+            + Lines(2000, static i => $"app,s{i},2,{new string('0', 4000)}") + "app,BACKEND,1\n");
+        var (status, sent) = (Status, 0);
+
+        Assert.InRange(Allocated(() => status = StatusText.Read(text, 1, Status)), 0, text.Length / 2);
+        Assert.InRange(Allocated(() =>
+        {
+            using var line = new PooledBuffer();
+            ControlLine.Write(new ControlReply { Id = 1, Haproxy = [status] }, line);
+            sent = line.Written.Length;
+        }), 0, sent / 2);
+        Assert.Equal(2000, status.Backends.Single().Servers.Length);
+
+        static long Allocated(Action action)
+        {
+            action();
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            action();
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        }
+    }
+
     // As they come from a socket: some bytes at a time.
     private static void Requests(string text)
     {

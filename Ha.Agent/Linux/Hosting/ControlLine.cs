@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Json.Serialization.Metadata;
 using Ha.Core.Contracts;
 
@@ -11,6 +12,9 @@ internal static class ControlLine
     public static byte[] Of(ControlReply reply) => Of(reply, HaJson.Default.ControlReply);
 
     public static byte[] Of(ControlRequest request) => Of(request, HaJson.Default.ControlRequest);
+
+    public static void Write(ControlReply reply, IBufferWriter<byte> line) =>
+        Write(reply, HaJson.Default.ControlReply, line);
 
     /// <param name="line">The line without its line end.</param>
     public static ControlRequest? Read(ReadOnlyMemory<byte> line, out string error)
@@ -29,9 +33,14 @@ internal static class ControlLine
 
     private static byte[] Of<T>(T value, JsonTypeInfo<T> type)
     {
-        var json = JsonSerializer.SerializeToUtf8Bytes(value, type);
-        Array.Resize(ref json, json.Length + 1);
-        json[^1] = (byte)'\n';
-        return json;
+        using var line = new PooledBuffer();
+        Write(value, type, line);
+        return line.Written.ToArray();
+    }
+
+    private static void Write<T>(T value, JsonTypeInfo<T> type, IBufferWriter<byte> line)
+    {
+        using (var writer = new Utf8JsonWriter(line)) JsonSerializer.Serialize(writer, value, type);
+        line.Write("\n"u8);
     }
 }

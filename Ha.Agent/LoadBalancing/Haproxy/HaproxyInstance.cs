@@ -96,13 +96,14 @@ internal sealed class HaproxyInstance : IDisposable
                 : status with { Problem = $"Process {found.All[0].Id} remains, but its master or worker has exited." };
         }
 
-        var response = host.Line.Query(of.Socket, of.CheckTimeout, StatusText.Commands);
+        var reported = status;
+        var response = host.Line.Read(of.Socket, of.CheckTimeout, StatusText.Commands,
+            text => reported = StatusText.Read(text, master.Id, status));
         if (found.UnreachableWorker(response) is not null) return status with { Problem = $"{FormerWorkers.Problem}." };
         if (response.Problem is not { } silence)
         {
-            status = StatusText.Read(response.Text, master.Id, status);
-            var old = found.Workers.Select(static worker => worker.Id).Where(id => id != status.Process?.Pid);
-            return OldSessions.AddTo(status, host.OldSessions.Count(of, old, MaxOldSessionsAge));
+            var old = found.Workers.Select(static worker => worker.Id).Where(id => id != reported.Process?.Pid);
+            return OldSessions.AddTo(reported, host.OldSessions.Count(of, old, MaxOldSessionsAge));
         }
 
         return status with

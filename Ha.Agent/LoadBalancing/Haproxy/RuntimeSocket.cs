@@ -1,4 +1,4 @@
-using System.Buffers;
+using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Sockets;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
@@ -18,13 +18,13 @@ internal static class RuntimeSocket
     /// <summary>Longest answer that is read: some ten thousand servers.</summary>
     public const int MaxResponseLength = 16 * 1024 * 1024;
 
-    private const int Buffer = 64 * 1024;
-
-    public static SocketResponse QueryMaster(string path, TimeSpan limit, string line)
+    /// <param name="read">Takes a large response, of which only the first line then becomes a text.</param>
+    public static SocketResponse QueryMaster(
+        string path, TimeSpan limit, string line, Action<ReadOnlySpan<byte>>? read = null)
     {
         using var socket = new ProbeSocket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified, limit);
         return Exchange(socket, new UnixDomainSocketEndPoint(path), line + "\n", limit, path,
-            static _ => false, MaxResponseLength);
+            static _ => false, MaxResponseLength, read);
     }
 
     public static SocketResponse Late(string name, TimeSpan limit) =>
@@ -52,26 +52,26 @@ internal static class RuntimeSocket
     /// <summary>One exchange: connects, sends, reads until the other side closes or enough was read.</summary>
     /// <param name="name">The destination as error messages name it.</param>
     public static SocketResponse Exchange(ProbeSocket socket, EndPoint place, string request, TimeSpan limit,
-        string name, Func<ReadOnlyMemory<byte>, bool> isEnough, int longest)
+        string name, Func<ReadOnlyMemory<byte>, bool> isEnough, int longest, Action<ReadOnlySpan<byte>>? read = null)
     {
-        var buffer = ArrayPool<byte>.Shared.Rent(Buffer);
         try
         {
             socket.Connect(place);
             socket.Send(Encoding.UTF8.GetBytes(request));
             // The master takes the end of our side for "that was all", and a web server for a client that went away.
             if (place is UnixDomainSocketEndPoint) socket.Socket.Shutdown(SocketShutdown.Send);
-            using var response = new MemoryStream();
-            while (!isEnough(response.GetBuffer().AsMemory(0, (int)response.Length)))
+            using var response = new PooledBuffer();
+            while (!isEnough(response.Written) && socket.Receive(response.GetSpan()) is > 0 and var length)
             {
-                var length = socket.Receive(buffer);
-                if (length == 0) break;
-                if (response.Length + length > longest)
+                response.Advance(length);
+                if (response.Written.Length > longest)
                     return new("", $"{name} returned more than {longest / 1024} KiB");
-                response.Write(buffer, 0, length);
             }
 
-            return new(Encoding.UTF8.GetString(response.GetBuffer(), 0, (int)response.Length), null);
+            var text = response.Written.Span;
+            read?.Invoke(text);
+            if (read is not null && text.IndexOf((byte)'\n') is >= 0 and var end) text = text[..(end + 1)];
+            return new(Encoding.UTF8.GetString(text), null);
         }
         catch (TimeoutException)
         {
@@ -83,10 +83,6 @@ internal static class RuntimeSocket
             {
                 IsReached = refused.SocketErrorCode is SocketError.ConnectionRefused or SocketError.ConnectionReset,
             };
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(buffer);
         }
     }
 }

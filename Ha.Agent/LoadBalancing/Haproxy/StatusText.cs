@@ -14,7 +14,10 @@ internal static class StatusText
     private const int MaxTextLength = 200;
     private const int MaxRows = 20_000;
 
-    public static HaproxyStatus Read(string response, int master, HaproxyStatus status)
+    public static HaproxyStatus Read(string response, int master, HaproxyStatus status) =>
+        Read(Encoding.UTF8.GetBytes(response), master, status);
+
+    public static HaproxyStatus Read(ReadOnlySpan<byte> response, int master, HaproxyStatus status)
     {
         var (info, proxies) = Read(response);
         return status with
@@ -25,17 +28,21 @@ internal static class StatusText
         };
     }
 
-    public static ImmutableArray<HaproxyBackend> Backends(string response) => Read(response).Proxies.Backends;
+    public static ImmutableArray<HaproxyBackend> Backends(string response) =>
+        Read(Encoding.UTF8.GetBytes(response)).Proxies.Backends;
 
-    private static (SortedDictionary<string, string> Info, Proxies Proxies) Read(string response)
+    private static (SortedDictionary<string, string> Info, Proxies Proxies) Read(ReadOnlySpan<byte> response)
     {
         var info = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var proxies = new Proxies();
         StatRow? statistics = null, states = null;
         var rows = 0;
-        foreach (var range in response.AsSpan().Split('\n'))
+        char[] decoded = [];
+        foreach (var range in response.Split((byte)'\n'))
         {
-            var line = response.AsMemory(range).TrimEnd('\r');
+            var bytes = response[range].TrimEnd((byte)'\r');
+            if (decoded.Length < bytes.Length) decoded = new char[2 * bytes.Length];
+            ReadOnlyMemory<char> line = decoded.AsMemory(0, Encoding.UTF8.GetChars(bytes, decoded));
             if (line.Span.StartsWith("# pxname,", StringComparison.Ordinal)) statistics = new(line[2..], ',');
             else if (line.Span.StartsWith("# be_id ", StringComparison.Ordinal)) states = new(line[2..], ' ');
             else if (line.Length == 0 || rows++ > MaxRows) continue;

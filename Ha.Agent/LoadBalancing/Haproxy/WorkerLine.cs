@@ -20,9 +20,15 @@ internal sealed class WorkerLine : IDisposable
     public SocketResponse Query(string path, TimeSpan limit, int worker, params IEnumerable<string> commands) =>
         Send(path, limit, $"@!{worker}", commands);
 
+    /// <summary>Has the current worker's response read in place, because it can be large.</summary>
+    public SocketResponse Read(
+        string path, TimeSpan limit, IEnumerable<string> commands, Action<ReadOnlySpan<byte>> read) =>
+        Send(path, limit, "@1", commands, read);
+
     public void Dispose() => Release(Volatile.Read(ref ping));
 
-    private SocketResponse Send(string path, TimeSpan limit, string worker, IEnumerable<string> commands)
+    private SocketResponse Send(string path, TimeSpan limit, string worker, IEnumerable<string> commands,
+        Action<ReadOnlySpan<byte>>? read = null)
     {
         var begin = Stopwatch.GetTimestamp();
         if (Volatile.Read(ref ping) is { } earlier)
@@ -33,7 +39,7 @@ internal sealed class WorkerLine : IDisposable
 
         var left = limit - Stopwatch.GetElapsedTime(begin);
         var response = RuntimeSocket.QueryMaster(path, left > TimeSpan.Zero ? left : TimeSpan.Zero,
-            string.Join(';', commands.Select(command => $"{worker} {command}")));
+            string.Join(';', commands.Select(command => $"{worker} {command}")), read);
         if (response.IsLate)
         {
             lock (gate) ping ??= RuntimeSocket.TrySend(path, $"{worker} show info");

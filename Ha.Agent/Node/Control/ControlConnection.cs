@@ -30,7 +30,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 hasRequested = true;
                 var request = ControlLine.Read(line, out var error);
                 var reply = request is null ? Failed(0, error) : await RespondAsync(request, end.Token);
-                await SendAsync(Bounded(reply), end.Token);
+                await ReplyAsync(reply, end.Token);
                 if (request?.Method == ControlMethod.Subscribe && reply.Error is null)
                     subscription = PushAsync(request.After, end);
             }
@@ -58,10 +58,6 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
         e is SocketException or OperationCanceledException or TimeoutException or ObjectDisposedException
             or StateException;
 
-    private static byte[] Bounded(ControlReply reply) =>
-        ControlLine.Of(reply) is var line && line.Length <= ControlProtocol.MaxLineBytes ? line
-            : ControlLine.Of(Failed(reply.Id, $"the response exceeds {ControlProtocol.MaxLineBytes >> 20} MiB"));
-
     private static ControlReply Failed(long id, string error) => new() { Id = id, Error = error };
 
     private async Task<ControlReply> RespondAsync(ControlRequest request, CancellationToken cancellation)
@@ -87,6 +83,15 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 archiveFile = reply.Backup?.Path ?? archiveFile;
                 return reply with { Id = request.Id };
         }
+    }
+
+    private async Task ReplyAsync(ControlReply reply, CancellationToken cancellation)
+    {
+        using var line = new PooledBuffer();
+        ControlLine.Write(reply, line);
+        await SendAsync(line.Written.Length <= ControlProtocol.MaxLineBytes ? line.Written
+            : ControlLine.Of(Failed(reply.Id, $"the response exceeds {ControlProtocol.MaxLineBytes >> 20} MiB")),
+            cancellation);
     }
 
     private void DeleteArchive()
