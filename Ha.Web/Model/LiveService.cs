@@ -11,9 +11,17 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
     public static readonly Appearance Unknown =
         new(Tone.Unknown, Shape.Diamond, "Unknown", "HAProxy on the active node has not reported a state.");
 
+    private static readonly Appearance Online = new(Tone.Good, Shape.Disc, "Online", "All servers are healthy.");
+
+    private static readonly Appearance Degraded =
+        new(Tone.Warning, Shape.Triangle, "Degraded", "Some servers accept no new clients.");
+
     /// <summary>The cluster's own assessment, which also knows of ports and certificates; null if there is none.
     /// </summary>
     public ServiceHealth? Health { get; init; }
+
+    /// <summary>Whether its backend may still arrive. Until then, the state is that of <see cref="Health"/>.</summary>
+    public bool IsLoading { get => field && Backend is null; init; }
 
     /// <summary>Finds the backend of a path rule on the same node.</summary>
     public Func<string, HaproxyBackend?> FindBackend { get; init; } = static _ => null;
@@ -27,12 +35,13 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         { IsHeld: false } => new(Tone.Bad, Shape.Square, "Offline", "No node holds its virtual IP."),
         { Service.Maintenance: true } => new(Tone.Neutral, Shape.Cross, "Maintenance", "Its servers get no traffic."),
         { Health.State: ServiceState.Down } => new(Tone.Bad, Shape.Square, "Down", "Its clients get errors."),
+        { IsLoading: true, Health.State: ServiceState.Online } => Online,
+        { IsLoading: true, Health.State: ServiceState.Degraded } => Degraded,
         { Backend: null } => Unknown,
         { Service.RedirectTo: not null } => new(Tone.Good, Shape.Disc, "Online", "It redirects its clients."),
         { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
-        _ when !Backend.Servers.All(IsHealthy) || Health?.State == ServiceState.Degraded =>
-            new(Tone.Warning, Shape.Triangle, "Degraded", "Some servers accept no new clients."),
-        _ => new(Tone.Good, Shape.Disc, "Online", "All servers are healthy."),
+        _ when !Backend.Servers.All(IsHealthy) || Health?.State == ServiceState.Degraded => Degraded,
+        _ => Online,
     };
 
     public string Protocol => Service.Mode switch
@@ -50,8 +59,8 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
             ?.Servers.FirstOrDefault(state => state.Name == use.Name)))
         .OrderBy(static server => IsHealthy(server.State));
 
-    public static List<LiveService> Of(
-        IEnumerable<ServiceStatus> services, ClusterSnapshot cluster, IEnumerable<HaproxyStatus> statuses)
+    public static List<LiveService> Of(IEnumerable<ServiceStatus> services, ClusterSnapshot cluster,
+        IEnumerable<HaproxyStatus> statuses, bool isLoading = false)
     {
         var holders = (
             from resourceGroup in cluster.Groups
@@ -69,7 +78,7 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
                select new LiveService(status, nodes.Any(),
                    nodes.SelectMany(node => backends[(node, status.Resource, status.Backend)]).FirstOrDefault())
                {
-                   Health = states[status.Service.Id].FirstOrDefault(),
+                   Health = states[status.Service.Id].FirstOrDefault(), IsLoading = isLoading,
                    FindBackend = name =>
                        nodes.SelectMany(node => backends[(node, status.Resource, name)]).FirstOrDefault(),
                },
