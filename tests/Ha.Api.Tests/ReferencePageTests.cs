@@ -23,6 +23,9 @@ public sealed partial class ReferencePageTests
         so aggregate them with `max`, not `sum`. A replanned move counts once, but a failure that interrupts a
         switchover or failback also counts as a failover.
 
+        Requests and response times are those of one node, so aggregate their rates with `sum`. The requests are
+        exact. The times follow the sample of the [request log](../operating/request-log.md), and need it to be on.
+
         | Metric | Type | Labels | Meaning |
         |---|---|---|---|
         """;
@@ -86,7 +89,7 @@ public sealed partial class ReferencePageTests
         var labels = lines.Skip(2).SelectMany(static line => Label().Matches(line))
             .GroupBy(static label => label.Groups["name"].Value, static label => label.Groups["value"].Value)
             .Select(static label => label.Key is "state" or "level" or "result" or "operation" or "severity"
-                or "kind" or "planned"
+                or "kind" or "planned" or "status"
                 ? $"`{label.Key}` ({string.Join(", ", label.Distinct())})" : $"`{label.Key}`");
         return $"| `{help[0]}` | {lines[1].Split(' ')[^1]} | {string.Join(", ", labels)} | {help[1]} |\n";
     }

@@ -70,6 +70,7 @@ public sealed partial class ReleasedInterfaceTests(SharedApi shared)
     {
         await using var api = await ApiApplication.StartAsync();
         api.Agent.OnLoadBalancer = SampleLoadBalancer.RespondAsync;
+        api.Agent.Haproxies = [Metrics.TrafficMetricsTests.Haproxy("ha.shop")];
         api.Agent.Show(WithEveryKindOfSeries(Sample.Cluster(version: 2)));
         var text = "";
         await Until.TrueAsync(async () => (text = await api.Client.GetStringAsync("/metrics"))

@@ -1,14 +1,16 @@
 using Ha.Api.Cluster.Operations;
 using Ha.Api.Infrastructure.Agent;
+using Ha.Api.LoadBalancing.Requests;
 using Ha.Api.LoadBalancing.Services;
 using Ha.Core.Contracts;
 
 namespace Ha.Api.Monitoring.Metrics;
 
-/// <summary>The metrics of file sets and certificates. Only a scrape causes requests to the agent.</summary>
-internal sealed class LoadBalancerMetrics(AgentQueues agent, TimeProvider clock)
+/// <summary>The metrics of file sets, certificates and traffic. Only a scrape causes requests to the agent.</summary>
+internal sealed class LoadBalancerMetrics(AgentQueues agent, ResponseTimes times, TimeProvider clock)
 {
-    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(10);
+    // Below any usual scrape interval, or rates would have gaps.
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
 
     private readonly Lock gate = new();
@@ -38,12 +40,14 @@ internal sealed class LoadBalancerMetrics(AgentQueues agent, TimeProvider clock)
         {
             var reply = await agent.ReadAsync(
                 AgentQueues.Request(new FileRequest { Action = FileAction.List }), CancellationToken.None);
-            // Certificates are files of a set, so there are none without a set in use.
+            // Certificates and services are files of a set, so there are none without a set in use.
             if (reply.Files?.Sets.RemoveAll(static set => set.Version == 0) is { IsEmpty: false } sets)
             {
                 WriteSets(text, sets);
                 reply = await agent.ReadAsync(CertificateEndpoints.ListRequest, CancellationToken.None);
                 WriteCertificates(text, reply.Certificates ?? []);
+                reply = await agent.ReadAsync(new(ControlMethod.Haproxy), CancellationToken.None);
+                TrafficMetrics.Write(text, reply.Haproxy ?? [], times);
             }
         }
         catch (AgentUnavailableException)

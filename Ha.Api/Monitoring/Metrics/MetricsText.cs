@@ -1,3 +1,5 @@
+using Ha.Api.Infrastructure.Storage;
+
 namespace Ha.Api.Monitoring.Metrics;
 
 /// <summary>

@@ -1,3 +1,4 @@
+using Ha.Api.Infrastructure.Storage;
 using Ha.Api.Monitoring.Incidents;
 using Ha.Core.Contracts;
 

@@ -52,7 +52,8 @@ public sealed partial class AlertRulesTests
                 StringComparison.Ordinal));
 
         var rules = Queries.Select(static (query, index) =>
-            $"  - {{ record: query{index}, expr: '{query.Replace("$__range", "6h", StringComparison.Ordinal)}' }}\n");
+            $"  - {{ record: query{index}, "
+            + $"expr: '{query.Replace("$__range", "6h").Replace("$__rate_interval", "1m")}' }}\n");
         return PromtoolAsync(
             $"groups:\n- name: board\n  rules:\n{string.Concat(rules)}", "check", "rules", "/dev/stdin");
     }
@@ -78,7 +79,7 @@ public sealed partial class AlertRulesTests
     [GeneratedRegex(@"(?<=- alert: )\w+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Alert();
 
-    [GeneratedRegex(@"(?<![\w:])(?<name>ha_\w+?)(_sum|_count)?\b(?<labels>\{[^}]*\})?",
+    [GeneratedRegex(@"(?<![\w:])(?<name>ha_\w+?)(_sum|_count|_bucket)?\b(?<labels>\{[^}]*\})?",
         RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Selector();
 }

@@ -1,4 +1,4 @@
-namespace Ha.Api.Monitoring.Metrics;
+namespace Ha.Api.Infrastructure.Storage;
 
 /// <summary>The observations of one histogram series.</summary>
 /// <param name="bounds">The inclusive upper bounds of the buckets, ascending.</param>
@@ -13,11 +13,11 @@ internal sealed class Distribution(IReadOnlyList<double> bounds)
 
     public double Sum { get; private set; }
 
-    public void Add(double value)
+    public void Add(double value, long times = 1)
     {
         for (var i = 0; i < counts.Length; i++)
-            if (value <= bounds[i]) counts[i]++;
-        Count++;
-        Sum += value;
+            if (value <= bounds[i]) counts[i] += times;
+        Count += times;
+        Sum += value * times;
     }
 }
