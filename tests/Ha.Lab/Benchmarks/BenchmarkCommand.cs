@@ -1,5 +1,4 @@
 using System.Globalization;
-using Ha.Lab.Clusters;
 
 namespace Ha.Lab.Benchmarks;
 
@@ -14,35 +13,23 @@ internal static class BenchmarkCommand
         [Usual] = (size, results) => CompareBenchmark.Run(size.Runs(), size.Minutes(10), results),
         [Installed] = (size, results) => InstalledBenchmark.Run(size.Runs(), size.Minutes(1), results),
         ["loss"] = (size, results) => InstalledBenchmark.RunWithLoss(size.Minutes(60), results),
-        ["witness"] = (size, results) => WitnessBenchmark.Run(size.Runs(5), results),
+        ["majority"] = (size, results) => MajorityBenchmark.Run(size.Runs(5), results),
         ["routed"] = (size, results) => RoutedBenchmark.RunBgp(size.Runs(5), results),
         ["cloud"] = (size, results) => RoutedBenchmark.RunCloud(size.Runs(5), results),
         ["load"] = (size, results) => LoadBenchmark.Run(size.Runs(5), results),
+        ["clients"] = (size, results) => ClientsBenchmark.Run(size.Runs(5), results),
+        ["scale"] = (size, results) => ScaleBenchmark.Run(size.Runs(5), results),
+        ["services"] = (size, results) => ServicesBenchmark.Run(size.Runs(5), results),
         ["forward"] = (size, results) => ForwardBenchmark.Run(size.Runs(5), results),
         ["saturation"] = (size, results) => EnduranceBenchmark.Saturate(size.Minutes(10), results),
         ["endurance"] = (size, results) => EnduranceBenchmark.Soak(size.Minutes(120), results),
-        ["load-balancer"] = (size, results) => LoadBalancerBenchmark.Run(size.Runs(), results),
-        ["change"] = (size, results) => LoadBalancerBenchmark.RunChange(size.Runs(), results),
-        ["throughput"] = (size, results) => LoadBalancerBenchmark.RunThroughput(size.Runs(), results),
-        ["reloads"] = (_, results) => LoadBalancerBenchmark.RunUnderLoad(results),
-        ["scale"] = (size, results) => LoadBalancerBenchmark.RunScale(size.Runs(ScaleBenchmark.DefaultRuns), results),
+        ["reloads"] = (_, results) => ReloadBenchmark.Run(results),
         ["request-log"] = (size, results) => RequestLogBenchmark.Run(size.Runs(), results),
-        ["usual"] = (size, results) => CompareBenchmark.RunUsualTimes(size.Runs(), results),
-        ["fast"] = (size, results) => CompareBenchmark.RunShortestTimes(size.Runs(), results),
-        ["idle"] = (size, results) => CompareBenchmark.RunAtRest(size.Runs(), size.Minutes(1), results),
-        ["return"] = (size, results) => ReturnBenchmark.Run(size.Runs(), results),
         ["hold"] = (size, results) => HoldBenchmark.RunWithMonitors(size.Minutes(10), resources: 200, results),
-        ["failover"] = (size, results) => FailoverBenchmark.Run(size.Runs(), results),
-        ["warm"] = (size, results) => FailoverBenchmark.RunHaproxy(ReferenceHaproxy.Failback, size.Runs(), results),
-        ["cold"] = (size, results) => FailoverBenchmark.RunHaproxy(ReferenceHaproxy.Cold, size.Runs(), results),
-        ["move"] = (size, results) => MoveBenchmark.Run(size.Runs(), TimeSpan.FromMilliseconds(3), results),
-        ["lease"] = (size, results) => FailoverBenchmark.RunLease(size.Runs(5), results),
-        ["arp"] = (size, results) => FailoverBenchmark.RunDecisionToArp(size.Runs(), results),
+        ["lease"] = (size, results) => LeaseBenchmark.Run(size.Runs(5), results),
         ["heal"] = (size, results) => HealBenchmark.Run(size.Runs(20), results),
         ["dark"] = (size, results) => DarkBenchmark.Run(size.Runs(), results),
         ["fencing"] = (size, results) => FencingBenchmark.Run(size.Runs(50), results),
-        ["reference"] = (size, results) => FailoverBenchmark.RunReferenceTimes(size.Runs(), results),
-        ["lateness"] = (size, results) => LatenessBenchmark.Run(size.Minutes(10), loops: 4, results),
         ["monitors"] = (size, results) => MonitorBenchmark.Run(size.Minutes(1), resources: 200, results),
         ["transitions"] = (size, results) => TransitionSoak.Run(size.Runs(1000), results),
         ["soak"] = (size, results) => InteropSoak.Run(size.Minutes(10), results),
@@ -72,7 +59,8 @@ internal static class BenchmarkCommand
         {
             // Half an hour of figures is not lost because the last lab did not come up.
             var tables = results.Markdown
-                + (kind is Usual or Installed or "load" or "forward" ? "\n\n" + results.SideBySide : "");
+                + (kind is Usual or Installed or "majority" or "load" or "clients" or "forward"
+                    ? "\n\n" + results.SideBySide : "");
             Console.WriteLine(tables);
             if (file is not null) File.WriteAllText(file, tables + "\n");
         }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Core.Contracts;
 using Ha.Lab.LoadBalancing;
 
@@ -9,20 +8,18 @@ internal sealed class ChangingService(LoadBalancerCluster cluster, ServiceDefini
 {
     private int number;
 
-    /// <summary>Submits a change to each node in turn, and returns the time until its rollout has succeeded.</summary>
-    internal TimeSpan Change()
+    /// <summary>Submits a change to each node in turn, and waits until its rollout has succeeded.</summary>
+    internal void Change()
     {
         var isOdd = ++number % 2 == 1;
         var client = isOdd ? cluster.S1 : cluster.S2;
-        var watch = Stopwatch.StartNew();
         client.Put(service with
         {
             Servers = isOdd ? service.Servers : service.Servers.RemoveAt(0),
             ResponseHeaders = [new() { Name = SiteResponse.ReleaseHeader, Value = $"{number}" }],
         });
-        var elapsed = watch.Elapsed;
         var response = SiteResponse.Get(cluster.Lab, url, "--insecure");
-        return response.Release == $"{number}" ? elapsed
-            : throw new InvalidOperationException($"change {number} is reported live, but the client got {response}");
+        if (response.Release != $"{number}")
+            throw new InvalidOperationException($"change {number} is reported live, but the client got {response}");
     }
 }

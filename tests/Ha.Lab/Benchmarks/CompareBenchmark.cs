@@ -23,7 +23,7 @@ internal static class CompareBenchmark
     }
 
     /// <summary>Heartbeats each 100 ms: a planned move, a death, a killed HAProxy.</summary>
-    internal static void RunUsualTimes(int runs, Results results)
+    private static void RunUsualTimes(int runs, Results results)
     {
         using var ours = new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Failback), TimerProfile.Fast, Pace);
         using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Fast, Pace);
@@ -45,6 +45,12 @@ internal static class CompareBenchmark
                 Add("HAProxy killed, ms", one.HaproxyKilled());
             }
 
+            if (one == ours)
+            {
+                Add("HAProxy stopped (SIGSTOP): until detected, ms", one.HaproxyFrozen().NoticedMs);
+                Add("graceful stop: outage, ms", one.GracefulStop());
+            }
+
             var (outage, reported) = one.DeathWithWaitingClients(Clients);
             Add($"node failure: waiting clients that are reset within 1 s, of {Clients}", reported);
             Add("node failure, keepalive 100 ms: outage, ms", outage);
@@ -52,7 +58,7 @@ internal static class CompareBenchmark
     }
 
     /// <summary>The shortest times of each: a death.</summary>
-    internal static void RunShortestTimes(int runs, Results results)
+    private static void RunShortestTimes(int runs, Results results)
     {
         using var ours =
             new Contestant(new HaApplianceSoftware(ReferenceHaproxy.Failback), TimerProfile.FastestEarly, Pace);
@@ -60,12 +66,12 @@ internal static class CompareBenchmark
         TurnByTurn(runs, [ours, keepalived], one =>
         {
             if (one == ours) ours.Lab.S1.Run("ha-agent", "early-takeover", "on", "--delay", "10", "--wait");
-            results.Add("node failure, fast profile, ms", one.Software.Name, one.Death().OutageMs);
+            results.Add("node failure, fast profile, ms", one.Software.Name, one.Death());
         });
     }
 
     /// <summary>The reference cluster's own times: memory and processor of the node that serves.</summary>
-    internal static void RunAtRest(int runs, TimeSpan time, Results results)
+    private static void RunAtRest(int runs, TimeSpan time, Results results)
     {
         using var ours = new Contestant(new HaApplianceSoftware(), TimerProfile.Seed);
         using var keepalived = new Contestant(new KeepalivedSoftware(), TimerProfile.Seed);

@@ -10,14 +10,15 @@ internal sealed partial class Contestant
     /// <summary>A returning node can still cut connections for this long.</summary>
     private static readonly TimeSpan Return = TimeSpan.FromSeconds(1.5);
 
-    /// <param name="afterFailover">Runs when s2 serves, and s1 is still off.</param>
+    /// <param name="afterFailover">Runs when another node serves, and s1 is still off.</param>
     internal Interruption PowerLoss(Action? afterFailover = null)
     {
         using var probe = Ready();
         var seen = Interrupt(probe, () =>
         {
             Lab.S1.Die();
-            probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
+            LabClock.WaitUntil(() => probe.LastNode != Lab.S1.Name, WaitTimeout, () => "no node has taken over");
+            probe.WaitUntilServedBy(Lab.Nodes.Single(node => node.Name == probe.LastNode), WaitTimeout);
         });
         afterFailover?.Invoke();
         Lab.S1.Boot();

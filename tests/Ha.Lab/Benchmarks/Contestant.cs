@@ -21,12 +21,13 @@ internal sealed partial class Contestant : IDisposable
     /// <param name="software">What is measured.</param>
     /// <param name="timers">Its times.</param>
     /// <param name="pace">How often the client asks; null: <see cref="Probe.DefaultInterval"/>.</param>
-    internal Contestant(IClusterSoftware software, TimerProfile timers, TimeSpan? pace = null)
+    /// <param name="nodes">The number of nodes.</param>
+    internal Contestant(IClusterSoftware software, TimerProfile timers, TimeSpan? pace = null, int nodes = 2)
     {
         this.pace = pace ?? Probe.DefaultInterval;
         Software = software;
         Timers = timers;
-        Lab = new Laboratory(software.Folders);
+        Lab = new Laboratory(software.Folders, nodes);
         foreach (var node in Lab.Nodes)
         {
             node.Boot();
@@ -61,33 +62,15 @@ internal sealed partial class Contestant : IDisposable
     }
 
     /// <summary>s1 dies; then it comes back and takes its resources again.</summary>
-    /// <param name="afterBoot">What the node runs by itself when it comes back, before the cluster software.</param>
-    internal Failover Death(Action<LabNode>? afterBoot = null)
+    /// <returns>The outage, ms.</returns>
+    internal double? Death()
     {
         using var probe = Ready();
-        using var wire = Watching.PacketCapture.AtPortOf(Lab.S2, f => f.IsGratuitousArp(Laboratory.VirtualAddress));
         var from = Lab.S1.Die();
         probe.WaitUntilServedBy(Lab.S2, WaitTimeout);
-        var failover = new Failover(from, probe.Recording.LongestOutage(from)?.Milliseconds,
-            wire.Frames.FirstOrDefault(f => f.At > from)?.At);
-        Lab.S1.Boot();
-        afterBoot?.Invoke(Lab.S1);
-        var back = LabClock.Now;
-        Start(Lab.S1);
-        Settle(probe);
-        return failover with { FailbackMs = probe.Recording.LongestOutage(back)?.Milliseconds };
-    }
-
-    /// <summary>s1 hands over on request, then takes back.</summary>
-    /// <returns>Outage of the hand-over, ms.</returns>
-    internal double? Standby()
-    {
-        using var probe = Ready();
-        var from = LabClock.Now;
-        Software.Standby(Lab.S1);
-        probe.WaitUntilServedBy(Lab.S2, WaitTimeout, TimeSpan.FromSeconds(1));
         var outage = probe.Recording.LongestOutage(from)?.Milliseconds;
-        Software.Return(Lab.S1);
+        Lab.S1.Boot();
+        Start(Lab.S1);
         Settle(probe);
         return outage;
     }
@@ -138,21 +121,6 @@ internal sealed partial class Contestant : IDisposable
         return (outage, reported);
     }
 
-    /// <summary>A group, or the address alone, moves to s2 on request, then back.</summary>
-    /// <param name="group">What moves.</param>
-    /// <returns>The hole at the change of the node that answers, and the longest one of the second, ms.</returns>
-    internal (double? AtChange, double? Longest) PlannedMove(string group)
-    {
-        using var probe = Ready();
-        var from = LabClock.Now;
-        HaApplianceSoftware.Move(group, Lab.S2);
-        probe.WaitUntilServedBy(Lab.S2, WaitTimeout, TimeSpan.FromSeconds(1));
-        var recording = probe.Recording;
-        HaApplianceSoftware.Move(group, Lab.S1);
-        Settle(probe);
-        return (recording.HoleAtChangeTo(Lab.S2.Name, from)?.Milliseconds, recording.LongestOutage(from)?.Milliseconds);
-    }
-
     /// <summary>The software on s1 is stopped gracefully, then started again.</summary>
     /// <returns>Outage of the stop, ms.</returns>
     internal double? GracefulStop()
@@ -166,14 +134,6 @@ internal sealed partial class Contestant : IDisposable
         Start(Lab.S1);
         Settle(probe);
         return outage;
-    }
-
-    /// <summary>The software on a node is stopped gracefully and begins a new life.</summary>
-    internal void Restart(LabNode node)
-    {
-        Software.Stop(node);
-        LabClock.WaitUntil(() => Software.HasStopped(node), WaitTimeout, () => $"{Software.Name} did not stop");
-        Start(node);
     }
 
     /// <summary>s1 is cut off, so that s2 serves too; then the cut heals and s1 goes on alone.</summary>
@@ -222,13 +182,6 @@ internal sealed partial class Contestant : IDisposable
         startedAt = LabClock.Now;
     }
 }
-
-/// <summary>What one node death cost.</summary>
-/// <param name="At">When the node died.</param>
-/// <param name="OutageMs">The client's outage; null when the service did not come back.</param>
-/// <param name="AnnouncedAt">When the survivor's first gratuitous ARP was on the wire.</param>
-/// <param name="FailbackMs">The client's outage when the node took back.</param>
-internal sealed record Failover(long At, double? OutageMs, long? AnnouncedAt, double? FailbackMs = null);
 
 /// <summary>What a planned move cost.</summary>
 /// <param name="Cut">Connections that were open and broke.</param>

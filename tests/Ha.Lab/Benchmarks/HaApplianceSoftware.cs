@@ -42,36 +42,16 @@ internal sealed class HaApplianceSoftware(ReferenceHaproxy haproxy = ReferenceHa
     /// <summary>Forgets failures, or the third one would ban the node.</summary>
     public void RepairHaproxy(LabNode node) => Command(node, CommandKind.Cleanup);
 
-    /// <summary>What moves when the service moves: with a warm HAProxy, only the virtual IP.</summary>
-    internal string Group => haproxy switch
-    {
-        ReferenceHaproxy.Script => "s1",
-        ReferenceHaproxy.Cold => "web",
-        ReferenceHaproxy.Warm => "address",
-        ReferenceHaproxy.Setup or ReferenceHaproxy.Failback => "vip",
-    };
-
-    /// <summary>Moves a group to a node.</summary>
-    internal static void Move(string group, LabNode to) => Command(to, CommandKind.Move, group, to.Name);
-
     public bool IsSettled(Laboratory lab) => lab.Nodes.All(n =>
         nodes[n].Snapshot is { Transition: null, View: { } view } && view.Members.Length == lab.Nodes.Count);
 
-    /// <summary>When a node decided that a peer is dead; null when it has not.</summary>
-    internal long? DeathDecided(LabNode by, long after) =>
-        nodes[by].Events.Where(e => e.Kind == EventKind.NodeDead && e.Node == by.Name)
-            .Select(e => (long?)(e.MonotonicMicroseconds * 1000))
-            .FirstOrDefault(at => at > after);
-
-    private static void Command(LabNode node, CommandKind kind, string? group = null, string? to = null)
+    private static void Command(LabNode node, CommandKind kind)
     {
         var response = ControlClient.Command(node, new OperatorCommand
         {
             Id = Guid.NewGuid().ToString("N"),
             Kind = kind,
             Node = node.Name,
-            Group = group,
-            To = to,
             Actor = "benchmark",
             Reason = "measurement",
         });

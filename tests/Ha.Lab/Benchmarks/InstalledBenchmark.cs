@@ -15,7 +15,7 @@ internal static class InstalledBenchmark
     private const int Clients = 200;
 
     /// <summary>500 new connections a second.</summary>
-    private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(2);
+    internal static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(2);
 
     /// <summary>The programs finish their start in this time, so that it does not count as idle cost.</summary>
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(45);
@@ -23,6 +23,12 @@ internal static class InstalledBenchmark
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5), Stall = TimeSpan.FromSeconds(4);
 
     internal static void Run(int runs, TimeSpan idle, Results results)
+    {
+        RunPairs(runs, idle, results);
+        MajorityBenchmark.Run(runs, results);
+    }
+
+    private static void RunPairs(int runs, TimeSpan idle, Results results)
     {
         var product = new InstalledHaAppliance();
         using var ours = new Contestant(product, TimerProfile.Setup, Pace);

@@ -60,7 +60,7 @@ internal sealed class InstalledFootprint(Server server, Results results)
             $"https://{Laboratory.VirtualAddress}:8080/"), CultureInfo.InvariantCulture));
 
     /// <summary>Signs in, and leaves the overview open.</summary>
-    internal IDisposable OpenDashboard()
+    internal ClientChromium OpenDashboard()
     {
         var browser = new ClientChromium(server.Host.Lab, $"https://{server.Host.Address}:8080/");
         browser.WaitUntil("document.querySelector('#token')");

@@ -25,14 +25,14 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
     {
         LabClock.WaitUntil(() => IsSettled(lab), WaitTimeout, () => On(lab.S1).Try("ha-agent", "status").Output);
         if (lab.Vip.IsOnlyOn(lab.S1)) return;
-        On(lab.S2).Run("ha-agent", "standby", "--wait");
-        Return(lab.S2);
+        foreach (var node in lab.Nodes.Skip(1)) On(node).Run("ha-agent", "standby", "--wait");
+        foreach (var node in lab.Nodes.Skip(1)) Return(node);
     }
 
     public override bool IsSettled(Laboratory lab) => lab.Nodes.All(node =>
         On(node).Try("ha-agent", "status", "--json") is { Output: ['{', ..] json }
         && JsonSerializer.Deserialize(json, HaJson.Default.ClusterSnapshot) is
-            { Transition: null, View.Members.Length: 2 } snapshot
+            { Transition: null, View: { } view } snapshot && view.Members.Length == lab.Nodes.Count
         && snapshot.Groups.All(static group => group.State == GroupState.Active));
 
     /// <summary>Restarts the agents, which also makes them forget their false alarms.</summary>
@@ -51,8 +51,11 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
     {
         server.Install();
         var lab = server.Host.Lab;
-        if (server.Host != lab.S2) return;
-        using var setup = On(lab.S1).Start(["ha-agent", .. ClusterFiles.SetupArguments]);
+        if (server.Host == lab.S1) return;
+        var further = lab.Nodes.Skip(2).SelectMany(static node => new[] { "--peer", $"{node.Name}={node.Address}" });
+        using var setup = server.Host == lab.S2
+            ? On(lab.S1).Start(["ha-agent", .. ClusterFiles.SetupArguments, .. further])
+            : On(lab.S1).Start("ha-agent", "setup", "--invite");
         server.Join(setup);
     }
 }

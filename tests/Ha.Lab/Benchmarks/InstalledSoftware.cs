@@ -16,7 +16,7 @@ internal abstract class InstalledSoftware : IClusterSoftware
 
     public string HaproxyFile { get; init; } = ClusterFiles.Reference("node/etc/haproxy/haproxy.cfg");
 
-    public IReadOnlyDictionary<string, string> Folders => Server.Folders;
+    public IReadOnlyDictionary<string, string> Folders { get; init; } = Server.Folders;
 
     /// <summary>The software has its own default times, so <paramref name="timers"/> is not used.</summary>
     public void Install(LabNode node, TimerProfile timers)

@@ -15,12 +15,11 @@ internal sealed class LoadedPair : IDisposable
 
     private const string HaproxyFile = LoadBalancerClient.HaproxyFile;
 
-    private readonly Contestant contestant;
     private WebServers? servers;
 
     private LoadedPair(InstalledSoftware software)
     {
-        (Software, contestant) = (software, new(software, TimerProfile.Setup));
+        (Software, Contestant) = (software, new(software, TimerProfile.Setup));
         servers = new(Lab);
         Software.FailBack(Lab);
     }
@@ -30,7 +29,9 @@ internal sealed class LoadedPair : IDisposable
 
     public InstalledSoftware Software { get; }
 
-    public Laboratory Lab => contestant.Lab;
+    public Contestant Contestant { get; }
+
+    public Laboratory Lab => Contestant.Lab;
 
     public Server S1 => Software.On(Lab.S1);
 
@@ -41,7 +42,7 @@ internal sealed class LoadedPair : IDisposable
     public static LoadedPair OfProduct()
     {
         var pair = new LoadedPair(new InstalledHaAppliance { HaproxyFile = File.ReadAllText(HaproxyFile) });
-        ScaleBenchmark.AddCertificates(pair.Client, ["site"]);
+        pair.AddCertificates(["site"]);
         pair.Configure(WebServers.Service("http", 80),
             WebServers.Service("https", 443) with { Certificates = ["site"] },
             WebServers.Service("tcp", 81) with { Mode = ServiceMode.Tcp });
@@ -49,18 +50,19 @@ internal sealed class LoadedPair : IDisposable
         return pair;
     }
 
-    public static LoadedPair OfKeepalived()
+    /// <param name="folders">What its nodes see below /run/lab; null: the usual ones.</param>
+    public static LoadedPair OfKeepalived(IReadOnlyDictionary<string, string>? folders = null)
     {
-        var pair = new LoadedPair(new InstalledKeepalived());
+        var pair = new LoadedPair(new InstalledKeepalived { Folders = folders ?? Server.Folders });
         var lines = $"server a {WebServers.Address(1)} check\n server b {WebServers.Address(2)} check";
         foreach (var node in pair.Lab.Nodes.Select(pair.Software.On))
         {
             node.Shell("openssl req -x509 -newkey ec -pkeyopt group:P-256 -nodes -subj /CN=site -keyout - "
-                + ">/etc/haproxy/site.pem");
+                + $"-addext subjectAltName=DNS:{HostName("site")} >/etc/haproxy/site.pem");
             node.Host.Write(HaproxyFile, File.ReadAllText(HaproxyFile) + $"""
                 listen web
                  bind :80
-                 bind :443 ssl crt /etc/haproxy/site.pem
+                 bind :443 ssl crt /etc/haproxy/site.pem alpn h2,http/1.1
                  {lines}
                 listen tcp
                  mode tcp
@@ -79,6 +81,28 @@ internal sealed class LoadedPair : IDisposable
         }
 
         return pair;
+    }
+
+    public static string HostName(string certificate) => certificate + ".example.test";
+
+    /// <summary>An HTTPS service with a host name for each certificate.</summary>
+    public static ServiceDefinition Site(int number, int servers, params string[] certificates) =>
+        WebServers.Service($"site{number}", 443, servers) with
+        {
+            Hosts = [.. certificates.Select(HostName)], Certificates = [.. certificates],
+            // Both nodes and the servers share this machine, which the default would give thousands of checks a second.
+            Check = new() { Type = ServerCheckType.Tcp, Interval = "30s" },
+        };
+
+    public void AddCertificates(IEnumerable<string> names)
+    {
+        var certificates = names.Select(static name => new NamedCertificate(
+            name, new CertificateSettings { Source = CertificateSource.SelfSigned, Names = [HostName(name)] }));
+        foreach (var batch in certificates.Chunk(CertificateRequestMessage.MaxBatch))
+        {
+            Client.Complete(
+                Client.Start(new CertificateRequestMessage { Action = CertificateAction.Add, Batch = [.. batch] }));
+        }
     }
 
     public void AddCrowdService() => Client.Put(WebServers.Service("crowd", CrowdPort) with
@@ -110,6 +134,6 @@ internal sealed class LoadedPair : IDisposable
     public void Dispose()
     {
         StopServers();
-        contestant.Dispose();
+        Contestant.Dispose();
     }
 }

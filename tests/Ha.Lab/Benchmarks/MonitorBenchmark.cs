@@ -36,7 +36,7 @@ internal static class MonitorBenchmark
             WaitTimeout, () => "not all resources started on s1:\n" + cluster.Transcript);
         LabClock.Pause(TimeSpan.FromSeconds(10));
 
-        using var wire = PacketCapture.AtPortOf(cluster.Lab.S2, LatenessBenchmark.IsStatus);
+        using var wire = PacketCapture.AtPortOf(cluster.Lab.S2, HeartbeatDelays.IsStatus);
         var agent = cluster.S1.Node.Processes(HaNode.AgentProcess).Single();
         var (own, children) = CpuSeconds(agent);
         var from = LabClock.Now;
@@ -44,7 +44,7 @@ internal static class MonitorBenchmark
         var to = LabClock.Now;
         var (ownAfter, childrenAfter) = CpuSeconds(agent);
         var seconds = LabClock.Milliseconds(from, to) / 1000;
-        var late = LatenessBenchmark.Lateness(wire.Frames, cluster.S1.Node.Address, from, to);
+        var late = HeartbeatDelays.Lateness(wire.Frames, cluster.S1.Node.Address, from, to);
         string Row(string what) => $"{resources} monitors per second: {what}";
         results.Add(Row("heartbeats received"), "HaAppliance", late.Values.Count);
         results.Add(Row("heartbeat delay, median, ms"), "HaAppliance", late.Quantile(0.5));

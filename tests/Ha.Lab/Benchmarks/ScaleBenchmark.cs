@@ -1,91 +1,48 @@
 using System.Diagnostics;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using Ha.Core.Contracts;
-using Ha.Lab.Clusters;
 using Ha.Lab.LoadBalancing;
-using Ha.Lab.Watching;
 
 namespace Ha.Lab.Benchmarks;
 
-/// <summary>One change among 500 services, 5,000 servers and 1,000 certificates, and the heartbeats' delay.</summary>
+/// <summary><c>bench scale</c>: a power loss and the dashboard's list, with 50 and with 1,000 HTTPS services.</summary>
 internal static class ScaleBenchmark
 {
-    internal const int DefaultRuns = 5;
+    private const string Product = HaApplianceSoftware.Product;
 
-    private const int Services = 500;
-
-    private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(4);
-
-    internal static void Run(LoadBalancerCluster cluster, int runs, Results results)
+    internal static void Run(int runs, Results results)
     {
-        void Add(string what, double value) =>
-            results.Add($"{Services} services: {what}", HaApplianceSoftware.Product, value);
-
-        var lab = cluster.Lab;
-        var services = Enumerable.Range(1, Services).Select(Service).ToList();
-        var watch = Stopwatch.StartNew();
-        AddCertificates(cluster.S1, services.SelectMany(static service => service.Certificates));
-        Add("adding all certificates, s", watch.Elapsed.TotalSeconds);
-        Configure(cluster, services);
-
-        var changing = new ChangingService(cluster, services[0], $"https://{services[0].Hosts[0]}/");
-        using var wire = PacketCapture.AtPortOf(lab.S1, LatenessBenchmark.IsStatus);
-        var start = LabClock.Now;
-        for (var run = 0; run < runs; run++)
+        using var pair = LoadedPair.OfProduct();
+        var probed = WebServers.Service("probed", 80) with
         {
-            var from = LabClock.Now;
-            LabClock.Pause(IdleTime);
-            Add("longest heartbeat delay between changes, ms", LongestDelaySince(from));
-            from = LabClock.Now;
-            Add("a change is live on both nodes, ms", changing.Change().TotalMilliseconds);
-            Add("longest heartbeat delay during a change, ms", LongestDelaySince(from));
-        }
-        Add("virtual IP owner changes", lab.Vip.Ownership.Changes.Count(change => change.At > start));
-        Add("agent's resident memory, MB", ProcessCost.Of(lab.S1.Processes(HaNode.AgentProcess)).ResidentMegabytes);
-
-        // The window includes a heartbeat on either side, so that a gap at its edge counts.
-        double LongestDelaySince(long from)
-        {
-            var margin = TimeSpan.FromMilliseconds(200);
-            LabClock.Pause(margin);
-            return lab.Nodes.Max(node => LatenessBenchmark
-                .Lateness(wire.Frames, node.Address, from - (long)margin.TotalNanoseconds, LabClock.Now).Quantile(1));
-        }
-    }
-
-    internal static ServiceDefinition Service(int number) =>
-        WebServers.Service($"site{number}", 443, WebServers.Count) with
-        {
-            Hosts = [HostName($"www{number}"), HostName($"api{number}")],
-            Certificates = [$"www{number}", $"api{number}"],
-            // Both nodes and the servers share this machine, on which the default would be 5,000 checks per second.
-            Check = new() { Type = ServerCheckType.Tcp, Interval = "30s" },
+            Servers = [new() { Address = $"{pair.Lab.Gateway.Address}:80" }],
+            BackendLines = ["http-response set-header X-Served-By %[hostname]"],
         };
-
-    private static string HostName(string certificate) => certificate + ".example.test";
-
-    internal static void AddCertificates(LoadBalancerClient client, IEnumerable<string> names)
-    {
-        var certificates = names.Select(static name => new NamedCertificate(
-            name, new CertificateSettings { Source = CertificateSource.SelfSigned, Names = [HostName(name)] }));
-        foreach (var batch in certificates.Chunk(CertificateRequestMessage.MaxBatch))
+        var known = 0;
+        foreach (var count in (int[])[50, 1000])
         {
-            client.Complete(
-                client.Start(new CertificateRequestMessage { Action = CertificateAction.Add, Batch = [.. batch] }));
+            var sites = Enumerable.Range(1, count - 1)
+                .Select(static number => LoadedPair.Site(number, servers: 2, $"www{number}")).ToList();
+            pair.AddCertificates(sites.Skip(known).SelectMany(static site => site.Certificates));
+            pair.Configure([probed, .. sites]);
+            known = sites.Count;
+            MeasurePage(pair, count, runs, results);
+            for (var run = 0; run < runs; run++)
+                results.Add($"{count} services: power loss, ms", Product, pair.Contestant.Death());
         }
     }
 
-    private static void Configure(LoadBalancerCluster cluster, List<ServiceDefinition> services)
+    // The first load also starts ha-web's code for this page.
+    private static void MeasurePage(LoadedPair pair, int count, int runs, Results results)
     {
-        const string File = "/run/services.json";
-        var node = cluster.Cluster.S1;
-        var document = JsonNode.Parse(node.Cli("config", "show").Output)!;
-        document["services"] = new JsonArray([.. services.Select(
-            static service => JsonSerializer.SerializeToNode(service, HaJson.Default.ServiceDefinition))]);
-        node.Node.Write(File, document.ToJsonString());
-        node.Node.Run("ha-agent", "config", "set", File, "--wait");
-        SiteResponse.WaitFor(cluster.Lab, $"https://{services[^1].Hosts[^1]}/", static _ => true, "--insecure");
-        cluster.WaitUntilStable();
+        using var browser = new InstalledFootprint(pair.S1, results).OpenDashboard();
+        for (var run = 0; run <= runs; run++)
+        {
+            var (page, clock) = ($"{count} services: {(run == 0 ? "first page" : "page")}", Stopwatch.StartNew());
+            browser.Evaluate("window.isOld = true; location.href = '/services'");
+            browser.WaitUntil("!window.isOld && document.querySelector('tr[data-service]')");
+            results.Add($"{page}, until the list, ms", Product, clock.ElapsedMilliseconds);
+            browser.WaitUntil("document.querySelector('[data-server-state=up]')");
+            results.Add($"{page}, until its servers and traffic, ms", Product, clock.ElapsedMilliseconds);
+            LabClock.Pause(TimeSpan.FromSeconds(1.5));
+        }
     }
 }
