@@ -78,7 +78,7 @@ install_tools() {
     if selected agent; then
         names+=(apache2-bin mariadb-client-core mariadb-server-core postgresql python3-pyftpdlib redis-server)
     fi
-    if selected api; then names+=(prometheus python3-aiosmtpd); fi
+    if selected api; then names+=(prometheus python3-aiosmtpd rsyslog); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
     if selected web end-to-end packages; then names+=(chromium-headless-shell); fi
     if selected web; then names+=(systemd); fi

@@ -282,11 +282,16 @@ internal static class ConfigurationCommands
     }
 
     /// <param name="delay">Null switches it off.</param>
-    public static int SetEarlyTakeover(AgentPaths paths, TimeSpan? delay, string reason, TimeSpan? wait)
+    public static int SetEarlyTakeover(AgentPaths paths, TimeSpan? delay, string reason, TimeSpan? wait) =>
+        ChangeOptions(paths, present => delay is { } silence
+            ? EarlyTakeoverDefaults.Enable(present, silence) : EarlyTakeoverDefaults.Disable(present), reason, wait);
+
+    /// <summary>Submits a change of the configuration, unless it leaves the options as they are.</summary>
+    public static int ChangeOptions(
+        AgentPaths paths, Func<ConfigurationDocument, ConfigurationDocument> change, string reason, TimeSpan? wait)
     {
         var present = ConfigurationText.Read(PresentForChange(paths));
-        var wanted = delay is { } silence
-            ? EarlyTakeoverDefaults.Enable(present, silence) : EarlyTakeoverDefaults.Disable(present);
+        var wanted = change(present);
         if (wanted.Options != present.Options)
             return Submit(paths, ConfigurationText.Write(wanted), $"{present.Version}", reason, force: false, wait);
         Console.Out.WriteLine("Nothing was changed: the configuration already has this setting");

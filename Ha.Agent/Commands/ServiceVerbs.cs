@@ -15,7 +15,7 @@ internal static class ServiceVerbs
         return Family("service", "Define the services that HAProxy balances",
         [
             .. DefiningServices(name), .. ChangingServices(name), .. PathRules(name), .. Deploying(name),
-            .. ReadingServices(name), Log(), Test(),
+            .. ReadingServices(name), Log(), SyslogVerb.Build(), Test(),
         ]);
     }
 

@@ -40,6 +40,7 @@ public sealed class ClusterSettingsTests(Browser browser, DashboardSite site) : 
 
     [Theory]
     [InlineData("backups", "#item-options-backupInterval")]
+    [InlineData("syslog", "#item-options-requestSyslog")]
     [InlineData("address", "#address-to")]
     public async Task Form_IsUsable(string form, string field)
     {

@@ -6,8 +6,8 @@ namespace Ha.Api.LoadBalancing.Requests;
 
 /// <summary>Searches the request logs of all nodes, and responds to the searches of peers and the command line.
 /// </summary>
-internal sealed class ClusterRequests(AgentClient agent, RequestStore store, RequestReceiver receiver)
-    : BackgroundService
+internal sealed class ClusterRequests(
+    AgentClient agent, RequestStore store, RequestReceiver receiver, RequestForwarder syslog) : BackgroundService
 {
     private const int MaxSearches = 2, MaxResponding = 8;
 
@@ -43,6 +43,7 @@ internal sealed class ClusterRequests(AgentClient agent, RequestStore store, Req
     private async Task<RequestLogPage> SearchOwnAsync(RequestLogQuery query, string node, CancellationToken cancel)
     {
         var page = await SearchFilesAsync(query, node, peer: null, cancel);
+        if (syslog.Problem is { } unsent) page = page with { Warnings = page.Warnings.Add(unsent) };
         if (receiver.Problem is not { } problem) return page;
         var warning = RequestLogMessages.RequestLogPortUnavailable(node, receiver.Port, problem);
         return page with { Warnings = page.Warnings.Add(warning.Text) };

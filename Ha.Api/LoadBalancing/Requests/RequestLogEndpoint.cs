@@ -33,7 +33,7 @@ internal static class RequestLogEndpoint
 
     public static void AddTo(IServiceCollection parts) => parts.AddSingleton<RequestStore>()
         .AddSingleton<ResponseTimes>().AddRunning<RequestCopies>().AddRunning<RequestReceiver>()
-        .AddRunning<ClusterRequests>();
+        .AddRunning<RequestForwarder>().AddRunning<ClusterRequests>();
 
     public static void MapRequestLog(this RouteGroupBuilder api)
     {

@@ -12,9 +12,8 @@ namespace Ha.Api.LoadBalancing.Requests;
 /// Records the datagrams of this node's HAProxy. Beyond its budget it reads less often: the kernel then drops what does
 /// not fit the socket's buffer, which costs this process nothing, and counts it.
 /// </summary>
-internal sealed class RequestReceiver(
-    AgentClient agent, RequestStore store, RequestCopies copies, ResponseTimes times, TimeProvider clock)
-    : BackgroundService
+internal sealed class RequestReceiver(AgentClient agent, RequestStore store, RequestCopies copies,
+    RequestForwarder syslog, ResponseTimes times, TimeProvider clock) : BackgroundService
 {
     private const int PerSecond = 2000, Burst = 20_000, BatchBytes = 64 << 10;
 
@@ -106,6 +105,7 @@ internal sealed class RequestReceiver(
         if (lines.WrittenCount == 0) return;
         store.Append(peer: null, lines.WrittenSpan);
         copies.Offer(lines.WrittenSpan);
+        syslog.Offer(lines.WrittenSpan);
         lines.ResetWrittenCount();
     }
 

@@ -88,6 +88,8 @@ public sealed record ConfiguredOptions
 
     public TimeSpan? EarlyTakeover { get; init; }
 
+    public string? RequestSyslog { get; init; }
+
     public TimeSpan? BackupInterval { get; init; }
 
     public int? BackupRetention { get; init; }

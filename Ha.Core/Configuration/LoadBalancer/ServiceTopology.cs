@@ -50,6 +50,7 @@ public sealed class ServiceTopology(ConfigurationDocument document)
     /// <summary>What release 0.4.0 cannot read in a configuration; null if it can read everything.</summary>
     public static string? FindLatestSetting(ConfigurationDocument configuration) =>
         configuration.Services.Any(static service => service.Writes is not null) ? "the service setting `writes`"
+        : configuration.Options?.RequestSyslog is not null ? $"the option `{SyslogTarget.Option}`"
         : configuration.Resources.Any(static resource => resource.SafeWithoutFencing is not null)
             ? "the resource setting `safeWithoutFencing`"
         : configuration.Services.Any(static one => one is { Mode: > ServiceMode.Http, TrustedProxies: not null })

@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using static Ha.Core.Configuration.Reading.CommonShapes;
 
 namespace Ha.Core.Configuration.Reading;
@@ -33,6 +34,10 @@ internal static class DocumentShapes
         new("recheckInterval", Between(TimeSpan.FromSeconds(1), TimeSpan.FromDays(1)),
             "Maximum time between evaluations of date rules and failure expiry", "`15min`"),
         new("batchLimit", new NumberShape(1, 1000), "Maximum number of concurrent actions in the cluster", "`30`"),
+        new(SyslogTarget.Option, new TextShape("a syslog server", SyslogTarget.Advice, "^(tcp|udp)://[!-~]+$", 270,
+                static text => SyslogTarget.TryParse(text) is not null),
+            "Syslog server to which each node forwards its request log as JSON: `tcp://HOST[:PORT]` or "
+            + "`udp://HOST[:PORT]`", "off"),
         new("backupInterval", Between(TimeSpan.FromMinutes(1), TimeSpan.FromDays(30)),
             "Time between the backups that each node writes to its own disk", "off"),
         new("backupRetention", new NumberShape(1, 1000), "Number of these backups that each node keeps", "`7`"),

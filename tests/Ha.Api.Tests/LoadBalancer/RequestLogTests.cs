@@ -141,9 +141,9 @@ public sealed class RequestLogTests : IAsyncLifetime
         public static async Task<LoggingNode> StartAsync(string name)
         {
             var api = await ApiApplication.StartAsync();
-            var receiver = new RequestReceiver(api.Parts.GetRequiredService<AgentClient>(),
-                api.Parts.GetRequiredService<RequestStore>(), api.Parts.GetRequiredService<RequestCopies>(),
-                new(), TimeProvider.System) { Port = 0 };
+            api.Agent.Versions = [RequestForwarderTests.Configuration("1.0", server: null)];
+            var receiver = ActivatorUtilities.CreateInstance<RequestReceiver>(api.Parts, TimeProvider.System);
+            receiver.Port = 0;
             await receiver.StartAsync(CancellationToken.None);
             var node = new LoggingNode(name, api, receiver);
             node.Show(NodeState.Online);

@@ -17,7 +17,7 @@ internal static class Documents
             "noQuorumPolicy": "freeze", "symmetricCluster": false, "maintenanceMode": false, "stopAllResources": false,
             "startFailureIsFatal": false, "stopOrphanResources": false, "stopOrphanActions": false,
             "startupProbes": true, "failback": false, "recheckInterval": "5min", "batchLimit": 10,
-            "backupInterval": "24h", "backupRetention": 3,
+            "requestSyslog": "tcp://logs.example.test", "backupInterval": "24h", "backupRetention": 3,
             "stallTolerance": "10s", "earlyTakeover": "300ms"
           },
           "nodes": [
