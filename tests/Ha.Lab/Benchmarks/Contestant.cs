@@ -83,7 +83,8 @@ internal sealed partial class Contestant : IDisposable
         using var probe = Ready();
         using var clients = new ConnectedClients(Lab, count, TimeSpan.FromMilliseconds(500));
         LabClock.WaitUntil(() => clients.Answers > 1, WaitTimeout, () => "connected clients got no response");
-        using var split = apart ? new ProcessorSplit(Lab, Software.Process) : null;
+        using var split = !apart ? null
+            : new ProcessorSplit(Lab, Lab.Nodes.SelectMany(node => node.Processes(Software.Process)));
         var from = LabClock.Now;
         Software.Standby(Lab.S1);
         probe.WaitUntilServedBy(Lab.S2, WaitTimeout);

@@ -26,11 +26,14 @@ internal static partial class LoadBenchmark
 
     internal static void Run(int runs, Results results)
     {
+        // First, so that its programs have finished their start when the measurements begin.
+        using var pair = LoadedPair.OfProduct();
         using var others = LoadedPair.OfKeepalived(new Dictionary<string, string>(Server.Folders)
         {
             ["proxies"] = Path.Combine(Programs.RepositoryRoot, "tests", "Ha.Lab", "proxies"),
             ["proxy-programs"] = Path.Combine(Programs.RepositoryRoot, "artifacts", "proxies", "bin"),
         });
+        using ProcessorSplit own = SetApart(pair), theirs = SetApart(others);
         Proxy[] peers =
         [
             new("hand-written HAProxy", others, 80, 443),
@@ -38,9 +41,12 @@ internal static partial class LoadBenchmark
             Start("Caddy", 8280, $"{Binaries}/caddy", "run", "--config", $"{Configurations}/Caddyfile"),
             Start("Traefik", 8380, $"{Binaries}/traefik", $"--configFile={Configurations}/traefik.yml"),
         ];
-        using var pair = LoadedPair.OfProduct();
         Proxy[] all = [new(pair.Software.Name, pair, 80, 443), .. peers];
-        foreach (var proxy in all) Measure(proxy, Protocols[1]); // Warm-up.
+        // The warm-up begins when the last one listens.
+        LabClock.WaitUntil(() => all.All(static proxy => proxy.Pair.Lab.Client.Try("curl", "-fs", "-m", "5", "-H",
+                $"Host: {LoadedPair.HostName("site")}", $"http://{LoadedPair.Vip}:{proxy.Port}/").ExitCode == 0),
+            Command.DefaultLimit, static () => "a proxy has not started");
+        foreach (var proxy in all) Measure(proxy, Protocols[1]);
         for (var run = 0; run < runs; run++)
         {
             foreach (var protocol in Protocols)
@@ -65,12 +71,19 @@ internal static partial class LoadBenchmark
         }
     }
 
+    // The node gets one core, without clients and servers. HAProxy chooses its number of threads when it loads.
+    private static ProcessorSplit SetApart(LoadedPair pair)
+    {
+        var split = new ProcessorSplit(pair.Lab, ProcessorSplit.ProcessesOf(pair.Lab.S1));
+        pair.S1.Run("systemctl", "reload", "haproxy");
+        return split;
+    }
+
     // Microseconds for each request.
     private static double Measure(Proxy proxy, Protocol protocol)
     {
         var lab = proxy.Pair.Lab;
-        var processes = Command.Run(["ip", "netns", "pids", lab.S1.Namespace])
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse).ToList();
+        var processes = ProcessorSplit.ProcessesOf(lab.S1);
         var (before, requests) = (ProcessCost.Of(processes), 0L);
         for (var repeat = 0; repeat < protocol.Repeats; repeat++)
         {

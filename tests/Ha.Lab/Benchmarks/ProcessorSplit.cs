@@ -4,8 +4,8 @@ using Ha.Lab.Interop;
 namespace Ha.Lab.Benchmarks;
 
 /// <summary>
-/// For a while the cluster software of all nodes has the first processor, and clients, HAProxy and the web server have
-/// the others. On real servers HAProxy finds a free one while the cluster decides; here two nodes decide on two.
+/// For a while some processes of a lab have the first processor, and all others have the rest. On real servers they
+/// would not compete for one.
 /// </summary>
 internal sealed class ProcessorSplit : IDisposable
 {
@@ -13,14 +13,16 @@ internal sealed class ProcessorSplit : IDisposable
 
     private readonly Laboratory lab;
 
-    /// <param name="lab">Where.</param>
-    /// <param name="software">Name of the cluster software's processes.</param>
-    internal ProcessorSplit(Laboratory lab, string software)
+    internal ProcessorSplit(Laboratory lab, IEnumerable<int> first)
     {
         this.lab = lab;
-        var own = lab.Nodes.SelectMany(node => node.Processes(software)).ToHashSet();
+        var own = first.ToHashSet();
         foreach (var process in Processes()) Confine(process, own.Contains(process) ? First : ~First);
     }
+
+    /// <summary>All processes in the network of a host.</summary>
+    internal static List<int> ProcessesOf(LabHost host) => [.. Command.Run(["ip", "netns", "pids", host.Namespace])
+        .Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
 
     public void Dispose()
     {
@@ -29,9 +31,7 @@ internal sealed class ProcessorSplit : IDisposable
 
     // Clients that stay connected are threads of this program.
     private List<int> Processes() => new[] { lab.Client, lab.Gateway }.Concat(lab.Nodes)
-        .SelectMany(host => Command.Run(["ip", "netns", "pids", host.Namespace])
-            .Split('\n', StringSplitOptions.RemoveEmptyEntries))
-        .Select(int.Parse).Append(Environment.ProcessId).ToList();
+        .SelectMany(ProcessesOf).Append(Environment.ProcessId).ToList();
 
     // Refused for a thread that has ended meanwhile, and on a machine with one processor.
     private static void Confine(int process, ulong processors)

@@ -30,21 +30,6 @@ public sealed record Frame(long At, byte[] Bytes)
         + $"{new IPAddress(Bytes.AsSpan(28, 4))} > {new IPAddress(Bytes.AsSpan(38, 4))}, "
         + $"{Convert.ToHexString(Bytes, 6, 6)} > {Convert.ToHexString(Bytes, 0, 6)}";
 
-    /// <summary>True for the first packet of a TCP connection to a host's network card.</summary>
-    /// <param name="hardwareAddress">The card's address, for example <c>02:68:c0:a8:01:ca</c>.</param>
-    public bool IsConnectionAttempt(string hardwareAddress)
-    {
-        const int Tcp = 6;
-        const byte SynOfSynAndAck = 0x02;
-        if (EtherType != 0x0800 || Bytes.Length < EthernetHeader + 40 || Bytes[EthernetHeader + 9] != Tcp)
-        {
-            return false;
-        }
-        var tcp = EthernetHeader + (Bytes[EthernetHeader] & 0xF) * 4;
-        return tcp + 13 < Bytes.Length && (Bytes[tcp + 13] & 0x12) == SynOfSynAndAck
-            && Bytes.AsSpan(0, 6).SequenceEqual(Convert.FromHexString(hardwareAddress.Replace(":", "")));
-    }
-
     /// <summary>Payload of a UDP datagram to a port; empty for anything else.</summary>
     public ReadOnlyMemory<byte> UdpPayload(int port)
     {
