@@ -41,6 +41,7 @@ internal static class CommandLine
             .. SetupVerbs.Build(), .. Running(), .. ReportVerbs.Build(), .. PlacementVerbs.Build(),
             .. FencingVerbs.Build(), WitnessVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(),
             ServiceVerbs.Build(), AccessListVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(),
+            .. BlockVerbs.Build(),
             .. ApplianceVerbs.Build(), .. BackupVerbs.Build(), HelpPage.Build(root),
         ];
         foreach (var command in commands) root.Add(command);

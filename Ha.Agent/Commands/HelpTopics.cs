@@ -18,7 +18,7 @@ internal static class HelpTopics
     public static readonly ImmutableArray<HelpTopic> All =
     [
         new("See how the cluster is", "status incidents doctor events nodes resources haproxy checks"),
-        new("Publish sites", "service certificate access-list block unblock files history undo"),
+        new("Publish sites", "service certificate access-list block unblock blocks files history undo"),
         new("Work on a node", "switchover standby online reboot maintenance restart cleanup"),
         new("Set up and save", "setup import witness node key export apply backup restore"),
         new("Manage people and alerts", "user token receiver"),

@@ -31,11 +31,12 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
 
         var start = DateTimeOffset.UtcNow;
         var page = Search(agent, node, query);
+        var isEmpty = page is { Items.IsEmpty: true, Clients: null or [] };
         // A server that has been removed still has its requests.
-        if (page.Items.IsEmpty && query.Server is { } server && !Exists(agent, service, server))
+        if (isEmpty && query.Server is { } server && !Exists(agent, service, server))
             throw new CommandException($"there is no server {server}; see 'ha-agent haproxy'", ExitCode.Refused);
         Print(page);
-        if (!follow && page.Items.IsEmpty && !json) Console.Out.WriteLine("No request matches.");
+        if (!follow && isEmpty && !json) Console.Out.WriteLine("No request matches.");
         // Requests that the limit has left out must not appear later.
         var from = page.HasMore && page.Items is [.., var oldest] ? oldest.At : start - Overlap;
         while (follow)
@@ -76,6 +77,15 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
         foreach (var warning in page.Warnings.Except(warned)) Console.Error.WriteLine($"warning: {warning}");
         warned = page.Warnings;
         if (page.Skipped > 0) Console.Error.WriteLine($"warning: {RequestLogMessages.RequestLogSampled(page.Skipped)}");
+        if (page.Clients is [_, ..] clients)
+        {
+            Console.Out.Write(json
+                ? string.Concat(clients.Select(
+                    static one => JsonSerializer.Serialize(one, HaJson.Default.ClientCount) + "\n"))
+                : new StringBuilder().AppendTable(["CLIENT", "REQUESTS", "STATUS FROM 400"], clients.Select(
+                    static one => (string[])[one.Client, $"{one.Requests}", $"{one.Errors}"])).ToString());
+        }
+
         foreach (var request in page.Items.Reverse().Where(IsNew))
         {
             printed[request.Node] = request.At;

@@ -3,6 +3,7 @@ using Ha.Agent.Addresses.Cloud;
 using Ha.Agent.Administration;
 using Ha.Agent.Administration.Backups;
 using Ha.Agent.Administration.Provisioning;
+using Ha.Agent.Blocking;
 using Ha.Agent.Forwarding;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
@@ -63,6 +64,7 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(new RoleHooks(agent));
         features.Add(Director.Of(agent, checks.Kinds));
         features.Add(new ForwardingFeature(agent, addresses, haproxy.Instances, checks.Kinds));
+        features.Add(new BlockFeature(agent, haproxy.Instances));
         var probes = features.Add(new ProbeFeature(agent, features, haproxy, addresses.Keeper));
         features.Add(new ConnectivityFeature(agent, addresses.Keeper));
         features.Add(new IncidentFeature(agent, haproxy.Instances, probes.Readings));

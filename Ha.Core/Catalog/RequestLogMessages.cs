@@ -37,6 +37,7 @@ public static class RequestLogMessages
         RequestRule.HttpsRedirect => Message.Of($"HTTP redirects to HTTPS"),
         RequestRule.AmbiguousPath => Message.Of($"a server could read this spelling as a protected path"),
         RequestRule.DenyList => Message.Of($"the client's address is on the deny list"),
+        RequestRule.Blocked => Message.Of($"the client's address is blocked"),
         RequestRule.AllowList => Message.Of($"the client's address is not on the allow list"),
         RequestRule.ClientCertificate => Message.Of($"the client has no valid certificate"),
         RequestRule.RateLimit => Message.Of($"the client has exceeded the rate limit"),

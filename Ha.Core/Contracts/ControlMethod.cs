@@ -139,4 +139,7 @@ public enum ControlMethod
 
     /// <summary>The latest changes by users, newest first → <see cref="ControlReply.Changes"/>.</summary>
     Changes = 33,
+
+    /// <summary><see cref="ControlRequest.Blocks"/> → blocks, the outcome of their change, or a rejection.</summary>
+    Blocks = 34,
 }

@@ -90,6 +90,9 @@ public sealed record ControlRequest()
     /// <summary>For appliance.</summary>
     public ApplianceRequest? Appliance { get; init; }
 
+    /// <summary>For blocks.</summary>
+    public BlockCall? Blocks { get; init; }
+
     /// <summary>For settings.</summary>
     public SettingsRequest? Settings { get; init; }
 
@@ -229,6 +232,12 @@ public sealed record ControlReply
 
     /// <summary>Answer to backup and supportBundle.</summary>
     public BackupResult? Backup { get; init; }
+
+    /// <summary>The blocked clients.</summary>
+    public BlockPage? Blocks { get; init; }
+
+    /// <summary>The result of adding or lifting blocks.</summary>
+    public BlockOutcome? BlockOutcome { get; init; }
 
     /// <summary>The settings of all nodes.</summary>
     public ClusterSettings? Settings { get; init; }

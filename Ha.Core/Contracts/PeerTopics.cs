@@ -118,6 +118,10 @@ public static class PeerTopics
         "mirrors", Agent, "MirrorStatus[]", State,
         "Whether each peer has those connections"));
 
+    public static PeerTopic Blocks { get; } = Declare(new(
+        "blocks", Agent, "BlockMessage", Secret,
+        "The version of the sender's blocked clients, a request for a page of them, or their entries"));
+
     public static PeerTopic HaproxyFiles { get; } = Declare(new(
         "haproxy-files", Api, "FilesMessage", Secret,
         "A request for HAProxy's files, or the compressed files"));

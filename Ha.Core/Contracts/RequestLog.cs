@@ -99,6 +99,12 @@ public sealed record RequestLogQuery
     /// <summary>Whether only requests with a status from 500, or with an abnormal end, are wanted.</summary>
     public bool OnlyFailed { get; init; }
 
+    /// <summary>Selects the requests that took more milliseconds in total.</summary>
+    public long? SlowerThanMs { get; init; }
+
+    /// <summary>Counts the matches of each client, by default for one hour, and returns no requests.</summary>
+    public bool CountsClients { get; init; }
+
     /// <summary>The earliest time.</summary>
     public DateTimeOffset? From { get; init; }
 
@@ -154,6 +160,9 @@ public sealed record RequestLogPage
 
     /// <summary>The number of requests of each counted site; null unless the search counts.</summary>
     public ImmutableArray<long>? Counts { get; init; }
+
+    /// <summary>The clients with the most matches, the busiest first; null unless the search counts them.</summary>
+    public ImmutableArray<ClientCount>? Clients { get; init; }
 
     /// <summary>Why further requests may be missing, such as a node that does not respond.</summary>
     public ImmutableArray<string> Warnings { get; init => field = value.IsDefault ? [] : value; } = [];

@@ -51,4 +51,7 @@ public enum RequestRule
 
     /// <summary>No server accepts new clients.</summary>
     NoServer = 15,
+
+    /// <summary>The client, whom a proxy has named, is blocked in all services.</summary>
+    Blocked = 16,
 }

@@ -11,7 +11,7 @@ namespace Ha.Core.Contracts;
 /// <c>certificateRejected</c>, <c>diskFull</c>, <c>diskStalled</c>, <c>conntrackFull</c>, <c>routeNotAnnounced</c>,
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
-/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>heartbeatInterface</c>,
+/// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>heartbeatInterface</c>, <c>blocksNotApplied</c>,
 /// <c>proxiesUnnamed</c>, <c>connectionLimit</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
 /// Later versions may add kinds.
 /// </param>
@@ -121,6 +121,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>A standby lacks connections of forwarded services.</summary>
     public const string MirrorLags = "mirrorLags";
+
+    /// <summary>A node cannot store the blocked clients, or does not reject all of them.</summary>
+    public const string BlocksNotApplied = "blocksNotApplied";
 
     /// <summary>A resource uses shared storage, but the cluster has no fencing.</summary>
     public const string StorageUnfenced = "storageUnfenced";

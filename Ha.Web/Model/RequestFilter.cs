@@ -18,6 +18,8 @@ public sealed record RequestFilter(string? Service)
 
     public string? Server { get; init; }
 
+    public string? SlowerThanMs { get; init; }
+
     public DateTimeOffset? From { get; init; }
 
     public DateTimeOffset? To { get; init; }
@@ -31,6 +33,8 @@ public sealed record RequestFilter(string? Service)
     public string Path => IsOfOneService ? ApiQuery($"{ServicePlan.UrlOf(Service!)}/requests")
         : ApiQuery(Url.Of("api/v1/requests", ("service", Service)));
 
+    public string ClientsPath => ApiQuery(Url.Of("api/v1/requests/clients", ("service", Service)));
+
     public string CsvPath => ApiQuery(Url.Of("api/v1/requests/export", ("service", Service)));
 
     /// <summary>Reads the query of a link, ignoring invalid times.</summary>
@@ -40,6 +44,7 @@ public sealed record RequestFilter(string? Service)
         return new(One("id"))
         {
             Text = One("text"), Status = One("status"), Server = One("server"), From = Time("from"), To = Time("to"),
+            SlowerThanMs = One("slowerThanMs"),
         };
 
         string? One(string name) => FormText.Optional(values.GetValueOrDefault(name).FirstOrDefault());
@@ -55,6 +60,6 @@ public sealed record RequestFilter(string? Service)
     private string ApiQuery(string path) =>
         WithCommon(Status == Failed ? Url.Of(path, (Failed, "true")) : Url.Of(path, ("status", Status)));
 
-    private string WithCommon(string path) =>
-        Url.Of(path, ("text", Text), ("server", Server), ("from", Show(From)), ("to", Show(To)));
+    private string WithCommon(string path) => Url.Of(path,
+        ("text", Text), ("server", Server), ("slowerThanMs", SlowerThanMs), ("from", Show(From)), ("to", Show(To)));
 }

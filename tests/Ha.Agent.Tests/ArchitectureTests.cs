@@ -20,7 +20,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ag
         "Resources.Respawn", "Resources.Ocf", "Resources.Agents", "Resources",
         "Monitoring.Connectivity", "Monitoring.Incidents", "Monitoring.Probes", "Monitoring.Drills",
         "Monitoring.Moves", "Monitoring",
-        "Forwarding.Mirroring", "Forwarding",
+        "Forwarding.Mirroring", "Forwarding", "Blocking",
         "Administration.Validation", "Administration.Provisioning", "Administration.Backups",
         "Administration.Appliance",
         "Administration.Settings", "Administration",

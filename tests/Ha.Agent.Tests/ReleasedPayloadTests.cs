@@ -4,6 +4,7 @@ using Ha.Agent.Addresses.Clients;
 using Ha.Agent.Administration.Backups;
 using Ha.Agent.Administration.Settings;
 using Ha.Agent.Administration.Validation;
+using Ha.Agent.Blocking;
 using Ha.Agent.LoadBalancing.Requests;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Rollouts;
@@ -41,6 +42,7 @@ public sealed class ReleasedPayloadTests() : ReleasedPayloads(TopicOwner.Agent)
             [PeerTopics.ServerStateRequest] = HaJson.Default.ServerStateRequest,
             [PeerTopics.ServerStateResponse] = HaJson.Default.ServerStateResponse,
             [PeerTopics.Mirrors] = ServiceJson.Default.ImmutableArrayMirrorStatus,
+            [PeerTopics.Blocks] = BlockJson.Default.BlockMessage,
             [PeerTopics.MoveProbes] = MoveJson.Default.MoveProbe,
             [PeerTopics.ListPages] = ServiceJson.Default.ListPage,
             [PeerTopics.UrlRequests] = UrlRequestJson.Default.UrlRequestMessage,

@@ -248,7 +248,7 @@ internal sealed class FakeAgent : IAsyncDisposable
     private async Task<ControlReply?> ReplyAsync(ControlRequest request) =>
         request.Appliance is { Resume: true } ? OnResume(new() { Id = request.Id })
         : request.Method is ControlMethod.Files or ControlMethod.Services or ControlMethod.Certificates
-            or ControlMethod.Appliance or ControlMethod.SendUrlTest or ControlMethod.Changes
+            or ControlMethod.Appliance or ControlMethod.SendUrlTest or ControlMethod.Changes or ControlMethod.Blocks
             ? await OnLoadBalancer(request).WaitAsync(stop.Token) : Reply(request);
 
     private ControlReply? Reply(ControlRequest request)

@@ -121,6 +121,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
             """);
         Lab.Client.Run("curl", "-sk", "--resolve", "shop.example.test:443:192.168.1.100", "https://shop.example.test/");
         Run(S1, "ha-agent service log shop");
+        Run(S1, "ha-agent block 203.0.113.7 2001:db8::/48 --reason scans; ha-agent unblock 203.0.113.7");
         // A certificate that does not cover the host name is a finding.
         Run(S1, "ha-agent service set shop --host other.example.test --wait");
         Eventually(() => !S1.Snapshot()!.ServiceFindings.IsEmpty, S1.StatusText);

@@ -21,6 +21,19 @@ internal sealed partial class FakeApi
                 ? Json(found) : HttpResults.NotFound());
         api.MapGet("services/{id}/requests", (HttpRequest request) => Json(Balancer.Search(request.Query)));
         api.MapGet("requests", (HttpRequest request) => Json(Balancer.Search(request.Query)));
+        api.MapGet("requests/clients", (HttpRequest request) => Json(Balancer.Search(request.Query)));
+        api.MapGet("blocks", () => Json(new BlockPage(Balancer.Blocks, Balancer.Blocks.Length)));
+        api.MapPost("blocks", (BlockRequest block) =>
+        {
+            Balancer.Blocks = Balancer.Blocks.AddRange(block.Addresses.Select(address =>
+                new ClientBlock(address, DateTimeOffset.UtcNow, "anna", block.Reason ?? "") { Until = block.Until }));
+            return Json(new BlockOutcome(block.Addresses.Length, 0));
+        });
+        api.MapDelete("blocks", (string address) =>
+        {
+            Balancer.Blocks = Balancer.Blocks.RemoveAll(block => block.Address == address);
+            return Json(new BlockOutcome(1, 0));
+        });
         api.MapGet("requests/export", (HttpRequest request) => HttpResults.Text($"{request.QueryString}", "text/csv"));
         api.MapGet("url-test", (string url, string? client) => PageOf([Balancer.Route(new(url, client))]));
         api.MapGet("dns-providers", () => PageOf<DnsProvider>([new("cloudflare"), new("rfc2136")]));

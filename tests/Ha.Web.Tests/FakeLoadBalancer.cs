@@ -27,6 +27,8 @@ internal sealed class FakeLoadBalancer
 
     public Func<IQueryCollection, RequestLogPage> Search { get; set; } = static _ => new();
 
+    public ImmutableArray<ClientBlock> Blocks { get; set; } = [];
+
     public Func<UrlTest, UrlRoute> Route { get; set; } = static _ => new();
 
     public static IResult Json(object value) => Results.Json(value, ApiSession.Json);

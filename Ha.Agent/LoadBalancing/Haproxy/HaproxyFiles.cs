@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Interop;
+using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Contracts;
 using Ha.Core.Model;
 
@@ -25,9 +26,11 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         new HaproxyFileSearch(environment).Read(config);
 
     /// <summary>The files that HAProxy parses, in order: of a directory, its <c>.cfg</c> files by name.</summary>
+    /// <remarks>The blocks are left out: they differ between nodes for a moment, and need no reload.</remarks>
     public static IEnumerable<string> Parsed(string config) => HaproxyParameters.ConfigPaths(config)
         .SelectMany(static path => !Directory.Exists(path) ? [path] : HaproxyFileSearch.Entries(path).Where(
-            static file => file.EndsWith(".cfg", StringComparison.Ordinal) && !Path.GetFileName(file).StartsWith('.')));
+            static file => file.EndsWith(".cfg", StringComparison.Ordinal)
+                && Path.GetFileName(file) is not (['.', ..] or GeneratedLayout.BlockSettingName)));
 
     /// <summary>The text of the parsed files, for a comparison.</summary>
     public static HaproxyContent ReadText(string config)

@@ -6,9 +6,11 @@ internal static class ProxyHeader
     private const byte Version2Proxy = 0x21, TcpOverIPv4 = 0x11, TcpOverIPv6 = 0x21, UniqueId = 0x05;
     private const int ClientPort = 49152;
 
-    /// <summary>The default is an address that no host has (RFC 7600, RFC 6666), so no client is affected.</summary>
+    /// <summary>Addresses that no host has (RFC 7600, RFC 6666), so no client is affected.</summary>
+    public const string UnknownIPv4 = "192.0.0.8", UnknownIPv6 = "100::1";
+
     public static IPAddress ClientOf(UrlRequest request) => IPAddress.Parse(
-        request.Client ?? (request.Address.Contains(':', StringComparison.Ordinal) ? "100::1" : "192.0.0.8"));
+        request.Client ?? (request.Address.Contains(':', StringComparison.Ordinal) ? UnknownIPv6 : UnknownIPv4));
 
     /// <param name="proxy">The address that the frontend takes for the header's sender.</param>
     public static byte[] Of(IPAddress client, IPEndPoint to, string? proxy)

@@ -6,11 +6,20 @@ internal sealed record GeneratedLayout(string Directory)
 {
     public const string DirectoryName = "ha-appliance";
 
+    public const string BlockSettingName = "ha-blocks.cfg";
+
     /// <summary>The configuration that is rendered from the <c>services</c> section.</summary>
     public string ServicesFile => Path.Join(Directory, "services.cfg");
 
     /// <summary>Passes the states of servers to the next worker. Each node writes its own, outside the set.</summary>
     public string ServerStateFile => Path.Join(Directory, "server-state");
+
+    /// <summary>The blocked clients. Each node writes its own, in a directory that no search of files watches.
+    /// </summary>
+    public string BlockMapFile => Path.Join(Directory, "blocks", "clients.map");
+
+    /// <summary>Tells HAProxy that path. By its name, it is parsed before the services.</summary>
+    public string BlockSettingFile => Path.Join(Directory, BlockSettingName);
 
     public string TicketKeysFile => Path.Join(Directory, "ticket-keys");
 

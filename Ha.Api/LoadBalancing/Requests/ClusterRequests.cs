@@ -19,6 +19,8 @@ internal sealed class ClusterRequests(
     public async Task<RequestLogPage> SearchAsync(
         RequestLogQuery query, ClusterSnapshot cluster, CancellationToken cancel)
     {
+        if (query is { CountsClients: true, From: null })
+            query = query with { From = (query.To ?? DateTimeOffset.UtcNow).AddHours(-1) };
         var pages = await Task.WhenAll(cluster.Nodes.Where(static node => node.Product != NodeProduct.Keepalived)
             .Select(node => node.IsLocal ? SearchOwnAsync(query, cluster.Node, cancel)
                 : SearchPeerAsync(query, cluster.Node, node, cancel)));

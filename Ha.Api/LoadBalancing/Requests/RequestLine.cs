@@ -50,16 +50,10 @@ internal readonly ref struct RequestLine
     /// <summary>Whether it ended normally, or with a response of HAProxy's own rules.</summary>
     public bool HasEndedNormally => rest[StatusDigits + 1] is (byte)'-' or (byte)'L';
 
+    public long TotalMs => Number(FieldsFrom(NumberFields - 1)) ?? 0;
+
     /// <summary>The fields from the server on.</summary>
-    public ReadOnlySpan<byte> Searchable
-    {
-        get
-        {
-            var tail = rest[(StatusDigits + CodeLetters + 2)..];
-            for (var skipped = 0; skipped < NumberFields; skipped++) tail = tail[(tail.IndexOf((byte)' ') + 1)..];
-            return tail;
-        }
-    }
+    public ReadOnlySpan<byte> Searchable => FieldsFrom(NumberFields);
 
     public static long ToMicros(DateTimeOffset time) =>
         (time - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
@@ -96,6 +90,14 @@ internal readonly ref struct RequestLine
             Path = rule == RequestRule.Handshake ? null
                 : masksQuery && Text(12)?.Split('?', 2) is [var path, _] ? $"{path}?***" : Text(12),
         };
+    }
+
+    // Counted from the bytes.
+    private ReadOnlySpan<byte> FieldsFrom(int index)
+    {
+        var tail = rest[(StatusDigits + CodeLetters + 2)..];
+        for (var skipped = 0; skipped < index; skipped++) tail = tail[(tail.IndexOf((byte)' ') + 1)..];
+        return tail;
     }
 
     private static long? Number(ReadOnlySpan<byte> digits) =>

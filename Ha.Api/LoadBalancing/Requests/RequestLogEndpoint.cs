@@ -6,6 +6,7 @@ using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Ha.Api.LoadBalancing.Requests;
@@ -13,7 +14,7 @@ namespace Ha.Api.LoadBalancing.Requests;
 /// <summary>The request log, in pages and as CSV.</summary>
 internal static class RequestLogEndpoint
 {
-    private const int MaxTextLength = 200;
+    private const int MaxTextLength = 200, UsualClients = 10;
 
     private static readonly ImmutableArray<KnownParameter> Filters =
     [
@@ -21,6 +22,7 @@ internal static class RequestLogEndpoint
         new("status", "A status such as 404, or a class such as 5xx."),
         new("server", "The name of a server."),
         new("failed", "Only requests with a status from 500, or with an abnormal end.", ["true", "false"]),
+        new("slowerThanMs", "Only requests that took more milliseconds in total.") { IsNumber = true },
         new("from", "The earliest time, in RFC 3339."),
         new("to", "The time before which the requests ended, in RFC 3339."),
     ];
@@ -48,6 +50,13 @@ internal static class RequestLogEndpoint
         routes.MapGet("/requests", SearchAllAsync).WithName("listRequests").WithSummary("Search the request log")
             .WithDescription("Like listServiceRequests, for all services, unmatched requests and failed handshakes.")
             .WithMetadata(new KnownQuery([ServiceParameter, .. Filters, .. Paging]));
+        routes.MapGet("/requests/clients", CountClientsAsync).WithName("listTopClients")
+            .WithSummary("List the top clients")
+            .WithDescription(
+                "Returns the clients with the most matching requests in 'clients', and no 'items'. Without 'from', it "
+                + "counts one hour.")
+            .WithMetadata(new KnownQuery(
+                [ServiceParameter, .. Filters, KnownParameter.Limit(UsualClients, RequestLogQuery.MaxLimit)]));
         routes.MapGet("/requests/export", Export).WithName("exportRequests").WithSummary("Export the request log")
             .WithDescription(
                 $"Returns the newest {RequestCsv.MaxRequests} matches as CSV with a header row. Final rows without a "
@@ -75,6 +84,18 @@ internal static class RequestLogEndpoint
         var page = await requests.SearchAsync(query, cluster!, context.RequestAborted);
         return TypedResults.Ok(page is { HasMore: true, Items: [.., var oldest] }
             ? page with { NextLink = NextPage.Link(context.Request, oldest.At.UtcDateTime.ToString("O")) } : page);
+    }
+
+    private static async Task<Results<Ok<RequestLogPage>, ProblemResult>> CountClientsAsync(string? service,
+        string? limit, [AsParameters] Search search, AgentClient agent, ClusterRequests requests, HttpContext context)
+    {
+        var (errors, cluster) = (ImmutableArray.CreateBuilder<ProblemError>(), agent.State.Snapshot);
+        var query = search.Read(service ?? RequestLogQuery.AnyService, context, errors) with
+        {
+            CountsClients = true, Limit = QueryValues.Limit(limit, UsualClients, RequestLogQuery.MaxLimit, errors),
+        };
+        if (Reject(query.Service, errors.ToImmutable(), cluster) is { } problem) return problem;
+        return TypedResults.Ok(await requests.SearchAsync(query, cluster!, context.RequestAborted));
     }
 
     private static IResult Export(
@@ -112,6 +133,9 @@ internal static class RequestLogEndpoint
         [FromQuery(Name = "failed")]
         public string? Failed { get; init; }
 
+        [FromQuery(Name = "slowerThanMs")]
+        public string? SlowerThanMs { get; init; }
+
         [FromQuery(Name = "from")]
         public string? From { get; init; }
 
@@ -125,12 +149,14 @@ internal static class RequestLogEndpoint
             {
                 Service = service, Text = Word(Text, "?text"), Server = Word(Server, "?server"),
                 OnlyFailed = Failed == "true", Status = StatusRange.TryParse(Status ?? ""),
-                From = QueryValues.Time(From, "?from", errors),
+                From = QueryValues.Time(From, "?from", errors), SlowerThanMs = Unsigned.Parse<long>(SlowerThanMs),
                 To = QueryValues.Time(To, "?to", errors),
                 Limit = RequestLogQuery.DefaultLimit, MasksQueries = !Rights.Has(context.User, Right.Configure),
             };
             if (query.Status is null && !string.IsNullOrEmpty(Status))
                 errors.Add(new("?status", "Must be a status such as 404, or a class such as 5xx."));
+            if (query.SlowerThanMs is null && SlowerThanMs is not null)
+                errors.Add(new("?slowerThanMs", "Must be a non-negative integer."));
             if (Failed is not (null or "true" or "false")) errors.Add(new("?failed", "One of: true, false."));
             return query;
 

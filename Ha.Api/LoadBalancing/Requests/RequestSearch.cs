@@ -19,13 +19,14 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
     private readonly long from = query.From is { } start ? RequestLine.ToMicros(start) : 0;
     private readonly List<LoggedRequest> found = [];
     private readonly SiteCounts? counts = query.Counted is { } sites ? new(sites) : null;
+    private readonly ClientCounts? clients = query.CountsClients ? new() : null;
     private byte[] lowerCase = [];
     private long skipped;
 
     public RequestLogPage Run(RequestFiles files, CancellationToken cancel)
     {
         files.ReadBackwards(to, Read, cancel);
-        return Cut(found, query.Limit) with { Skipped = skipped, Counts = counts?.Result };
+        return Cut(found, query.Limit) with { Skipped = skipped, Counts = counts?.Result, Clients = clients?.Result };
     }
 
     /// <summary>Combines the nodes' pages. It ends where the first of them does, so that the next misses nothing.
@@ -40,6 +41,8 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
         {
             HasMore = merged.HasMore || end is not null, Skipped = pages.Sum(static page => page.Skipped),
             Warnings = [.. pages.SelectMany(static page => page.Warnings)],
+            Clients = pages.All(static page => page.Clients is null) ? null
+                : ClientCounts.Sum(pages.SelectMany(static page => page.Clients ?? []), limit),
             // A sum without one node's share could make a busy site look unused.
             Counts = pages.All(static page => page.Counts is not null)
                 ? pages.Select(static page => page.Counts).Aggregate(static (sum, next) =>
@@ -86,6 +89,7 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
             skipped += line.Skipped;
             if (!mayMatch || !Matches(line)) continue;
             if (counts is not null) counts.Add(line);
+            else if (clients is not null) clients.Add(line);
             else if (line.Read(node, query.MasksQueries) is { } request) found.Add(request);
             // One more shows that the page is not the last.
             if (found.Count > query.Limit) return false;
@@ -98,6 +102,7 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
     {
         if ((query.Service != RequestLogQuery.AnyService && !line.Service.SequenceEqual(service)) || !line.IsComplete
             || (query.Status is { } range && (line.Status < range.First || line.Status > range.Last))
+            || (query.SlowerThanMs is { } least && line.TotalMs <= least)
             || (query.OnlyFailed && line.Status < 500 && line.HasEndedNormally)) return false;
         if (server.Length + texts.Length == 0) return true;
         var fields = line.Searchable;

@@ -24,6 +24,7 @@ internal static class LoadBalancerRoutes
         routes.MapUrlTest();
         routes.MapSentUrlTest();
         routes.MapAccessLists();
+        routes.MapBlocks();
         routes.MapCertificates();
         routes.MapGet("/rollouts/{id}", GetRolloutAsync).WithName("getRollout").WithTags("Files")
             .WithSummary("Get a rollout")

@@ -31,6 +31,7 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
     /// <summary>The rules before the rate limit.</summary>
     public void WriteAdmission()
     {
+        if (index == 0) BlockLines.Write(service, output);
         output.Networks($"ha_denied{suffix}", Access.Deny);
         if (ProxySenders.AreUnnamed(service)) ProxySenders.WriteCondition($"ha_denied{suffix}", Access.Deny, output);
         if (!Access.Deny.IsEmpty) Deny(RequestRule.DenyList, 403, $"ha_denied{suffix}");

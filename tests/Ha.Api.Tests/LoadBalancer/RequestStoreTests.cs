@@ -51,6 +51,21 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
     }
 
     [Fact]
+    public void SlowRequests_AreFound_AndClientsAreCountedOverAllNodes()
+    {
+        Record("ha.shop web1 10.0.0.1 200 9000 1 2 1000 -- GET /quick a.test");
+        Record("ha.shop web1 10.0.0.2 404 1 1 2 1001 -- GET /slow a.test");
+        Record("ha.shop web1 10.0.0.2 200 1 1 2 3 -- GET / a.test");
+        Record("ha.shop web1 10.0.0.3 200 1 1 2 3 -- GET / a.test test");
+
+        var counted = Search(All with { CountsClients = true });
+
+        Assert.Equal("/slow", Search(All with { SlowerThanMs = 1000 }).Items.Single().Path);
+        Assert.Equal<ClientCount>([new("10.0.0.2", 4, 2), new("10.0.0.1", 2, 0)],
+            RequestSearch.Merge([counted, counted], limit: 10).Clients!.Value);
+    }
+
+    [Fact]
     public void StoredQuery_IsNeitherShownNorSearched_IfItIsMasked()
     {
         Record("ha.shop <NOSRV> 10.0.0.1 200 1 0 0 0 -- GET /a?token=kanar a.test", RequestLogMode.Full);
