@@ -24,7 +24,7 @@ public sealed partial class ReferencePageTests
         switchover or failback also counts as a failover.
 
         Requests and response times are those of one node, so aggregate their rates with `sum`. The requests are
-        exact. The times follow the sample of the [request log](../operating/request-log.md), and need it to be on.
+        exact. The times follow the sample of the request log, and need it to be on.
 
         | Metric | Type | Labels | Meaning |
         |---|---|---|---|
