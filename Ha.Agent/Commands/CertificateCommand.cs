@@ -39,10 +39,16 @@ internal sealed class CertificateCommand(RolloutClient client)
     {
         var clock = Stopwatch.StartNew();
         var code = Change(action, name, settings);
-        if (code != ExitCode.Done) return code;
-        if (client.Wait) AwaitOrder(name, clock);
-        else if (settings?.Source == CertificateSource.Acme) Note($"{name}: the ACME order follows; {Progress(name)}");
+        if (code == ExitCode.Done && (client.Wait || settings?.Source == CertificateSource.Acme))
+            FollowOrder(name, clock);
         return code;
+    }
+
+    /// <summary>Waits for an order, or says how to see its outcome.</summary>
+    public void FollowOrder(string name, Stopwatch clock)
+    {
+        if (client.Wait) AwaitOrder(name, clock);
+        else Note($"{name}: the ACME order follows; {Progress(name)}");
     }
 
     /// <summary>Waits for those of these certificates whose ACME order is due or has failed.</summary>

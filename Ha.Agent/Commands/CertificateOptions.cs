@@ -19,7 +19,7 @@ internal sealed class CertificateOptions
     private readonly Option<string[]> domains = Valued<string[]>("--domain", "NAME", "Cover this name; repeatable");
 
     private readonly Option<string?> email =
-        Valued("--email", "ADDRESS", "Give the ACME authority this contact address");
+        Valued("--email", "ADDRESS", "Give the ACME authority this contact address. Default: the cluster's account");
 
     private readonly Option<bool> acceptTerms = Flag("--accept-terms", "Accept the ACME authority's terms of service");
 
@@ -49,6 +49,9 @@ internal sealed class CertificateOptions
 
     public Option[] All => [files, passwordFile, selfSigned, acme, domains, .. OfAcme, .. OfDns];
 
+    /// <summary>Those of <c>service add</c>.</summary>
+    public Option[] OfSite => [acme, email, acceptTerms, url, authority];
+
     private Option[] OfAcme => [email, acceptTerms, url, authority, eabKeyId, eabKeyFile, dns];
 
     private Option[] OfDns => [credentials, resolvers, skipPropagation];
@@ -59,12 +62,10 @@ internal sealed class CertificateOptions
         if (new Option[] { files, selfSigned, acme }.Count(option => Has(line, option)) != 1)
             throw UsageError("pass exactly one of --file, --self-signed and --acme");
         Require(line, [passwordFile], files);
-        Require(line, OfAcme, acme);
         Require(line, OfDns, dns);
         Require(line, [eabKeyFile], eabKeyId);
         Require(line, [selfSigned, acme], domains);
-        Require(line, [acme], email);
-        Require(line, [acme], acceptTerms);
+        var order = ReadOrder(line);
         if (Has(line, files))
         {
             return Has(line, domains) ? throw UsageError("--domain cannot be combined with --file")
@@ -74,8 +75,17 @@ internal sealed class CertificateOptions
         return new()
         {
             Source = Has(line, acme) ? CertificateSource.Acme : CertificateSource.SelfSigned,
-            Names = [.. line.GetValue(domains) ?? []], Acme = Has(line, acme) ? Order(line) : null,
+            Names = [.. line.GetValue(domains) ?? []], Acme = order,
         };
+    }
+
+    /// <summary>Null without <c>--acme</c>.</summary>
+    public AcmeSettings? ReadOrder(ParseResult line)
+    {
+        Require(line, OfAcme, acme);
+        Require(line, [email], acceptTerms);
+        Require(line, [authority, eabKeyId], email);
+        return Has(line, acme) ? Order(line) : null;
     }
 
     /// <summary>Reads the lines of an environment file. An error never quotes a line.</summary>
@@ -117,7 +127,7 @@ internal sealed class CertificateOptions
 
     private AcmeSettings Order(ParseResult line) => new()
     {
-        Email = line.GetValue(email)!, AcceptTerms = line.GetValue(acceptTerms), Directory = line.GetValue(url),
+        Email = line.GetValue(email) ?? "", AcceptTerms = line.GetValue(acceptTerms), Directory = line.GetValue(url),
         DirectoryCa = line.GetValue(authority) is { } pem ? CommandInput.ReadText(pem) : null,
         Challenge = Has(line, dns) ? AcmeChallenge.Dns : AcmeChallenge.Http, DnsProvider = line.GetValue(dns),
         DnsCredentials = ParseCredentials(line.GetValue(credentials) is { } file

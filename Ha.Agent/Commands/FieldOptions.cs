@@ -41,9 +41,9 @@ internal abstract class FieldOptions<T>
         (target, values) => set(target, values is [var word] && bool.Parse(word) ? true : null)));
 
     protected void AddRedirectStatus(Func<T, int?, T> set) =>
-        AddValue("redirect-status", "STATUS", "Redirect with this status. Default: 308. Values: 301, 302, 307, 308",
+        AddValue("redirect-status", "STATUS", "Redirect with this status. Default: 308. Values: 301 to 303, 307, 308",
                 (target, value) => set(target, value is null ? null : int.Parse(value)))
-            .AcceptOnlyFromAmong("301", "302", "307", "308");
+            .AcceptOnlyFromAmong("301", "302", "303", "307", "308");
 
     protected void AddList(string name, string value, string description,
         Func<T, ImmutableArray<string>, T> set) => settings.Add(new(

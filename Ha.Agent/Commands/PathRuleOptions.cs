@@ -23,6 +23,8 @@ internal sealed class PathRuleOptions : FieldOptions<PathRule>
             static (rule, values) => rule with { Servers = [.. values.Select(ServiceOptions.ParseServer)] });
         AddFlag("strip-path", "Remove the prefix from the requests to those servers",
             static (rule, value) => rule with { StripPath = value });
+        AddValue("add-path", "PREFIX", "Put this prefix in place of the removed one",
+            static (rule, value) => rule with { AddPath = value });
         AddValue("check-path", "PATH", "Check those servers by HTTP at this path. Default: the service's check",
             static (rule, value) => rule with { CheckPath = value });
     }

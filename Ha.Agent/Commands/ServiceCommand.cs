@@ -34,7 +34,14 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
             ? ExitCode.Done : ExitCode.Failed;
     }
 
-    public int Add(ServiceDefinition service) => Change(new() { Action = ServiceAction.Add, Service = service });
+    public int Add(ServiceDefinition service, AcmeSettings? acme = null)
+    {
+        var clock = Stopwatch.StartNew();
+        var code = Change(new() { Action = ServiceAction.Add, Service = service, Acme = acme });
+        if (code == ExitCode.Done && acme is not null && !dryRun)
+            new CertificateCommand(client).FollowOrder(service.Id, clock);
+        return code;
+    }
 
     public int Put(ServiceDefinition service, string? tag) => Change(Replacement(service, tag));
 
@@ -156,7 +163,7 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
             : $"/{string.Join('+', ForwardedService.ProtocolsOf(service))}"),
         ValueText.Some(service.Listen),
         ValueText.Some([.. service.Hosts, .. service.Paths]),
-        service.RedirectTo is { } url ? $"redirect to {url}"
+        service.NotFound == true ? "status 404" : service.RedirectTo is { } url ? $"redirect to {url}"
             : ValueText.Some([.. service.Servers.Select(static server => server.Address)]),
         ValueText.Some(service.Certificates), ValueText.Of(health?.State ?? ServiceState.Unknown),
     ];

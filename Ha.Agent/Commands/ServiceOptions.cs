@@ -56,7 +56,10 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
         AddList("certificate", "NAME", "Terminate TLS with this managed certificate",
             static (service, values) => service with { Certificates = values });
         AddSwitch("redirect-to-https", "Redirect port 80 to the service",
-            static (service, value) => service with { RedirectToHttps = value });
+            static (service, value) =>
+                service with { RedirectToHttps = value, PlainHttp = value == true ? null : service.PlainHttp });
+        AddSwitch("plain-http", "Also serve port 80, without TLS", static (service, value) =>
+            service with { PlainHttp = value, RedirectToHttps = value == true ? null : service.RedirectToHttps });
     }
 
     private void AddForwarding()
@@ -150,6 +153,8 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
             static (service, value) => service with { RateLimit = value is null ? null : ParseRateLimit(value) });
         AddSwitch("maintenance", "Respond with the maintenance page",
             static (service, value) => service with { Maintenance = value });
+        AddSwitch("not-found", "Respond to every request with the status 404",
+            static (service, value) => service with { NotFound = value });
         AddValue("maintenance-page", "FILE", "Use this HTML file as the maintenance page", static (service, file) =>
             service with { MaintenancePage = Read(file) });
         AddValue("resource", "ID", "Select a builtin:haproxy resource; required if there are several",

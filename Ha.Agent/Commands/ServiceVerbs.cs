@@ -21,7 +21,7 @@ internal static class ServiceVerbs
 
     private static IEnumerable<Command> DefiningServices(Argument<string> name)
     {
-        var fields = new ServiceOptions();
+        var (fields, order) = (new ServiceOptions(), new CertificateOptions());
         var file = Valued("--file", "FILE",
             "Read the whole definition as JSON; - is standard input. Other options override it");
         string[] templates = [.. ServiceTemplates.All.Select(static known => known.Name)];
@@ -30,15 +30,19 @@ internal static class ServiceVerbs
         yield return ServiceVerb("add", "Create a service", (services, line) =>
         {
             var id = line.GetRequiredValue(name);
-            return services.Add(fields.Apply(line, (line.GetValue(file), line.GetValue(template)) switch
+            var service = fields.Apply(line, (line.GetValue(file), line.GetValue(template)) switch
             {
                 (null, null) => new ServiceDefinition { Id = id },
                 (null, var chosen) =>
                     ServiceTemplates.All.First(known => known.Name == chosen).Service with { Id = id },
                 ({ } json, null) => ServiceFileJson.Read(json, id),
                 _ => throw UsageError("--file cannot be combined with --template"),
-            }));
-        }, [.. fields.All, template, file, WithSecrets, .. ServiceChangeOptions, name]);
+            });
+            var acme = order.ReadOrder(line);
+            // With a new certificate, the redirect is the default.
+            return services.Add(acme is not null && line.GetValue<string>("--redirect-to-https") == "off"
+                ? service with { RedirectToHttps = false } : service, acme);
+        }, [.. fields.All, .. order.OfSite, template, file, WithSecrets, .. ServiceChangeOptions, name]);
         yield return ServiceVerb("set", "Change a service's settings; a repeatable option replaces its list",
             (services, line) => line.GetValue(file) is { } json
                 ? services.Put(fields.Apply(line, ServiceFileJson.Read(json, line.GetRequiredValue(name))), tag: null)

@@ -33,6 +33,7 @@ internal sealed class LoadBalancerFeature : Feature
     private readonly LocalServices local;
     private readonly NodeAddresses addresses;
     private readonly ConfigurationEditor editor;
+    private readonly HttpsSites sites;
     private readonly PeerWatch peerWatch;
     private readonly TicketKeys tickets;
     private readonly PendingMigration migration;
@@ -83,7 +84,7 @@ internal sealed class LoadBalancerFeature : Feature
         };
         Peers =
             new PeerDirectory(agent.Node, agent.Settings.Nodes, DescribePeer, note => agent.Inputs.SendToPeers(note));
-        Generator = new ServiceGenerator(host, (id, known) => Peers.Collect(id, Files.Overview.Cluster.Members, known));
+        Generator = new ServiceGenerator(host, CollectPeers);
         planner = new ServicePlanner(host, Generator, facts);
         Merger = new ConfigurationMerger(editor, facts, () => Files.Overview.CanMerge)
         {
@@ -91,6 +92,11 @@ internal sealed class LoadBalancerFeature : Feature
         };
         merges = new("merges", Merge, agent.Reports.Warn);
         Requests = new ServiceRequests(host, Generator, planner, editor);
+        sites = new(host, editor, Requests, Certificates.PlanOrder, view =>
+        {
+            var generator = new ServiceGenerator(view, CollectPeers);
+            return new(view, generator, new(view, generator, facts), editor);
+        });
         peerWatch = new PeerWatch(host, Peers,
             id => local.Haproxies.Query(id, "show peers") is { Problem: null } shown ? shown.Text : null,
             set => Files.Submit(new(set, "ha-agent", "the nodes or their addresses have changed", [])),
@@ -137,7 +143,7 @@ internal sealed class LoadBalancerFeature : Feature
             FileErrors.OrDefault(() => call.Reply with { Changes = history.List() })
             ?? call.Fail($"{local.Node} cannot read its history of files; ask another node"), call));
         routes.OnRequestAsync(ControlMethod.Files, call => RunAsync(files.Respond, call));
-        routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(Requests.RespondAsync, call).Unwrap());
+        routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(sites.RespondAsync, call).Unwrap());
         routes.OnRequestAsync(ControlMethod.Certificates, call => RunAsync(Certificates.Respond, call));
         routes.OnRequestAsync(ControlMethod.SendUrlTest, call => RunAsync(
             (request, _) => sentTests.RespondAsync(request, Migrated(editor.InUse), call.Cancellation), call).Unwrap());
@@ -204,6 +210,9 @@ internal sealed class LoadBalancerFeature : Feature
         IReadOnlyList<UrlRequest> requests, ImmutableArray<ServiceDefinition> ports) => testRequests
         .SendAsync(requests, new(editor.InUse with { Services = ports }), CancellationToken.None)
         .GetAwaiter().GetResult();
+
+    private ImmutableArray<TablePeer> CollectPeers(string resource, ImmutableArray<TablePeer> known) =>
+        Peers.Collect(resource, Files.Overview.Cluster.Members, known);
 
     private TimeSpan Merge()
     {

@@ -46,6 +46,7 @@ public sealed class DeclaredConfiguration
             RedirectToHttps = Unless(service.RedirectToHttps, false), AcceptProxy = Unless(service.AcceptProxy, false),
             Maintenance = Unless(service.Maintenance, false), Compression = Unless(service.Compression, false),
             Protocol = Unless(service.Protocol, ForwardedProtocol.Tcp), Mirror = Unless(service.Mirror, true),
+            PlainHttp = Unless(service.PlainHttp, false), NotFound = Unless(service.NotFound, false),
             PreserveClientAddress = Unless(service.PreserveClientAddress, false),
             Servers = [.. service.Servers.Select(static server => server with
             {

@@ -107,7 +107,7 @@ public sealed record CertificateSettings
     /// <summary>For selfSigned and acme: the names to cover.</summary>
     public ImmutableArray<string> Names { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>For acme.</summary>
+    /// <summary>For acme. Default: the account of the cluster's other certificates.</summary>
     public AcmeSettings? Acme { get; init; }
 
     /// <summary>An upload of files in any supported format. A binary file that comes alone is PKCS#12.</summary>

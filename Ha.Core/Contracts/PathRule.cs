@@ -32,4 +32,7 @@ public sealed record PathRule
 
     /// <summary>The path of an HTTP check of its own servers. Default: the service's check.</summary>
     public string? CheckPath { get; init; }
+
+    /// <summary>What replaces the prefix that <see cref="StripPath"/> removes.</summary>
+    public string? AddPath { get; init; }
 }

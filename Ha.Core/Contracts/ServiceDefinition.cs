@@ -81,7 +81,7 @@ public sealed record ServiceDefinition
     /// <summary>A URL to which clients are redirected, with their path and query. It replaces the servers.</summary>
     public string? RedirectTo { get; init; }
 
-    /// <summary>The status of that redirect: 301, 302, 307 or 308. Default 308.</summary>
+    /// <summary>The status of that redirect: 301, 302, 303, 307 or 308. Default 308.</summary>
     public int? RedirectStatus { get; init; }
 
     /// <summary>Whether the matching prefix of <see cref="Paths"/> is removed from each request.</summary>
@@ -155,6 +155,12 @@ public sealed record ServiceDefinition
 
     /// <summary>The password with which a postgresql or redis check finds the primary.</summary>
     public string? CheckPassword { get; init; }
+
+    /// <summary>Whether it also serves port 80 of the same addresses, without TLS.</summary>
+    public bool? PlainHttp { get; init; }
+
+    /// <summary>Whether every request gets the status 404. It then needs no servers.</summary>
+    public bool? NotFound { get; init; }
 }
 
 /// <summary>Which servers of a database accept writes.</summary>

@@ -12,6 +12,11 @@ public sealed record ServiceRequest
     /// <summary>For add and put. A listen address that is no virtual IP yet becomes one.</summary>
     public ServiceDefinition? Service { get; init; }
 
+    /// <summary>
+    /// For add: orders a certificate for the host names. An empty email address stands for the cluster's account.
+    /// </summary>
+    public AcmeSettings? Acme { get; init; }
+
     /// <summary>The access list to add or put.</summary>
     public AccessList? AccessList { get; init; }
 

@@ -32,6 +32,7 @@ public sealed class PathRuleDraft(PathRule rule)
     public List<ServerDraft> Servers { get; } =
         [.. rule.Servers.DefaultIfEmpty().Select(static server => new ServerDraft(server))];
     public bool StripPath { get; set; } = rule.StripPath ?? false;
+    public string? AddPath { get; set; } = rule.AddPath;
     public string? CheckPath { get; set; } = rule.CheckPath;
 
     public bool HasAccess => Kind is PathAccess.Added or PathAccess.Own;
@@ -53,6 +54,7 @@ public sealed class PathRuleDraft(PathRule rule)
         {
             Servers = [.. Servers.Select((row, index) => row.ToServer($"{pointer}/servers/{index}", errors))],
             StripPath = StripPath ? true : null, CheckPath = Optional(CheckPath),
+            AddPath = StripPath ? Optional(AddPath) : null,
         };
     }
 }

@@ -48,6 +48,20 @@ public sealed class ServiceDraft(ServiceDefinition service)
     public string? Paths { get; set; } = Join(service.Paths);
     public List<string> Certificates { get; } = [.. service.Certificates];
     public bool RedirectToHttps { get; set; } = service.RedirectToHttps ?? false;
+    public bool PlainHttp { get; set; } = service.PlainHttp ?? false;
+    public bool NotFound { get; set; } = service.NotFound ?? false;
+
+    /// <summary>Whether the agent orders a certificate for the new site.</summary>
+    public bool OrdersCertificate
+    {
+        get => field && IsHttp && Certificates.Count == 0;
+        set
+        {
+            field = value;
+            SuggestPort(value ? HttpPort : HttpsPort, value ? HttpsPort : HttpPort);
+        }
+    }
+
     public List<ServerDraft> Servers { get; } = [.. service.Servers.Select(server => new ServerDraft(server))];
     public BalanceMethod Balance { get; set; } = service.Balance ?? BalanceMethod.RoundRobin;
     public SessionPersistence Persistence { get; set; } = service.Persistence ?? SessionPersistence.None;
@@ -166,6 +180,8 @@ public sealed class ServiceDraft(ServiceDefinition service)
         Paths = IsHttp ? PathItems() : [],
         Certificates = CanTerminateTls ? [.. Certificates] : [],
         RedirectToHttps = CanRedirect && RedirectToHttps ? true : null,
+        PlainHttp = CanRedirect && !RedirectToHttps && PlainHttp ? true : null,
+        NotFound = IsHttp && NotFound ? true : null,
         Servers = HasServers ? [.. Servers.Select((row, index) => row.ToServer($"/servers/{index}", errors))] : [],
         Balance = HasServers && Balance != BalanceMethod.RoundRobin ? Balance : null,
         Persistence = HasServers && Persistence != SessionPersistence.None ? Persistence : null,

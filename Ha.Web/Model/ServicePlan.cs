@@ -14,6 +14,16 @@ public static class ServicePlan
         Summary = ServiceSummary.Of(service), Effects = [.. ServiceSummary.Access(service)],
     };
 
+    public static ChangePlan AddWithCertificate(ServiceDefinition service) => Add(service) with
+    {
+        Request = new(HttpMethod.Post, "api/v1/services?acme=true", service),
+        Effects =
+        [
+            $"Order the certificate {service.Id}. Clients get a placeholder until it is issued.",
+            .. ServiceSummary.Access(service with { RedirectToHttps = true }),
+        ],
+    };
+
     public static ChangePlan Save(ServiceDefinition service, string tag) => new(
         $"Change the service {service.Id}?", "Apply changes", $"The changes to {service.Id} are live",
         new(HttpMethod.Put, UrlOf(service.Id), service) { IfMatch = tag })

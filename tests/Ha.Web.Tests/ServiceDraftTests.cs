@@ -42,7 +42,7 @@ public sealed class ServiceDraftTests
 
     private static readonly ServiceDefinition[] Samples =
     [
-        Full, Full.With(Access),
+        Full, Full.With(Access), Full with { RedirectToHttps = null, PlainHttp = true, NotFound = true },
         new()
         {
             Id = "wiki", AccessList = "staff", RestorePath = false, ForwardHeaders = true, ServerAuthorities = "PEM",
@@ -51,7 +51,7 @@ public sealed class ServiceDraftTests
             [
                 new() { Path = "/a", Public = true, Access = Access, ClientAuthorities = "PEM" },
                 new() { Path = "/b", RedirectTo = "/a", RedirectStatus = 302, RedirectExact = true, Public = true },
-                new() { Path = "/c", Servers = Full.Servers, StripPath = true, CheckPath = "/up" },
+                new() { Path = "/c", Servers = Full.Servers, StripPath = true, CheckPath = "/up", AddPath = "/e" },
                 new() { Path = "/d", Access = new() { AccessList = "guests" } },
             ],
         },

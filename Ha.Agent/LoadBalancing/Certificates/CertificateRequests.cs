@@ -1,3 +1,4 @@
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 
@@ -44,6 +45,17 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             var detail = CertificateMessages.CertificateStorageFailed(sources.Node, error.Message).Text;
             return reply with { Rejection = new() { Kind = ChangeRejectionKind.Unavailable, Detail = detail } };
         }
+    }
+
+    /// <summary>The change that orders a new certificate. One with that name and those names is used again.</summary>
+    /// <exception cref="CertificateException">The settings are invalid, or the name is taken.</exception>
+    public FileChange PlanOrder(NamedCertificate certificate, string actor)
+    {
+        var (inventory, name) = (store.ReadForChange(), SettingsValidation.Name(certificate.Name));
+        var edits = new CertificateEdits(inventory);
+        Create(inventory, edits, name, certificate.Settings, mayReplace: inventory.Find(name)?.Acme?.Names.ToHashSet()
+            .SetEquals(SettingsValidation.Names(certificate.Settings.Names)) == true);
+        return edits.ToChange(sources.Blobs, actor, $"Order certificate {name}");
     }
 
     private ImmutableArray<ManagedCertificate> List()
@@ -196,7 +208,8 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
     {
         var existing = inventory.Find(name);
         var names = SettingsValidation.Names(settings.Names);
-        var acme = SettingsValidation.Acme(settings.Acme, names, existing?.Acme?.Settings);
+        var acme = SettingsValidation.Acme(
+            KnownAccounts.Complete(settings.Acme, name, names, inventory), names, existing?.Acme?.Settings);
         RequireLego();
         // Automation repeats its requests, and authorities limit duplicate certificates.
         if (existing?.Acme is { Failures: 0 } record

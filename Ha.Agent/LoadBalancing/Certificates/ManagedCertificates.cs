@@ -1,3 +1,4 @@
+using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
 
@@ -41,6 +42,8 @@ internal sealed class ManagedCertificates : IDisposable
 
     /// <summary>Responds to <see cref="ControlMethod.Certificates"/> without waiting for a rollout or order.</summary>
     public ControlReply Respond(ControlRequest request, string actor) => requests.Respond(request, actor);
+
+    public FileChange PlanOrder(NamedCertificate certificate, string actor) => requests.PlanOrder(certificate, actor);
 
     /// <summary>Signals that the files, a rollout or the leader have changed. Does not block.</summary>
     public void Wake()

@@ -23,8 +23,7 @@ internal sealed class RequestPlanner(IEnumerable<ServiceDefinition> services)
         var service = listener.Service;
         if (request.Node is null && service.AcceptProxy == true) return (null, SentNeedsProxy());
         if (request.Node is not null && service.Mode == ServiceMode.Forward) return (null, SentForwarded());
-        var hasTls = service.Mode == ServiceMode.Passthrough
-            || (listener.RedirectPort is null && !service.Certificates.IsEmpty);
+        var hasTls = service.Mode == ServiceMode.Passthrough || listener.IsTls;
         return (new PlannedRequest(request, url.UsesTls ?? hasTls, url.UsesTls is not null || IsHttp(listener))
         {
             FirstPort = listener.Address.Port, IsRelayed = !IsHttp(listener),

@@ -75,7 +75,7 @@ internal sealed class SilentOwnerRequests : IDisposable
         var (service, address) = (listener.Service, listener.Address);
         var name = service.Hosts.FirstOrDefault()?.Replace("*", "www", StringComparison.Ordinal);
         var authority = name is null ? $"{address}" : $"{name}:{address.Port}";
-        return new($"{(service.Certificates.IsEmpty ? "http" : "https")}://{authority}{service.Paths.FirstOrDefault()}",
+        return new($"{(listener.IsTls ? "https" : "http")}://{authority}{service.Paths.FirstOrDefault()}",
             address.Host);
     }
 }

@@ -26,8 +26,9 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
     }
 
     /// <summary>Usually returns after the adoption, so that the caller's next request sees the change.</summary>
-    public async Task<ChangeResult> ApplyAsync(
-        string set, Func<ConfigurationDocument, EditPlan> plan, string actor, string reason, bool isForced = false)
+    /// <param name="first">A step that must succeed before the change begins.</param>
+    public async Task<ChangeResult> ApplyAsync(string set, Func<ConfigurationDocument, EditPlan> plan, string actor,
+        string reason, bool isForced = false, Task<ChangeRejection?>? first = null)
     {
         if (Unfinished >= RecentRollouts.MaxQueued)
         {
@@ -37,7 +38,7 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
 
         var (edit, limit) = (host.NewId(), Task.Delay(ResponseLimit, editor.Clock));
         var id = RecentRollouts.IdOfTrial(set, edit);
-        var result = editor.ApplyAsync(plan, actor, reason, edit, isForced);
+        var result = RunAsync();
         lock (gate)
         {
             if (edits.Count == MaxKept) edits.RemoveAt(0);
@@ -46,6 +47,9 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
 
         return await Task.WhenAny(result, limit) == result && await result is { Rejection: { } rejection }
             ? new(null, rejection) : new(Describe(id, set, result), null);
+
+        async Task<EditResult> RunAsync() => first is not null && await first is { } failure ? new(default, failure)
+            : await editor.ApplyAsync(plan, actor, reason, edit, isForced);
     }
 
     /// <summary>Null for the changes of other nodes.</summary>

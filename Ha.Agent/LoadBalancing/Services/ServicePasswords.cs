@@ -33,6 +33,8 @@ internal static class ServicePasswords
                 : access with { BasicAuth = auth with { Users = [.. auth.Users.Select(user => Hash(user, stored))] } };
         });
 
+    public static string Hash(string password) => Hash(password, stored: null);
+
     private static IEnumerable<ProblemError> FindErrors(string field, ImmutableArray<ServiceUser> users) =>
         users.Length > BasicAuthentication.MaxUsers
             ? [new(field, $"there are more than {BasicAuthentication.MaxUsers} users")]

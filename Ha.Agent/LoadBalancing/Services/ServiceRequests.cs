@@ -24,7 +24,11 @@ internal sealed class ServiceRequests(
     public ServiceEdits Edits { get; } = new(host, editor);
 
     /// <summary>Responds with the list, a preview, the rollout of a change, or a rejection.</summary>
-    public async Task<ControlReply> RespondAsync(ControlRequest control, string actor)
+    public Task<ControlReply> RespondAsync(ControlRequest control, string actor) =>
+        RespondAsync(control, actor, first: null);
+
+    /// <param name="first">A step that must succeed before a change begins.</param>
+    public async Task<ControlReply> RespondAsync(ControlRequest control, string actor, Task<ChangeRejection?>? first)
     {
         var reply = new ControlReply { Id = control.Id };
         if (control.Services is not { } request)
@@ -36,7 +40,7 @@ internal sealed class ServiceRequests(
             if (request.Action == ServiceAction.TestUrl) return urls.Respond(request.Test, editor.InUse, reply);
             if (editor.Conflict is { } conflict) return reply with { Rejection = conflict };
             return request.Preview ? await PreviewAsync(request, control.Force == true, reply)
-                : await ChangeAsync(request, control, actor, reply);
+                : await ChangeAsync(request, control, actor, reply, first);
         }
         catch (RejectedException rejected)
         {
@@ -46,6 +50,17 @@ internal sealed class ServiceRequests(
         {
             return Unavailable(reply, $"{host.Node} cannot check the request ({e.Message}); retry on any node");
         }
+    }
+
+    /// <summary>Why a change would be rejected now, short of its rehearsal; null if it would not.</summary>
+    public ChangeRejection? FindRejection(ServiceRequest request, Confirmation? confirmation)
+    {
+        if (editor.Conflict is { } conflict) return conflict;
+        var current = editor.Current;
+        var plan = Plan(request, current);
+        return plan.Proposed?.Reading.Document is not { } next ? plan.Rejection
+            : files.Risks.Review(current, next) is var risks && risks.Permits(confirmation) ? null
+            : ChangeRejection.Of(risks);
     }
 
     public void Dispose() => previewTurn.Dispose();
@@ -95,7 +110,7 @@ internal sealed class ServiceRequests(
     }
 
     private async Task<ControlReply> ChangeAsync(
-        ServiceRequest request, ControlRequest control, string actor, ControlReply reply)
+        ServiceRequest request, ControlRequest control, string actor, ControlReply reply, Task<ChangeRejection?>? first)
     {
         var document = editor.Current;
         var topology = new ServiceTopology(document);
@@ -113,7 +128,7 @@ internal sealed class ServiceRequests(
             review = () => [.. All().Select(static risk => risk.Text).Union(
                 FileErrors.OrDefault(() => changeWarnings.Find(request, current, next).ToList()) ?? [])];
             return plan;
-        }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request), control.Force == true);
+        }, actor, request.Reason is { Length: > 0 } given ? given : ReasonOf(request), control.Force == true, first);
         // Servers may respond slowly, so they are asked beside the rollout, unless the change is still queued.
         var warnings = review?.Invoke();
         var change = await applying;

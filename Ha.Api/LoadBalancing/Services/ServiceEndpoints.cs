@@ -23,6 +23,15 @@ internal static class ServiceEndpoints
     private static readonly KnownParameter Preview = new("preview",
         "Change nothing, and return 200 with the generated configuration, its differences and HAProxy's errors.",
         ["true", "false"]);
+    private static readonly KnownParameter[] Ordering =
+    [
+        new("acme", "Order a certificate for the host names, which needs the permission 'configure'. The service then "
+            + "listens on port 443 of the only virtual IP and redirects port 80, unless it says otherwise.",
+            ["true", "false"]),
+        new("email", "With 'acme': use Let's Encrypt with this contact address. Default: the cluster's ACME account."),
+        new("acceptTerms", "With 'email': accept the authority's terms of service.", ["true", "false"]),
+    ];
+
     public static readonly KnownHeader IfMatch =
         new(HeaderNames.IfMatch, "The ETag, or 'tag', that the object must still have.");
     public static readonly BodyLimit Limit = new(LoadBalancerRoutes.MaxBodyBytes);
@@ -33,8 +42,9 @@ internal static class ServiceEndpoints
     public static ProblemResult Unknown(string id) =>
         new(ProblemType.NotFound, $"Service '{id}' does not exist. GET /api/v1/services lists the services.");
 
-    public static RouteHandlerBuilder ChangesServices(this RouteHandlerBuilder route) => route
-        .StartsRollout(Preview, ConfirmationQuery.Confirm, ConfirmationQuery.BaseVersion)
+    public static RouteHandlerBuilder ChangesServices(
+        this RouteHandlerBuilder route, params ReadOnlySpan<KnownParameter> others) => route
+        .StartsRollout([Preview, ConfirmationQuery.Confirm, ConfirmationQuery.BaseVersion, .. others])
         .WithMetadata(new AlternativeResponse(typeof(ServicePreview))).WithProblems(ProblemType.ConfirmationNeeded);
 
     public static void MapServices(this RouteGroupBuilder api)
@@ -47,7 +57,7 @@ internal static class ServiceEndpoints
             .Produces<Page<ServiceStatus>>();
         services.MapPost("", AddAsync).WithName("createService").WithSummary("Create a service")
             .WithDescription($"A listen address that is not a virtual IP becomes one. {Restrictions}")
-            .ChangesServices().WithMetadata(Limit);
+            .ChangesServices(Ordering).WithMetadata(Limit);
         services.MapGet("/{id}", GetAsync).WithName("getService").WithSummary("Get a service")
             .WithDescription("Returns one item of listServices, with its 'tag' as the ETag.")
             .Produces<ServiceStatus>();
@@ -97,10 +107,13 @@ internal static class ServiceEndpoints
         return TypedResults.Ok(found);
     }
 
-    private static Task<IResult> AddAsync(ServiceDefinition service, string? preview,
-        [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>
-        SendAsync(new() { Action = ServiceAction.Add, Id = service.Id, Service = service, Preview = preview == "true" },
-            query, agent, changes, context);
+    private static Task<IResult> AddAsync(ServiceDefinition service, string? preview, string? acme, string? email,
+        string? acceptTerms, [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes,
+        HttpContext context) => SendAsync(new()
+        {
+            Action = ServiceAction.Add, Id = service.Id, Service = service, Preview = preview == "true",
+            Acme = acme == "true" ? new() { Email = email ?? "", AcceptTerms = acceptTerms == "true" } : null,
+        }, query, agent, changes, context);
 
     private static async Task<IResult> PutAsync(string id, ServiceDefinition service, string? preview,
         [AsParameters] ChangeQuery query, AgentQueues agent, ChangeSender changes, HttpContext context) =>

@@ -15,11 +15,20 @@ internal sealed class AddressSet
 
     public bool IsEmpty => blocks.Count == 0;
 
-    public static AddressSet Of(IEnumerable<string> networks)
+    public bool IsAll => All.Except(this).IsEmpty;
+
+    /// <summary>Its addresses as networks in CIDR notation.</summary>
+    public IEnumerable<string> Networks =>
+        blocks.SelectMany(static block => block.Split()).Select(static block => block.Show());
+
+    public static AddressSet Of(IEnumerable<string> networks) => Merge(networks.Select(Block.Parse));
+
+    public AddressSet Union(AddressSet other) => Merge(blocks.Concat(other.blocks));
+
+    private static AddressSet Merge(IEnumerable<Block> unordered)
     {
         List<Block> merged = [];
-        foreach (var block in networks.Select(Block.Parse)
-            .OrderBy(static block => block.IsV6).ThenBy(static block => block.First))
+        foreach (var block in unordered.OrderBy(static block => block.IsV6).ThenBy(static block => block.First))
         {
             if (merged is not [.., var last] || last.EndsBefore(block)) merged.Add(block);
             else merged[^1] = last with { Last = UInt128.Max(last.Last, block.Last) };
@@ -50,7 +59,7 @@ internal sealed class AddressSet
 
     public AddressSet Intersect(AddressSet other) => Except(Except(other));
 
-    public override string ToString() => All.Except(this).IsEmpty ? "any address"
+    public override string ToString() => IsAll ? "any address"
         : NameList.Of(blocks.ConvertAll(static block => block.Show())).Text;
 
     private sealed record Block(bool IsV6, UInt128 First, UInt128 Last)
@@ -68,6 +77,19 @@ internal sealed class AddressSet
         }
 
         public bool EndsBefore(Block other) => IsV6 == other.IsV6 ? Last < other.First : other.IsV6;
+
+        /// <summary>From the start, the largest aligned parts.</summary>
+        public IEnumerable<Block> Split()
+        {
+            for (var first = First; ;)
+            {
+                var hosts = UInt128.MaxValue;
+                while ((first & hosts) != 0 || hosts > Last - first) hosts >>= 1;
+                yield return new(IsV6, first, first + hosts);
+                if (first + hosts == Last) yield break;
+                first += hosts + 1;
+            }
+        }
 
         public string Show()
         {

@@ -106,7 +106,7 @@ internal sealed class BackendSection(
         if (IsHashed) output.Line("hash-type consistent");
         if (service.Servers.Count(static server => server.Backup == true) > 1) output.Line("option allbackups");
         if (service.Persistence != SessionPersistence.Cookie) return;
-        var secure = service.Certificates.IsEmpty ? "" : " secure";
+        var secure = service.Certificates.IsEmpty || service.PlainHttp == true ? "" : " secure";
         output.Line($"cookie ha-{service.Id.Replace(':', '.')} insert indirect nocache httponly{secure}");
     }
 
@@ -143,10 +143,12 @@ internal sealed class BackendSection(
     private void WriteMaintenance()
     {
         if (service.MaintenancePage is { } page) responses.WritePage(503, page);
-        if (service.Maintenance != true) return;
-        output.Mark(RequestRule.Maintenance, service.Mode);
+        if (service is { Maintenance: not true, NotFound: not true }) return;
+        var (rule, status) =
+            service.Maintenance == true ? (RequestRule.Maintenance, 503) : (RequestRule.NoService, 404);
+        output.Mark(rule, service.Mode);
         // Without a condition, HAProxy warns of every later rule.
-        output.Line($"{AccessLines.Reject(service, 503)} if TRUE");
+        output.Line($"{AccessLines.Reject(service, status)} if TRUE");
     }
 
     private void WriteAccess(GuardedPaths guarded, IdentityHeaders identities, ClientHeaders headers)

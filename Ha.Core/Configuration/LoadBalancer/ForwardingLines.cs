@@ -16,7 +16,8 @@ internal sealed class ForwardingLines(ServiceBackend backend, HaproxyWriter outp
     private readonly ServiceDefinition service = backend.Settings;
 
     /// <summary>The condition for a response that may be sent only over HTTPS; empty if all are.</summary>
-    public string IsSecure => Redirecting.Any() ? "!{ var(txn.ha_insecure) -m found }" : "";
+    public string IsSecure => service.PlainHttp == true ? "{ ssl_fc }"
+        : Redirecting.Any() ? "!{ var(txn.ha_insecure) -m found }" : "";
 
     private IEnumerable<ServiceListener> Redirecting => ServiceListener.Of(backend.Owner)
         .Where(static listener => listener is { RedirectPort: not null, ReachesBackend: true });

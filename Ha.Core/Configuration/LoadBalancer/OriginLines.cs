@@ -39,7 +39,8 @@ internal sealed class OriginLines(ServiceBackend backend, HaproxyWriter output)
         if (IsTls) wrong += $@"|http://\k<name>{(kept.Contains(ServiceListener.HttpPort) ? "(?=:)" : "")}\k<port>";
         output.Line($"http-response set-var-fmt(txn.ha_moved) '%[bc_dst_port] %[var({Host})] %[res.fhdr(location)]' "
             + "if { status 201 301:303 307 308 }");
-        output.Line($"http-response set-header Location '{(IsTls ? "https" : "http")}://%[var({Host})]"
+        var scheme = service.PlainHttp == true ? "%[ssl_fc,iif(https,http)]" : IsTls ? "https" : "http";
+        output.Line($"http-response set-header Location '{scheme}://%[var({Host})]"
             + """%[res.fhdr(location),regsub("^[^/]*//[^/?#]*",)]' if { var(txn.ha_moved) -i -m reg """
             + $@"'^(?<server>\d+) (?<name>[-\w.]+|\[[\da-f:.]+\])(?<port>:\d+|) ({wrong})([/?#]|$)' }}");
     }

@@ -40,7 +40,8 @@ public sealed record ServiceBackend(ServiceDefinition Owner, ServiceDefinition S
     internal ServiceZone ZoneOf(string prefix) => ServiceZone.Find(Zones, prefix);
 
     private static ServiceDefinition SettingsOf(ServiceDefinition service, PathRule rule) =>
-        (rule.StripPath == true ? service with { Paths = [rule.Path], StripPath = true, AddPath = null } : service) with
+        (rule.StripPath != true ? service
+            : service with { Paths = [rule.Path], StripPath = true, AddPath = rule.AddPath }) with
         {
             Id = service.Id + ProxyNames.PathSuffix(rule.Path), Servers = rule.Servers, RedirectTo = null,
             PathRules = [],

@@ -9,7 +9,7 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
     /// <summary>The port of redirects and of ACME's HTTP-01 challenge.</summary>
     public const int HttpPort = 80;
 
-    internal const int HttpsPort = 443;
+    public const int HttpsPort = 443;
 
     /// <summary>HAProxy needs a socket for each port.</summary>
     internal const int MaxRange = 1000;
@@ -30,7 +30,10 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
 
     internal bool IsPassthrough => Mode == ServiceMode.Passthrough;
 
-    internal bool IsTls => RedirectPort is null && !Service.Certificates.IsEmpty;
+    /// <summary>Whether it serves a service that has certificates without TLS.</summary>
+    internal bool IsPlain { get; private init; }
+
+    public bool IsTls => RedirectPort is null && !IsPlain && !Service.Certificates.IsEmpty;
 
     /// <summary>
     /// A trusted proxy that has ended TLS is served on the port of the redirect, unless it would bypass raw lines.
@@ -48,11 +51,13 @@ public sealed record ServiceListener(ServiceDefinition Service, HostPort Address
                 direct.Add(new(service, address, $"/listen/{index}", RedirectPort: null) { Ports = ports });
         }
 
-        if (service.RedirectToHttps != true || service.Certificates.IsEmpty) return direct;
+        if (service is { RedirectToHttps: not true, PlainHttp: not true } or { Certificates.IsEmpty: true })
+            return direct;
         return direct.Concat(direct.Select(static listener => listener.Address)
             .OrderBy(static address => address.Port != HttpsPort).DistinctBy(static address => address.Host)
-            .Select(address =>
-                new ServiceListener(service, address with { Port = HttpPort }, "/redirectToHttps", address.Port)));
+            .Select(ServiceListener (address) => service.PlainHttp == true
+                ? new(service, address with { Port = HttpPort }, "/plainHttp", RedirectPort: null) { IsPlain = true }
+                : new(service, address with { Port = HttpPort }, "/redirectToHttps", address.Port)));
     }
 
     /// <summary>The listeners that occupy TCP ports.</summary>

@@ -53,6 +53,10 @@ public sealed class ServiceTopology(ConfigurationDocument document)
         : configuration.Options?.RequestSyslog is not null ? $"the option `{SyslogTarget.Option}`"
         : configuration.Resources.Any(static resource => resource.SafeWithoutFencing is not null)
             ? "the resource setting `safeWithoutFencing`"
+        : configuration.Services.Any(static one =>
+            one is not { PlainHttp: null, NotFound: null, RedirectStatus: not 303 }
+            || one.PathRules.Any(static rule => rule is not { AddPath: null, RedirectStatus: not 303 }))
+            ? "`plainHttp`, `notFound`, the redirect status 303 or a path rule's `addPath`"
         : configuration.Services.Any(static one => one is { Mode: > ServiceMode.Http, TrustedProxies: not null })
             ? "`trustedProxies` in another mode than `http`"
         : configuration.Services.Select(ClientVerification.AuthoritiesOf).Any(AuthorityFile.HasList)

@@ -94,6 +94,8 @@ public sealed class ServiceWarnings(
 
         var users = PasswordHashes.UserLists([service]).SelectMany(static list => list.Users).ToList();
         if (users.Count > 0 && IsUnencrypted(service)) yield return OfPasswords(service);
+        if (users.Count > 0 && service.PlainHttp == true)
+            yield return "Over plain HTTP, anyone on the network path can read its passwords. Redirect to HTTPS.";
         if (users.Find(static user =>
             PasswordHashes.Milliseconds(user.PasswordHash!) > PasswordHashes.CheapMilliseconds) is { } costly)
         {

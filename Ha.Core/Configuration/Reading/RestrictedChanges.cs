@@ -104,6 +104,7 @@ public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IRe
         StripPath = service.StripPath ?? false, ServerProtocol = service.ServerProtocol ?? ServerProtocol.Http1,
         RequestLog = service.RequestLog ?? RequestLogMode.On, Satisfy = service.Satisfy ?? SatisfyMode.All,
         AllowPreflight = service.AllowPreflight ?? false, Compression = service.Compression ?? false,
+        PlainHttp = service.PlainHttp ?? false, NotFound = service.NotFound ?? false,
     });
 
     // Raw lines can select a server by its name.

@@ -107,7 +107,7 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
     private void CheckListener(string at, ServiceListener listener)
     {
         var address = listener.Address;
-        if (listener.RedirectPort is null && !topology.VirtualIps.ContainsKey(address.Host))
+        if (listener is { RedirectPort: null, IsPlain: false } && !topology.VirtualIps.ContainsKey(address.Host))
         {
             findings.Error(at, $"{address.Host} is not a virtual IP of the cluster",
                 "add a builtin:vip resource for it, or use `ha-agent service add`, which creates one");
@@ -140,7 +140,9 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
             if (!ports.TryGetValue((port, isPassthrough), out var first) || Describe(first, listener) is not { } use)
                 continue;
             findings.Error(at, $"service {Quote(first.Service.Id)} uses {port} {use}",
-                "choose another port or virtual IP, or give the services the same settings");
+                listener.IsTls && port.Port == ServiceListener.HttpPort
+                    ? "for HTTP beside HTTPS, remove this port and turn on `plainHttp` (--plain-http on)"
+                    : "choose another port or virtual IP, or give the services the same settings");
             return false;
         }
 

@@ -40,7 +40,8 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
 
         CheckTlsSettings();
         if (service.TrustedProxies is { } proxies) CheckProxies(proxies);
-        if (service is { Servers.IsEmpty: true, BackendLines.IsEmpty: true, Maintenance: not true, RedirectTo: null })
+        if (service is { Servers.IsEmpty: true, BackendLines.IsEmpty: true, Maintenance: not true, RedirectTo: null }
+            && service.NotFound != true)
             Error("/servers", "the service has no server", "add one, or turn on `maintenance`");
         CheckServers("/servers", service.Servers);
         if (service.Check is { } check && !Findings.Has(At + "/check/type")) CheckHealthCheck(check);
@@ -108,6 +109,9 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
         CheckServers(at + "/servers", rule.Servers);
         RejectSet("own servers", (at + "/stripPath", rule is { StripPath: true, Servers.IsEmpty: true }),
             (at + "/checkPath", rule is { CheckPath: not null, Servers.IsEmpty: true }));
+        RejectSet("`stripPath`", (at + "/addPath", rule is { AddPath: not null, StripPath: not true }));
+        if (rule.AddPath is { } added && !IsPrefix(added))
+            Error(at + "/addPath", $"{Quote(added)} is not a path prefix", PrefixAdvice);
         CheckClientAuthorities(at + "/clientAuthorities", rule.ClientAuthorities);
 
         static bool IsMisspelled(string path, string prefix) =>
@@ -121,6 +125,9 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             RejectSet("a mode other than `http`", ("/writes", service.Writes is not null));
             if (service.RedirectToHttps == true && service.Certificates.IsEmpty)
                 Error("/redirectToHttps", "the service has no certificate", "add one, or turn off the redirect");
+            RejectSet("a certificate", ("/plainHttp", service is { PlainHttp: true, Certificates.IsEmpty: true }));
+            if (service is { PlainHttp: true, RedirectToHttps: true })
+                Error("/plainHttp", "port 80 cannot both serve and redirect", "turn off this or `redirectToHttps`");
             return;
         }
 
@@ -137,7 +144,8 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             ("/hsts", service.Hsts is not null),
             ("/forwardAuth", service.ForwardAuth is not null), ("/allowPreflight", service.AllowPreflight == true),
             ("/pathRules", !service.PathRules.IsEmpty), ("/compression", service.Compression == true),
-            ("/errorPages", !service.ErrorPages.IsEmpty));
+            ("/errorPages", !service.ErrorPages.IsEmpty), ("/plainHttp", service.PlainHttp == true),
+            ("/notFound", service.NotFound == true));
         RejectSet("the mode `http`, or `acceptProxy`",
             ("/trustedProxies", service is { AcceptProxy: not true, TrustedProxies: not null }));
         if (service.Mode == ServiceMode.Passthrough)
@@ -180,8 +188,8 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             return;
         }
 
-        if (redirect.RedirectStatus is not (null or 301 or 302 or 307 or 308))
-            Error(at + "/redirectStatus", "this is not the status of a redirect", "use 301, 302, 307 or 308");
+        if (redirect.RedirectStatus is not (null or 301 or 302 or 303 or 307 or 308))
+            Error(at + "/redirectStatus", "this is not the status of a redirect", "use 301, 302, 303, 307 or 308");
         if (!redirect.Servers.IsEmpty)
             Error(at + "/servers", "a redirect has no servers", "remove them, or remove `redirectTo`");
         if (!Redirects.IsPath(target) && HttpUrl.TryParse(target) is null)

@@ -100,14 +100,14 @@ public sealed record RehearsalPlan(ImmutableArray<RehearsedRequest> Requests, Im
     [
         .. from service in services
         group service by (service.Mode, string.Join(' ', service.Listen), service.Hosts.IsEmpty,
-            service.Certificates.IsEmpty, service.RedirectToHttps, service.AcceptProxy,
+            service.Certificates.IsEmpty, service.RedirectToHttps, service.PlainHttp, service.AcceptProxy,
             service.TrustedProxies?.Networks.FirstOrDefault()) into alike
         let first = alike.First()
         select new ServiceDefinition
         {
             Id = first.Id, Mode = first.Mode, Listen = first.Listen,
             Hosts = [.. alike.SelectMany(static service => service.Hosts)], Certificates = first.Certificates,
-            RedirectToHttps = first.RedirectToHttps, AcceptProxy = first.AcceptProxy,
+            RedirectToHttps = first.RedirectToHttps, PlainHttp = first.PlainHttp, AcceptProxy = first.AcceptProxy,
             TrustedProxies = first.TrustedProxies,
         },
     ];

@@ -39,6 +39,7 @@ public sealed class LoadBalancerRouteTests : IClassFixture<SharedApi>
     [InlineData("POST files/overwrite", "{}", null, "overwrite")]
     [InlineData("POST services", Service, null, "add id=shop service")]
     [InlineData("PUT services/shop?reason=r", Service, "If-Match: \"t\"", "put id=shop service expectedTag=t reason=r")]
+    [InlineData("POST services?acme=true", Service, null, "add id=shop service acme")]
     [InlineData("DELETE services/shop", null, "If-Match: t", "remove id=shop expectedTag=t")]
     [InlineData("PUT certificates/a", SelfSigned, null, "put name=a settings")]
     [InlineData("PUT certificates/a", SelfSigned, "If-None-Match: *", "add name=a settings")]

@@ -40,7 +40,7 @@ public class SchemaTests
               "timeouts": { "connect": "1s", "client": "2s", "server": "3s", "tunnel": "4s" },
               "requestHeaders": [ { "name": "A", "value": "b" } ], "responseHeaders": [ { "name": "Server" } ],
               "allow": [ "10.0.0.0/8" ], "deny": [ "10.0.0.9" ], "rateLimit": { "limit": 9, "period": "1min" },
-              "maintenance": false, "maintenancePage": "<p>Back soon</p>",
+              "maintenance": false, "notFound": false, "plainHttp": false, "maintenancePage": "<p>Back soon</p>",
               "frontendLines": [ "maxconn 99" ], "backendLines": [ "retries 2" ],
               "stripPath": true, "addPath": "/app", "serverProtocol": "http2", "hsts": "host", "requestLog": "full",
               "clientAuthorities": "-----BEGIN CERTIFICATE-----",
@@ -59,7 +59,8 @@ public class SchemaTests
               "pathRules": [
                 { "path": "/a", "public": true, "access": { "accessList": "staff" } },
                 { "path": "/b", "redirectTo": "/a", "redirectExact": true },
-                { "path": "/c", "servers": [ { "address": "10.0.0.5:80" } ], "checkPath": "/up" }
+                { "path": "/c", "servers": [ { "address": "10.0.0.5:80" } ], "checkPath": "/up" },
+                { "path": "/d", "servers": [ { "address": "10.0.0.5:80" } ], "stripPath": true, "addPath": "/e" }
               ]
             },
             { "id": "old", "listen": [ "192.168.1.100:81" ], "redirectTo": "https://shop.test", "redirectStatus": 301 },
