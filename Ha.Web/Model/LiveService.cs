@@ -28,7 +28,11 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
 
     public ServiceDefinition Service => Status.Service;
 
-    public int ServersUp => Backend?.Servers.Count(IsUp) ?? 0;
+    /// <summary>Like <see cref="ServersUp"/>, it includes the servers of path rules.</summary>
+    public int ServerCount => Service.PathRules.IsEmpty ? Service.Servers.Length : ServerUse.In(Status).Count();
+
+    public int ServersUp => Service.PathRules.IsEmpty ? Backend?.Servers.Count(IsUp) ?? 0
+        : Servers.Count(static server => IsUp(server.State));
 
     public Appearance Appearance => this switch
     {
@@ -37,7 +41,7 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         { Health.State: ServiceState.Down } => new(Tone.Bad, Shape.Square, "Down", "Its clients get errors."),
         { IsLoading: true, Health.State: ServiceState.Online } => Online,
         { IsLoading: true, Health.State: ServiceState.Degraded } => Degraded,
-        { Backend: null } => Unknown,
+        { Backend: null } or { Health: { State: ServiceState.Unknown, Cause: not null } } => Unknown,
         { Service.RedirectTo: not null } => new(Tone.Good, Shape.Disc, "Online", "It redirects its clients."),
         { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
         _ when !Backend.Servers.All(IsHealthy) || Health?.State == ServiceState.Degraded => Degraded,

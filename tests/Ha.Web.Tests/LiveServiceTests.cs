@@ -20,6 +20,23 @@ public sealed class LiveServiceTests
     }
 
     [Fact]
+    public void ServerOfAPathRuleIsDown_ItIsCounted()
+    {
+        ServiceStatus[] services =
+        [
+            Status(Service("shop", 80, 1) with
+            {
+                PathRules = [new() { Path = "/api", Servers = [new() { Address = "10.0.0.20:80" }] }],
+            }),
+        ];
+
+        var live = Assert.Single(
+            LiveService.Of(services, SampleHaproxy.Cluster(SampleCluster.Then), [On("s1", services)]));
+
+        Assert.Equal((1, 2), (live.ServersUp, live.ServerCount));
+    }
+
+    [Fact]
     public void PortOfOneServiceRefusesConnections_OnlyThatServiceIsDown_AlthoughItsServersAreUp()
     {
         ServiceStatus[] services = [Status(Service("shop", 80, 2)), Status(Service("blog", 81, 2))];

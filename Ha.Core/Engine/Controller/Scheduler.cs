@@ -31,6 +31,7 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
         ImmutableArray<GroupPlacement> planned =
             [.. decisions.Select(decision => cluster.Place(reporter.WithNextTry(decision.Placement, decided.Tries)))];
         if (commands.RollBack(planned)) return null;
+        var before = Placements;
         Placements = planned;
         foreach (var (placement, decision) in planned.Zip(decisions))
         {
@@ -41,6 +42,10 @@ internal sealed class Scheduler(EngineStep step, RunningConfiguration running, R
         cluster.Heartbeat.GiveWhatCannotRun(Placements);
         reporter.PlanNextTry(decided.Tries);
         Placements = reporter.ReportOverruled(Placements, decided.Overruled, decided.Bans);
+        // A plan without actions changes nothing else, and the other nodes would keep showing the former reasons.
+        if (decided.Graph.IsEmpty
+            && !before.Select(static one => one.Reason).SequenceEqual(Placements.Select(static one => one.Reason)))
+            step.RequestReport();
         return decided;
     }
 

@@ -51,6 +51,22 @@ public sealed class OutdatedFilesScenarios
     }
 
     [Fact]
+    public void StandbyCatchesUp_ItsOwnReasonNoLongerSaysThatItWaits()
+    {
+        var cluster = Warm();
+        string Reason() => cluster["s2"].Snapshot.Groups.First(static group => group.Id == Address).Reason;
+        var before = Reason();
+        cluster["s1"].Installs(Version(2));
+        cluster.Run(Second);
+        Assert.NotEqual(before, Reason());
+
+        cluster["s2"].Installs(Version(2));
+        cluster.Run(Second);
+
+        Assert.Equal(before, Reason());
+    }
+
+    [Fact]
     public void NodeThatHasTheFilesButNotYetTheCommit_IsNotOutdated() =>
         Assert.False(Version(2).Supersedes(Version(1) with { Hash = Version(2).Hash }));
 
