@@ -17,6 +17,14 @@ public static class LoadBalancerMessages
     public static Message RequestsFailOnServersRemedy(string service) => Message.Of(
         $"find the errors with 'ha-agent service log {service} --status 5xx', and repair or drain the server");
 
+    public static Message RequestsHangOnServers(string service, Message servers) => Message.Of(
+        $"service {service} gets no response to its requests from {servers}, although the health check passes");
+
+    public static Message RequestsHangOnServersRemedy() => Message.Of($"restart or drain the server");
+
+    public static Message ServiceUnproven() =>
+        Message.Of($"it was down, and no health check or request has succeeded since");
+
     public static Message ServicesWithoutListenerRemedy() =>
         Message.Of($"Run 'ha-agent files list' for the cause, and correct it or run 'ha-agent config rollback'");
 

@@ -126,6 +126,13 @@ public sealed record ClusterSnapshot
     /// <summary>The virtual IPs that this node sees served by a node from which it gets no heartbeats.</summary>
     public ImmutableArray<ServedAddress> ServedElsewhere { get; init => field = value.IsDefault ? [] : value; } = [];
 
+    /// <summary>The outages of groups that last, from the same observations as the incidents.</summary>
+    public ImmutableArray<ServiceOutage> Outages { get; init => field = value.IsDefault ? [] : value; } = [];
+
+    /// <summary>The backends of services that were down, and have passed no check and served no request since.
+    /// </summary>
+    public ImmutableArray<EmptyBackend> UnprovenBackends { get; init => field = value.IsDefault ? [] : value; } = [];
+
     /// <summary>How many operations a snapshot carries at most.</summary>
     public const int MaxOperations = 16;
 }

@@ -237,6 +237,10 @@ public sealed record EmptyBackend(string Node, string Resource, string Backend)
     /// <summary>Whether a server passes its health check, but every client request fails.</summary>
     public bool FailsRequests { get; init; }
 
+    /// <summary>Whether it has a server again, which has passed no check and served no request yet.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnproven { get; init; }
+
     /// <summary>The time from the last sign of a healthy server until the backend was found empty.</summary>
     public int DetectionSeconds { get; init; }
 }

@@ -3,7 +3,10 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
-/// <summary>Finds the backends whose clients get errors: no server is available, or every request fails.</summary>
+/// <summary>
+/// Finds the backends whose clients get errors: no server is available, or every request fails. That of a service is
+/// then unproven until something succeeds, because maintenance removes the checks, and clients may give up.
+/// </summary>
 internal sealed class EmptyBackendSearch
 {
     /// <summary>Fewer readings with only failed requests may be those of one client, or of one broken page.</summary>
@@ -47,7 +50,7 @@ internal sealed class EmptyBackendSearch
         private DateTimeOffset healthyAt = since, failedAt;
         private int failingReadings;
         private long evidence, serverErrors = ServerErrors(first);
-        private bool wasEmpty, hasHadClients, isHealthy;
+        private bool wasEmpty, hasHadClients, isHealthy, awaitsCheck, awaitsRequest;
 
         public EmptyBackend? Finding { get; private set; }
 
@@ -66,13 +69,22 @@ internal sealed class EmptyBackendSearch
             var isFailing = backend.IsUp
                 ? failingReadings >= MinFailingReadings && evidence >= FailingRequestSearch.MinFailures
                 : isService || !isOneLeft || hasHadClients;
-            Finding = !isFailing ? null : name with
-            {
-                IsPartial = isService || isOneLeft, FailsRequests = backend.IsUp,
-                DetectionSeconds = Finding?.DetectionSeconds
-                    ?? (int)Math.Clamp((now - healthyAt).TotalSeconds, 0, MaxDetectionSeconds),
-            };
+            if (isFailing && isService)
+                (awaitsCheck, awaitsRequest) = (backend.Servers.Any(HasFailedCheck), backend.IsUp);
+            else if (backend.Servers.Any(HasPassedCheck)) awaitsCheck = false;
+            Finding = isFailing ? name with
+                {
+                    IsPartial = isService || isOneLeft, FailsRequests = backend.IsUp,
+                    DetectionSeconds = Finding is { IsUnproven: false } known ? known.DetectionSeconds
+                        : (int)Math.Clamp((now - healthyAt).TotalSeconds, 0, MaxDetectionSeconds),
+                }
+                : awaitsCheck || awaitsRequest ? name with { IsPartial = true, IsUnproven = true } : null;
         }
+
+        private static bool HasFailedCheck(HaproxyServer server) => server.State == HaproxyServerState.Down;
+
+        private static bool HasPassedCheck(HaproxyServer server) =>
+            server.State == HaproxyServerState.Up && IsHealthy(server);
 
         // HAProxy shows "UP 2/3" after a failed check, but also after the first passed one of a new worker or server.
         private static bool IsHealthy(HaproxyServer server) => server is { Status: "UP" or "no check" }
@@ -91,7 +103,9 @@ internal sealed class EmptyBackendSearch
             if (traffic.SessionsTotal < last.SessionsTotal) return;
             // Status 500 may be that of one broken page, so it takes more of those.
             var added = Failures(traffic) > Failures(last) ? FailingRequestSearch.MinFailures : serverErrors - before;
-            if (!backend.IsUp || Successes(traffic) > Successes(last)) (failingReadings, evidence) = (0, 0);
+            var hasSuccess = Successes(traffic) > Successes(last);
+            if (hasSuccess) (awaitsCheck, awaitsRequest) = (false, false);
+            if (!backend.IsUp || hasSuccess) (failingReadings, evidence) = (0, 0);
             else if (added > 0) (failingReadings, evidence, failedAt) = (failingReadings + 1, evidence + added, now);
             else if (now - failedAt > FailureMemory) (failingReadings, evidence) = (0, 0);
 

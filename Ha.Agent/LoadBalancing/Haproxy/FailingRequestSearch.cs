@@ -5,8 +5,8 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
 /// <summary>
-/// Finds the services of which a notable share of the real requests fails on servers that pass their health checks.
-/// Belongs to one thread.
+/// Finds the services of which a notable share of the real requests fails or hangs on servers that pass their health
+/// checks. Belongs to one thread.
 /// </summary>
 internal sealed class FailingRequestSearch
 {
@@ -20,7 +20,7 @@ internal sealed class FailingRequestSearch
     private static readonly TimeSpan HalfLife = TimeSpan.FromSeconds(15);
 
     private Dictionary<(string Resource, string Backend, string Server), Counts> servers = [];
-    private HashSet<string> degraded = [];
+    private List<ServiceFinding> reported = [];
     private DateTimeOffset readAt;
 
     public List<ServiceFinding> Find(IEnumerable<HaproxyStatus> haproxies, DateTimeOffset now)
@@ -29,10 +29,14 @@ internal sealed class FailingRequestSearch
         // The totals of a worker that is older than this agent say nothing about the present.
         var isFirst = readAt == default;
         var (found, next) = (new List<ServiceFinding>(), new Dictionary<(string, string, string), Counts>());
-        foreach (var haproxy in haproxies.Where(static haproxy => !haproxy.Backends.IsEmpty))
+        foreach (var haproxy in haproxies)
         {
-            readAt = now;
-            foreach (var service in haproxy.Backends.Where(static backend => backend.Traffic.SessionsTotal > 0)
+            // An HAProxy that does not respond says nothing about its servers.
+            if (haproxy is { IsRunning: true, Problem: not null }) return reported;
+            if (!haproxy.Backends.IsEmpty) readAt = now;
+            // A new worker may have had no request yet.
+            foreach (var service in haproxy.Backends.Where(backend => backend.Traffic.SessionsTotal > 0
+                    || backend.Servers.Any(one => servers.ContainsKey((haproxy.Resource, backend.Name, one.Name))))
                 .GroupBy(static backend => ProxyNames.ServiceOf(backend.Name), StringComparer.Ordinal))
             {
                 if (service.Key is not { } id) continue;
@@ -41,33 +45,32 @@ internal sealed class FailingRequestSearch
                     .. from backend in service
                     from server in backend.Servers
                     let key = (haproxy.Resource, backend.Name, server.Name)
-                    let counts = Counts.Of(backend, server, servers.GetValueOrDefault(key), weight)
+                    let counts = Counts.Of(backend, server, servers.GetValueOrDefault(key), weight, now)
                     select (server, next[key] = isFirst ? counts with { Recent = 0, Failed = 0 } : counts),
                 ];
                 if (Judge(haproxy.Node, id, counted) is { } finding && found.Count < MaxFindings) found.Add(finding);
             }
         }
 
-        // An HAProxy that does not respond has not started again.
         if (readAt == now) servers = next;
-        degraded = [.. found.Select(static finding => finding.Resource)];
-        return found;
+        return reported = found;
     }
 
-    // A finding ends only well below the limits, so that a share near them does not alert again and again.
+    // A finding ends only well below the limits. The count of a quiet site varies by chance more than its share.
     private ServiceFinding? Judge(string node, string service, List<(HaproxyServer Server, Counts Counts)> counted)
     {
-        var scale = degraded.Contains(service) ? 0.25 : 1;
-        var failing = counted.FindAll(one => one.Server.State == HaproxyServerState.Up && one.Counts.Failed > 0
-            && one.Counts.Failed >= MinShare * scale * one.Counts.Recent);
-        var (failed, all) =
-            (failing.Sum(static one => one.Counts.Failed), counted.Sum(static one => one.Counts.Recent));
-        if (failed < MinFailures * scale || failed < MinShare * scale * all) return null;
-        var names = NameList.Of([.. failing.OrderByDescending(static one => one.Counts.Failed)
+        var scale = reported.Exists(finding => finding.Resource == service) ? 0.25 : 1;
+        var failing = counted.FindAll(one => one.Counts.Bad > 0 && one.Counts.Bad >= MinShare * scale * one.Counts.All);
+        var (failed, all) = (failing.Sum(static one => one.Counts.Bad), counted.Sum(static one => one.Counts.All));
+        if (failed < MinFailures * scale * scale || failed < MinShare * scale * all) return null;
+        var names = NameList.Of([.. failing.OrderByDescending(static one => one.Counts.Bad)
             .Select(static one => one.Server.Address).Distinct(StringComparer.Ordinal)]);
-        return new(node, service, ServiceFinding.RequestsFailing,
-            LoadBalancerMessages.RequestsFailOnServers(service, names).Text,
-            LoadBalancerMessages.RequestsFailOnServersRemedy(service).Text);
+        var (problem, remedy) = failing.TrueForAll(static one => one.Counts.Silence.Hung > 0)
+            ? (LoadBalancerMessages.RequestsHangOnServers(service, names),
+                LoadBalancerMessages.RequestsHangOnServersRemedy())
+            : (LoadBalancerMessages.RequestsFailOnServers(service, names),
+                LoadBalancerMessages.RequestsFailOnServersRemedy(service));
+        return new(node, service, ServiceFinding.RequestsFailing, problem.Text, remedy.Text);
     }
 
     /// <param name="Requests">HAProxy's total, like <paramref name="Failures"/>.</param>
@@ -75,7 +78,14 @@ internal sealed class FailingRequestSearch
     /// <param name="Missed">The failures that were to be expected since the last one.</param>
     private readonly record struct Counts(long Requests, long Failures, double Recent, double Failed, double Missed = 0)
     {
-        public static Counts Of(HaproxyBackend backend, HaproxyServer server, Counts last, double weight)
+        public ServerSilence Silence { get; private init; }
+
+        public double Bad => Failed + Silence.Hung;
+
+        public double All => Recent + Silence.Hung;
+
+        public static Counts Of(
+            HaproxyBackend backend, HaproxyServer server, Counts last, double weight, DateTimeOffset now)
         {
             var (traffic, isHttp) = (server.Traffic, backend.Mode == "http");
             var errors = traffic.ConnectionErrors + (isHttp ? traffic.ResponseErrors : 0);
@@ -87,8 +97,10 @@ internal sealed class FailingRequestSearch
             var (added, failed) = (requests - last.Requests, failures - last.Failures);
             var missed = failed > 0 || last.Failed == 0 ? 0 : last.Missed + (added * last.Failed / last.Recent);
             // A failed check explains the failures before it. Many successes in a row show a repair.
-            return server.State != HaproxyServerState.Up || missed >= MinFailures ? new(requests, failures, 0, 0)
+            var isUsed = server.State is HaproxyServerState.Up or HaproxyServerState.Unchecked;
+            Counts counts = !isUsed || missed >= MinFailures ? new(requests, failures, 0, 0)
                 : new(requests, failures, (last.Recent * weight) + added, (last.Failed * weight) + failed, missed);
+            return counts with { Silence = isUsed && isHttp ? last.Silence.Next(traffic, now) : default };
         }
     }
 }

@@ -92,8 +92,8 @@ internal sealed class ServiceWatch : IDisposable
     public ClusterSnapshot Complete(ClusterSnapshot snapshot) => prober.Complete(observed is { IsEmpty: false } all
         ? snapshot with
         {
-            EmptyBackends = all.Backends, DownServers = all.Servers, ServiceFindings = all.Findings,
-            IncompleteReports = all.Incomplete,
+            EmptyBackends = all.Empty, UnprovenBackends = all.Unproven, DownServers = all.Servers,
+            ServiceFindings = all.Findings, IncompleteReports = all.Incomplete,
         }
         : snapshot);
 
@@ -170,6 +170,10 @@ internal sealed class ServiceWatch : IDisposable
     private sealed record Observations(ImmutableArray<EmptyBackend> Backends, ImmutableArray<DownServer> Servers,
         ImmutableArray<ServiceFinding> Findings, ImmutableArray<string> Incomplete)
     {
+        public ImmutableArray<EmptyBackend> Empty { get; } = Backends.RemoveAll(static one => one.IsUnproven);
+
+        public ImmutableArray<EmptyBackend> Unproven { get; } = Backends.RemoveAll(static one => !one.IsUnproven);
+
         public bool IsEmpty => Backends.IsEmpty && Servers.IsEmpty && Findings.IsEmpty;
 
         public bool IsSameAs(Observations other) => Backends.SequenceEqual(other.Backends)

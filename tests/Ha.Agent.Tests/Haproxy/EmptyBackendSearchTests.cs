@@ -48,6 +48,31 @@ public sealed class EmptyBackendSearchTests
                 Found(6, 3), Found(7, 4)]);
     }
 
+    [Theory]
+    [InlineData("UP", 0)]
+    [InlineData("DOWN", 1)]
+    public void MaintenanceRemovesTheFailedCheck_TheServiceIsUnprovenUntilTheNextResult(string result, int problems)
+    {
+        Read(Service("DOWN"));
+        for (var count = 0; count < 100; count++) Assert.True(Assert.Single(Read(Service("no check"))).IsUnproven);
+        Assert.True(Assert.Single(Read(Service("UP 1/3", check: "INI"))).IsUnproven);
+
+        var found = Read(Service(result));
+
+        Assert.Equal(problems, found.Count);
+        Assert.DoesNotContain(found, static backend => backend.IsUnproven);
+    }
+
+    [Fact]
+    public void ClientsGiveUpOnFailingRequests_APassingCheckProvesNothing()
+    {
+        for (var failed = 0; failed < 4; failed++) Read(Service("UP", failed));
+        now = now.AddMinutes(2);
+
+        Assert.True(Assert.Single(Read(Service("UP", failed: 3))).IsUnproven);
+        Assert.Empty(Read(Service("UP", failed: 3, served: 1)));
+    }
+
     private static HaproxyStatus Service(string status, int failed = 0, int served = 0, string check = "L4CON")
     {
         var live = Live(failed + served, ("ha.shop", status != "DOWN"), ("other", true));

@@ -11,6 +11,7 @@ public sealed class FailingRequestSearchTests
     private readonly EmptyBackendSearch empty = new();
     private List<EmptyBackend> down = [];
     private string second = "UP";
+    private int hangPerReading, hanging;
     private DateTimeOffset now = DateTimeOffset.UnixEpoch;
 
     [Theory]
@@ -77,6 +78,57 @@ public sealed class FailingRequestSearchTests
         Assert.Empty(Run(readings: 2, (1, 0), (1, 0)));
     }
 
+    [Fact]
+    public void ServerWithoutACheckFailsRequests_IsFound()
+    {
+        second = "no check";
+
+        Assert.Single(Run(readings: 5, (10, 0), (0, 10)));
+    }
+
+    [Fact]
+    public void ServerPassesItsCheckAndHangs_IsNamedBeforeTheTimeout_UntilItResponds()
+    {
+        Run(readings: 2, (4, 0), (4, 0));
+        hangPerReading = 4;
+        Assert.Empty(Run(readings: 5, (4, 0), (0, 0)));
+
+        var found = Assert.Single(Run(readings: 1, (4, 0), (0, 0)));
+
+        Assert.Equal((false, true), (Names(found, 0), Names(found, 1)));
+        Assert.Empty(Run(readings: 1, (4, 0), (1, 0)));
+    }
+
+    [Fact]
+    public void UploadsBeginTogether_RaiseNothing()
+    {
+        hangPerReading = 20;
+        Run(readings: 2, (0, 0), (0, 0));
+        hangPerReading = 0;
+
+        Assert.Empty(Run(readings: 30, (0, 0), (0, 0)));
+    }
+
+    [Theory]
+    [InlineData(1.2, 0.25)]
+    [InlineData(1.2, 0.5)]
+    [InlineData(20, 0.1)]
+    public void FailuresLastAtARandomRate_ThroughReloads_TheFindingNeverEnds(double perSecond, double share)
+    {
+        for (var seed = 0; seed < 10; seed++)
+        {
+            var random = new Random(seed);
+            int Draw(double part) => Enumerable.Range(0, 200).Count(_ => random.NextDouble() < perSecond * part / 100);
+            Run(readings: 2, (0, 0), (0, 12));
+            for (var reading = 0; reading < 150; reading++)
+            {
+                if (reading % 10 == 0) Array.Clear(totals);
+                Assert.True(Run(readings: 1, (Draw(0.5), 0), (Draw(0.5 - share), Draw(share))) is [_],
+                    $"seed {seed}, reading {reading}");
+            }
+        }
+    }
+
     private static bool Names(ServiceFinding finding, int server) =>
         finding.Sentence.Contains($"10.0.0.{server}:80", StringComparison.Ordinal);
 
@@ -88,15 +140,24 @@ public sealed class FailingRequestSearchTests
         {
             for (var at = 0; at < totals.Length; at++)
                 totals[at] = (totals[at].Good + perReading[at].Good, totals[at].Bad + perReading[at].Bad);
+            hanging += hangPerReading;
             var servers = backend.Servers.Select((server, at) => server with
             {
                 Address = $"10.0.0.{at}:80",
-                Traffic = server.Traffic with { Responses = [0, totals[at].Good, 0, 0, totals[at].Bad, 0] },
+                Traffic = server.Traffic with
+                {
+                    Responses = [0, totals[at].Good, 0, 0, totals[at].Bad, 0], Sessions = at * hanging,
+                    SessionsTotal = totals[at].Good + totals[at].Bad + (at * hanging),
+                },
             });
             var shop = backend with
             {
                 Name = "ha.shop", Servers = [.. servers],
-                Traffic = backend.Traffic with { SessionsTotal = 1, Responses = [0, totals.Sum(one => one.Good)] },
+                Traffic = backend.Traffic with
+                {
+                    SessionsTotal = totals.Sum(one => one.Good + one.Bad) + hanging,
+                    Responses = [0, totals.Sum(one => one.Good)],
+                },
             };
             found = search.Find([status with { Backends = [shop] }], now = now.AddSeconds(2));
             down = empty.In([status with { Backends = [shop] }], now);

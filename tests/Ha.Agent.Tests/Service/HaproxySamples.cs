@@ -18,6 +18,7 @@ internal static class HaproxySamples
                 "DOWN" => HaproxyServerState.Down,
                 "MAINT" => HaproxyServerState.Maintenance,
                 "DRAIN" => HaproxyServerState.Drain,
+                "no check" => HaproxyServerState.Unchecked,
                 _ => HaproxyServerState.Up,
             },
             Admin = HaproxyServerAdmin.Ready,
