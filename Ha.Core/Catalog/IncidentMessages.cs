@@ -14,6 +14,10 @@ public static class IncidentMessages
     public static Message OutageGroupStopped(string service, string reason) =>
         Message.Of($"{service} was stopped{(reason.Length > 0 ? $": {reason}" : "")}");
 
+    /// <summary>An outage that no other problem of health explains.</summary>
+    public static Message HealthOutage(string service, string cause) =>
+        Message.Of($"{service} is unavailable{(cause.Length > 0 ? $": {cause}" : "")}");
+
     /// <summary>The affected services. The list is shortened if there are many.</summary>
     public static Message EffectServices(IReadOnlyList<string> services, int count) => count == 1
         ? Message.Of($"{services}")

@@ -44,6 +44,10 @@ public static class VirtualIpMessages
         Message.Of($"Virtual IP {address} was restored after another process had removed it from {interfaceName}. "
             + $"If systemd-networkd was restarted, set KeepConfiguration=yes for this interface.{repeats}");
 
+    public static Message VipsAnnouncedAfterAbsence(string node, TimeSpan absence) =>
+        Message.Of($"Node {node} has announced its virtual IPs again. It stalled or was isolated {absence} ago, "
+            + $"and another node may have drawn their clients.");
+
     public static Message VipRemoved(string address, string interfaceName) =>
         Message.Of($"another process removed {address} from {interfaceName}");
 

@@ -124,8 +124,7 @@ public sealed record ServiceOutage(string Group, DateTimeOffset From, DateTimeOf
     /// <summary>The cause with the output of a tool; null if there is none.</summary>
     public string? Detail { get; init; }
 
-    /// <summary>Whether the outage may have begun later, because a node that was still running has not reported.
-    /// </summary>
+    /// <summary>Whether the outage may have been shorter, because no node could see a part of it.</summary>
     public bool IsUpperBound { get; init; }
 
     /// <summary>The node that served before the outage; null if it is unknown.</summary>

@@ -17,6 +17,11 @@ public sealed class OutageSeedTests
     [InlineData(373, FaultKind.Pause, "a time that no agent saw is an upper bound")]
     [InlineData(1108, FaultKind.AgentKilled, "a time without the owner's agent is an upper bound")]
     [InlineData(12, FaultKind.CutPair, "an owner's clients refute a peer even after a power loss")]
+    [InlineData(2011, FaultKind.AgentKilled, "a time that no probe covers is an upper bound")]
+    [InlineData(1155, FaultKind.Deaf, "a takeover does not prove that a stalled owner has failed")]
+    [InlineData(779, FaultKind.HostChanged, "the time between two slow probes is no success")]
+    [InlineData(2947, FaultKind.CutPair, "an outage begins after the owner's last answered client")]
+    [InlineData(4088, FaultKind.ArbiterDown, "an owner's log outweighs its outdated heartbeats")]
     public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, new SeedOptions { Mix = ClusterMix.Outages });

@@ -29,7 +29,7 @@ internal sealed class IncidentWatch : IDisposable
     private readonly Queue<IncidentState> unsent = new();
     private readonly ManualResetEvent closed = new(initialState: false);
     private readonly Thread thread;
-    private volatile Published published = new(new([], null), [], [], Version: 1);
+    private volatile Published published = new(new([], null), [], [], [], Version: 1);
     private ClusterSnapshot? observed;
     private (DateTimeOffset Wall, long Timestamp) roundAt = (DateTimeOffset.UtcNow, Stopwatch.GetTimestamp());
     private int sendingDebt;
@@ -50,13 +50,14 @@ internal sealed class IncidentWatch : IDisposable
 
     public RecentIncidents Recent => published.Recent;
 
-    /// <summary>Loop: adds the problems' start times and the served addresses to a snapshot.</summary>
+    /// <summary>Loop: adds the problems' start times and the timeline's present state to a snapshot.</summary>
     public ClusterSnapshot Complete(ClusterSnapshot snapshot)
     {
         var current = published;
         return snapshot with
         {
-            ProblemStarts = current.Starts, ServedElsewhere = current.Served, IncidentsVersion = current.Version,
+            ProblemStarts = current.Starts, ServedElsewhere = current.Served, Outages = current.Outages,
+            IncidentsVersion = current.Version,
         };
     }
 
@@ -136,10 +137,11 @@ internal sealed class IncidentWatch : IDisposable
     {
         var (before, starts) = (published, tracker.ProblemStarts);
         if (tracker.Version == before.Version && starts.SequenceEqual(before.Starts)
-            && tracker.ServedElsewhere.SequenceEqual(before.Served)) return false;
+            && tracker.ServedElsewhere.SequenceEqual(before.Served) && tracker.LastingOutages == before.Outages)
+            return false;
         var state = tracker.Own;
-        published = new(
-            new([.. state.Incidents.Reverse()], state.ObservedFrom), starts, tracker.ServedElsewhere, tracker.Version);
+        published = new(new([.. state.Incidents.Reverse()], state.ObservedFrom), starts, tracker.ServedElsewhere,
+            tracker.LastingOutages, tracker.Version);
         publication.Renew();
         return true;
     }
@@ -161,5 +163,5 @@ internal sealed class IncidentWatch : IDisposable
     private sealed record Arrival(ClusterEvent Event, DateTimeOffset At);
 
     private sealed record Published(RecentIncidents Recent, ImmutableArray<ProblemStart> Starts,
-        ImmutableArray<ServedAddress> Served, long Version);
+        ImmutableArray<ServedAddress> Served, ImmutableArray<ServiceOutage> Outages, long Version);
 }

@@ -18,7 +18,6 @@ internal sealed class ProbeSeries
     public static readonly TimeSpan Validity = TimeSpan.FromSeconds(2);
 
     private MonotonicTime sentAt = MonotonicTime.LongAgo;
-    private MonotonicTime silentSince;
     private bool isPending;
     private bool isConfirmed;
 
@@ -28,6 +27,9 @@ internal sealed class ProbeSeries
     public int Misses { get; private set; }
 
     public MonotonicTime AnsweredAt { get; private set; } = MonotonicTime.LongAgo;
+
+    /// <summary>When the first of the misses in a row was sent.</summary>
+    public MonotonicTime SilentSince { get; private set; }
 
     public bool HasAnswered => AnsweredAt != MonotonicTime.LongAgo;
 
@@ -41,15 +43,15 @@ internal sealed class ProbeSeries
 
     /// <summary>Whether the result depends on a newer answer of any host on the link.</summary>
     public bool NeedsEvidence(MonotonicTime now, MonotonicTime linkAnsweredAt) =>
-        Misses > 0 && (linkAnsweredAt <= silentSince || now - linkAnsweredAt >= Validity / 2);
+        Misses > 0 && (linkAnsweredAt <= SilentSince || now - linkAnsweredAt >= Validity / 2);
 
     /// <param name="linkAnsweredAt">When any host on the link last answered this node.</param>
     public void NoteSent(MonotonicTime now, MonotonicTime linkAnsweredAt)
     {
-        if (Misses == 0) silentSince = now;
+        if (Misses == 0) SilentSince = now;
         (sentAt, isPending) = (now, true);
         // The evidence must precede this probe, or a link that has just returned would turn its silence into a failure.
-        isConfirmed = linkAnsweredAt > silentSince && now - linkAnsweredAt < Validity;
+        isConfirmed = linkAnsweredAt > SilentSince && now - linkAnsweredAt < Validity;
     }
 
     public void NoteAnswer(MonotonicTime now) =>

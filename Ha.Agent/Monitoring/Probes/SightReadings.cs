@@ -75,7 +75,10 @@ internal sealed class SightReadings(TimeProvider clock)
         else if (holder is { AddressSight: Sight.Failed } && isReached)
         {
             var isNext = state.Sight != Sight.Failed && now - state.ServedAt < ProbeSeries.Validity;
-            Set(state, Sight.Failed, holder.Peer.Node, isNext ? state.ServedAt : now - Doubt);
+            // Most of the time between two slow probes is unknown.
+            var from = MonotonicTime.Max(state.ServedAt, holder.Address.Series.SilentSince - Doubt);
+            if (state.Sight == Sight.Served && from > state.ServedAt) Set(state, Sight.Blind, on: null, state.ServedAt);
+            Set(state, Sight.Failed, holder.Peer.Node, isNext ? from : now - Doubt);
         }
         // A silence that is still in doubt changes nothing.
         else if (holder is not { AddressSight: Sight.Served } || holder.Peer.Node != state.On)
@@ -86,15 +89,27 @@ internal sealed class SightReadings(TimeProvider clock)
 
     private void RecordClients(SightedAddress vip, State state, MonotonicTime now)
     {
-        var servedAt = vip.Own.ServedAt;
+        // The last handshake before a release may still wait for the uplink.
+        if (vip.Own.HasServed || state.HandshakeAt == state.AnsweredAt) state.HandshakeAt = vip.Own.ServedAt;
+        var servedAt = state.HandshakeAt;
         state.AnswersFrom = now - servedAt >= MaxPause ? null : state.AnswersFrom ?? WallOf(servedAt);
         // A node whose frames are lost answers its clients too.
         if (vip.Uplink == Sight.Failed && state.AnswersFrom < WallOf(now - Doubt))
             state.AnswersFrom = WallOf(now - Doubt);
-        if (vip.Uplink != Sight.Served || state.AnswersFrom is not { } from || servedAt < state.AnsweredAt + Doubt)
-            return;
+        var mayBeLast = servedAt > state.AnsweredAt && now - servedAt > ProbeSeries.Round / 2;
+        if (vip.Uplink != Sight.Served || state.AnswersFrom is not { } from
+            || (servedAt < state.AnsweredAt + Doubt && !mayBeLast)) return;
         state.AnsweredAt = servedAt;
-        Enqueue(new(state.Resource, Sight.Served, On: null, from) { AnsweredAt = WallOf(servedAt) });
+        var lostAt = MonotonicTime.LongAgo;
+        foreach (var copy in vip.Copies)
+        {
+            if (copy.Host.Series is { Result: Sight.Failed } host) lostAt = MonotonicTime.Max(lostAt, host.SilentSince);
+        }
+
+        Enqueue(new(state.Resource, Sight.Served, On: null, from)
+        {
+            AnsweredAt = WallOf(servedAt), PeerLostAt = lostAt == MonotonicTime.LongAgo ? null : WallOf(lostAt),
+        });
     }
 
     private void Set(State state, Sight sight, string? on, MonotonicTime from)
@@ -131,6 +146,9 @@ internal sealed class SightReadings(TimeProvider clock)
         /// <summary>The start of the handshakes that this node has answered without a pause.</summary>
         public DateTimeOffset? AnswersFrom { get; set; }
 
+        public MonotonicTime HandshakeAt { get; set; } = MonotonicTime.LongAgo;
+
+        /// <summary>The last handshake that is in a reading.</summary>
         public MonotonicTime AnsweredAt { get; set; } = MonotonicTime.LongAgo;
     }
 }

@@ -37,8 +37,12 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         : doubtedAt == MonotonicTime.Never ? MonotonicTime.Min(nextProbeAt, peer.SilentFrom)
         : !IsInDoubt ? MonotonicTime.Never : trustedAt == MonotonicTime.Never ? nextProbeAt : trustedAt;
 
-    // Neighbours that did not respond before prove nothing by their silence.
-    private bool IsInDoubt => doubtedAt != MonotonicTime.Never && !isTrusted && missedTests < MaxMissedTests;
+    /// <summary>Neighbours that did not respond before prove nothing by their silence.</summary>
+    public bool IsInDoubt => doubtedAt != MonotonicTime.Never && !isTrusted && missedTests < MaxMissedTests;
+
+    /// <summary>A time between the last heartbeat and the first missing one; null unless this node is isolated.
+    /// </summary>
+    public MonotonicTime? IsolatedSince => IsIsolated ? doubtedAt - (work.MaxDeadtime * 3 / 8) : null;
 
     private TimeSpan ResponseTime => work.MaxDeadtime / 4;
 
@@ -110,12 +114,11 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         (doubtedAt, trustedAt, isTrusted, wasIsolated) = (MonotonicTime.Never, MonotonicTime.Never, false, false);
     }
 
-    // The isolation began between the last heartbeat and the first missing one.
     private void ReportReturn()
     {
         // With fast timers, a slow neighbour looks like a short isolation.
-        if (!IsIsolated || step.At < doubtedAt + (2 * MaxInterval)) return;
+        if (IsolatedSince is not { } since || step.At < doubtedAt + (2 * MaxInterval)) return;
         events.Warn(EventKind.NetworkChanged, nodes.LocalName,
-            NodeMessages.NodeIsolationEnded(nodes.LocalName, step.At - doubtedAt + (work.MaxDeadtime * 3 / 8)));
+            NodeMessages.NodeIsolationEnded(nodes.LocalName, step.At - since));
     }
 }

@@ -19,6 +19,13 @@ internal sealed class BackendProblems(ClusterSnapshot cluster)
 
     public IEnumerable<VerdictProblem> Empty() => cluster.EmptyBackends.Select(Of).OfType<VerdictProblem>();
 
+    /// <summary>The services that were down, and that no check or request has proved to work since.</summary>
+    public IEnumerable<string> UnprovenServices() =>
+        from backend in cluster.UnprovenBackends
+        from service in Services[(ProxyNames.ServiceOf(backend.Backend), backend.Resource)]
+        where cluster.Groups.Any(one => one.ActiveOn.Contains(backend.Node) && ServiceName.Carries(one, service))
+        select service.Id;
+
     /// <summary>A backend without a server; null on a node that receives none of its clients.</summary>
     public VerdictProblem? Of(EmptyBackend empty) => HasClients(KeyOf(empty), empty.IsPartial) ? Describe(empty) : null;
 

@@ -13,7 +13,7 @@ internal sealed record ServiceFault(string Cause)
     public TimeSpan Age { get; init; }
 }
 
-/// <summary>Derives the state of each load-balanced service from one snapshot.</summary>
+/// <summary>Derives the state of each load-balanced service from a snapshot, with the timeline's outages.</summary>
 public sealed class ServiceStates
 {
     private readonly ClusterSnapshot cluster;
@@ -23,6 +23,8 @@ public sealed class ServiceStates
     private readonly ILookup<string, ServiceFinding> findings;
     private readonly ILookup<string, ServiceFinding> failing;
     private readonly BackendProblems problems;
+    private readonly HashSet<string> unproven;
+    private readonly ILookup<string, ServiceOutage> outages;
 
     internal ServiceStates(ClusterSnapshot cluster)
     {
@@ -42,6 +44,9 @@ public sealed class ServiceStates
         failing = cluster.ServiceFindings.Where(static found => found.Kind == ServiceFinding.RequestsFailing)
             .ToLookup(static found => found.Resource);
         problems = new(cluster);
+        unproven = [.. problems.UnprovenServices()];
+        outages = (from outage in cluster.Outages from address in outage.Addresses select (address, outage))
+            .ToLookup(static entry => entry.address, static entry => entry.outage);
     }
 
     /// <summary>The state of each service, in configuration order.</summary>
@@ -73,6 +78,8 @@ public sealed class ServiceStates
     private ServiceHealth Of(ServiceSnapshot service)
     {
         var node = service.Listen.Select(HolderOf).FirstOrDefault(static holder => holder is not null);
+        if (service.Listen.SelectMany(port => outages[port.Address]).FirstOrDefault() is { } outage)
+            return new(service.Id, ServiceState.Down) { Node = node, Cause = outage.Cause };
         if (service.Listen.FirstOrDefault(port => HolderOf(port) is null) is { } lost)
             return OfAddress(service, lost) with { Node = node };
         if (node is null) return new(service.Id, ServiceState.Unknown);
@@ -86,6 +93,7 @@ public sealed class ServiceStates
             : failing[service.Id].FirstOrDefault() is { } share ? (ServiceState.Degraded, share.Sentence)
             : down.Count > 0 ? (ServiceState.Degraded, BackendProblems.Of(down).Sentence)
             : cluster.IncompleteReports.Contains(node) ? (ServiceState.Unknown, HealthTooManyFailures(node).Text)
+            : unproven.Contains(service.Id) ? (ServiceState.Unknown, LoadBalancerMessages.ServiceUnproven().Text)
             : (ServiceState.Online, (string?)null);
         return new(service.Id, state)
         {
@@ -101,19 +109,14 @@ public sealed class ServiceStates
             ? MirrorState.InSync : MirrorState.Lagging,
     };
 
-    private ServiceHealth OfAddress(ServiceSnapshot service, ServiceEndpoint port)
-    {
-        var address = port.Address;
-        if (!groups.TryGetValue(port.Resource, out var known) || (known.Condition.Value.Fault is null
-            && (known.Group.State is GroupState.Unknown or GroupState.Moving
-                || Deliberate.MayRunUnmanaged(cluster, known.Group)
-                || cluster.ServedElsewhere.Any(served => served.Address == address))))
-            return new(service.Id, ServiceState.Unknown) { Cause = HealthGroupUnknown(address).Text };
-        return new(service.Id, ServiceState.Down)
-        {
-            Cause = known.Condition.Value.Fault?.Brief() ?? HealthGroupDown(address, reason: "").Text,
-        };
-    }
+    // An address that has never run has no timeline.
+    private ServiceHealth OfAddress(ServiceSnapshot service, ServiceEndpoint port) =>
+        groups.TryGetValue(port.Resource, out var known) && known.Condition.Value.Node is null
+        && known.Group.State is not (GroupState.Unknown or GroupState.Moving)
+        && !Deliberate.MayRunUnmanaged(cluster, known.Group)
+        && !cluster.ServedElsewhere.Any(served => served.Address == port.Address)
+            ? new(service.Id, ServiceState.Down) { Cause = HealthGroupDown(port.Address, reason: "").Text }
+            : new(service.Id, ServiceState.Unknown) { Cause = HealthGroupUnknown(port.Address).Text };
 
     private string? HolderOf(ServiceEndpoint port) =>
         groups.TryGetValue(port.Resource, out var known) && known.Condition.Value is var condition

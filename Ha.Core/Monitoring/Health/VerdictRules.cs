@@ -11,8 +11,6 @@ public static class VerdictRules
 {
     public static readonly TimeSpan Stale = TimeSpan.FromSeconds(3);
 
-    private static readonly TimeSpan LongMove = TimeSpan.FromSeconds(3);
-
     /// <param name="now">The current time, by the clock of the snapshot's node.</param>
     public static ClusterVerdict Of(ClusterSnapshot cluster, DateTimeOffset now)
     {
@@ -28,7 +26,7 @@ public static class VerdictRules
             .DistinctBy(static fault => fault.Id).ToList();
         var backends = new BackendProblems(cluster);
         bool IsGenuine(VerdictProblem? backend) => !hostFaults.Exists(fault => fault.Node == backend?.Node);
-        problems.AddRange(cluster.Groups.Select(group => Service(cluster, group, now))
+        problems.AddRange(cluster.Groups.Select(group => Service(cluster, group))
             .Append(ClientProblems.Isolation(cluster)).Concat(hostFaults)
             .Concat(backends.Empty().Where(IsGenuine))
             .Concat(cluster.Checks.Select(check => ClientProblems.Check(cluster, check))).OfType<VerdictProblem>());
@@ -37,6 +35,7 @@ public static class VerdictRules
         Configuration(problems, cluster);
         problems.AddRange(FindingProblems.Of(cluster)
             .Where(found => !hostFaults.Exists(fault => fault.Id == found.Id)));
+        foreach (var outage in cluster.View is null ? [] : cluster.Outages) Outage(problems, cluster, outage);
         foreach (var group in cluster.Groups) Restart(problems, group);
         problems.AddRange(cluster.Nodes.Where(static node => node.Product == NodeProduct.Keepalived).Select(Bridge));
         AbsentNodes(problems, cluster, reported: Redundancy.Check(problems, cluster));
@@ -141,7 +140,7 @@ public static class VerdictRules
         }
     }
 
-    private static VerdictProblem? Service(ClusterSnapshot cluster, GroupSnapshot group, DateTimeOffset now)
+    private static VerdictProblem? Service(ClusterSnapshot cluster, GroupSnapshot group)
     {
         if (cluster.View is null) return null;
         // A failed clone instance on a node without clients affects only redundancy.
@@ -163,7 +162,8 @@ public static class VerdictRules
         var problem = group.State switch
         {
             GroupState.Active => null,
-            GroupState.Moving => Moving(cluster, group, now),
+            GroupState.Moving => Problems.Warning(group.Id,
+                group.PlacedOn is { } target ? HealthGroupMoving(name, target) : HealthGroupStopping(name)),
             GroupState.Unknown => Problems.Unknown(group.Id, HealthGroupUnknown(name)),
             GroupState.Stopped or GroupState.Failed => Problems.Down(group.Id, HealthGroupDown(name, group.Reason)),
             GroupState.Blocked =>
@@ -179,15 +179,18 @@ public static class VerdictRules
             with { Group = group.Id, IsPlanned = Deliberate.IsStopped(cluster, group) };
     }
 
-    // Without probes, only the time shows that clients are waiting for a start.
-    private static VerdictProblem Moving(ClusterSnapshot cluster, GroupSnapshot group, DateTimeOffset now)
+    // Health is critical whenever the timeline has an outage. A problem that names its cause says more.
+    private static void Outage(List<VerdictProblem> problems, ClusterSnapshot cluster, ServiceOutage outage)
     {
-        var name = ServiceName.Of(group);
-        return now - group.Since > LongMove && !Redundancy.Followers(cluster, group).Any()
-            && ServiceCondition.Of(cluster, group) is { Node: null, Probes.Count: 0 }
+        if (cluster.Groups.FirstOrDefault(one => one.Id == outage.Group) is not { } group
+            || problems.Exists(known => known is { Level: VerdictLevel.Down, Service: null }
+                && ((known.Group ?? group.Id) == group.Id || group.Needs.Contains(known.Group!)))) return;
+        var name = outage.Addresses.IsEmpty ? ServiceName.Of(group) : string.Join(", ", outage.Addresses);
+        var problem = group.State == GroupState.Moving
             ? Problems.Down(group.Id, HealthGroupInterrupted(name), RemedyFindPendingOperation())
-            : Problems.Warning(group.Id,
-                group.PlacedOn is { } target ? HealthGroupMoving(name, target) : HealthGroupStopping(name));
+            : Problems.Down(group.Id, IncidentMessages.HealthOutage(name, outage.Cause),
+                group.ActiveOn.IsEmpty ? RemedyFindPlacement() : RemedyCheckService(group.ActiveOn));
+        problems.Add(problem with { Group = group.Id, IsPlanned = outage.IsPlanned, Since = outage.From });
     }
 
     // A known fault of the service is more specific than a failed probe, and replaces it.

@@ -23,9 +23,7 @@ internal sealed class ActiveProblems
     /// <param name="isOrdered">Whether planned work is interrupting a group.</param>
     public List<ActiveProblem> Update(ClusterSnapshot cluster, Predicate<string> isOrdered, DateTimeOffset now)
     {
-        // Only the problem of a moving group depends on the time.
-        if (!ReferenceEquals(cluster, evaluated)
-            || cluster.Groups.Any(static group => group.State == GroupState.Moving))
+        if (!ReferenceEquals(cluster, evaluated))
             (evaluated, health) = (cluster, VerdictRules.Of(cluster with { TakenAt = now, ProblemStarts = [] }, now));
         var (isCutOff, before, active) = (AddressRecorder.IsCutOff(cluster), starts, new List<ActiveProblem>());
         starts = [];
@@ -64,7 +62,8 @@ internal sealed class ActiveProblems
             : node is not null ? Subjects.Node(node) : Subjects.Topic(problem.Subject);
     }
 
-    // A move is progress.
+    // A move is progress. An outage is recorded as such, because a returning node may refute it.
     private static bool IsRecorded(VerdictProblem problem) => problem.Level is VerdictLevel.Warning or VerdictLevel.Down
-        && !problem.Is(nameof(HealthGroupMoving)) && !problem.Is(nameof(HealthGroupStopping));
+        && !problem.Is(nameof(HealthGroupMoving)) && !problem.Is(nameof(HealthGroupStopping))
+        && !problem.Is(nameof(IncidentMessages.HealthOutage));
 }

@@ -165,6 +165,7 @@ internal sealed class IncidentRevision(
     {
         var areServed = incidents.Exists(static incident => incident is { EndedAt: null, IsHarmless: true })
             && ClientEvidence.AreServed(cluster);
+        var unproven = new BackendProblems(cluster).UnprovenServices().Select(Subjects.Service).ToHashSet();
         for (var at = 0; at < incidents.Count; at++)
         {
             if (incidents[at] is { EndedAt: null, IsHarmless: true } && !areServed)
@@ -178,8 +179,8 @@ internal sealed class IncidentRevision(
                 IsFlapping = incident.IsFlapping || Flapping.IsShownBy(incident, incidents, now),
                 AlertSeverity = isDue ? incident.Severity : incident.AlertSeverity,
                 IsClosed = incident.EndedAt is { } end
-                    && (incident.IsClosed || (mayAlert && (now - end >= Flapping.QuietOf(incident)
-                        || Period.IsFuture(end, now)))),
+                    && (incident.IsClosed || (mayAlert && !unproven.Contains(incident.Subject!)
+                        && (now - end >= Flapping.QuietOf(incident) || Period.IsFuture(end, now)))),
             };
         }
 

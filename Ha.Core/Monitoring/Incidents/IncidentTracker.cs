@@ -72,6 +72,9 @@ public sealed class IncidentTracker
     /// <summary>The virtual IPs that this node sees served by a node that is no member.</summary>
     public ImmutableArray<ServedAddress> ServedElsewhere { get; private set; } = [];
 
+    /// <summary>The outages of groups that last. It stays the same instance while they do not change.</summary>
+    public ImmutableArray<ServiceOutage> LastingOutages { get; private set; } = [];
+
     /// <summary>The start and the incident of each active problem.</summary>
     public ImmutableArray<ProblemStart> ProblemStarts
     {
@@ -162,12 +165,15 @@ public sealed class IncidentTracker
             log.Put(Subjects.Work, new(RunKind.Drill, On: null, drill.StartedAt - GroupCauses.Delay,
                 drill.EndedAt + Flapping.Quiet ?? drill.StartedAt + MaxDrill));
         }
-        // The engine measures its isolation with the prober's search for neighbours.
-        else if (latest is not null && happened.Node == localNode
-            && long.TryParse(happened.Fact("isolationMs"), CultureInfo.InvariantCulture, out var isolation))
+        else if (latest is not null && happened.Node == localNode)
         {
-            addresses.NoteIsolation(latest, new(now.AddMilliseconds(-isolation), now));
+            // The engine measures its isolation with the prober's search for neighbours.
+            if (Past("isolationMs") is { } isolation) addresses.NoteIsolation(latest, isolation);
+            if (Past("absenceMs") is { } absence) addresses.NoteAnnouncement(latest, absence);
         }
+
+        Period? Past(string fact) => long.TryParse(happened.Fact(fact), CultureInfo.InvariantCulture, out var length)
+            ? new(now.AddMilliseconds(-length), now) : null;
     }
 
     /// <summary>Takes a snapshot. Call it for each new one, so that short outages are measured.</summary>
@@ -199,10 +205,14 @@ public sealed class IncidentTracker
         active = problems.Update(
             cluster, group => log.OpenRun(Subjects.Causes(group), RunKind.Ordered) is not null, now);
         // A peer's observations cannot be compared while its clock differs.
-        var clocksDiffer = cluster.Nodes.Any(static node => node.ClockOffsetSeconds is not null);
-        if (clocksDiffered && !clocksDiffer) log.Freeze(now);
-        clocksDiffered = clocksDiffer;
-        if (IsWriter) Revise(cluster, now);
+        var skewed = cluster.Nodes.Where(static node => node.ClockOffsetSeconds is not null)
+            .Select(static node => node.Name).ToList();
+        if (clocksDiffered && skewed is []) log.Freeze(now);
+        clocksDiffered = skewed is not [];
+        var outages = new Outages(cluster, log.All.Where(track => !skewed.Contains(track.Observer)), now);
+        ImmutableArray<ServiceOutage> lasting = AddressRecorder.IsCutOff(cluster) ? [] : [.. outages.Lasting()];
+        if (!IncidentStore.AreEqual(lasting, LastingOutages)) LastingOutages = lasting;
+        if (IsWriter) Revise(cluster, outages, now);
         isClosing = store.Incidents.Any(incident => !incident.IsClosed
             && (incident.EndedAt is not null || incident.Kind == IncidentKind.Drill));
         return CriticalChanges();
@@ -233,11 +243,8 @@ public sealed class IncidentTracker
         observedFrom ??= log.Own.Any(static track => track.Periods(RunKind.Running).Any()) ? now : null;
     }
 
-    private void Revise(ClusterSnapshot cluster, DateTimeOffset now)
+    private void Revise(ClusterSnapshot cluster, Outages outages, DateTimeOffset now)
     {
-        var skewed = cluster.Nodes.Where(static node => node.ClockOffsetSeconds is not null)
-            .Select(static node => node.Name).ToList();
-        var outages = new Outages(cluster, log.All.Where(track => !skewed.Contains(track.Observer)), now);
         var revision = new IncidentRevision(store.Incidents, cluster, outages.Drills, now)
         {
             IsAfterRestart = (now - restartedAt).Duration() < Rediscovery,
@@ -247,7 +254,7 @@ public sealed class IncidentTracker
         if (!writer.IsSettling)
         {
             var horizon = Period.IsFuture(store.EvictedUntil, now) ? default : store.EvictedUntil;
-            revision.Apply(outages.BySubject(skewed is [] ? horizon : Period.Later(horizon, now - Activity)),
+            revision.Apply(outages.BySubject(clocksDiffered ? Period.Later(horizon, now - Activity) : horizon),
                 mayLast: !AddressRecorder.IsCutOff(cluster));
             foreach (var problem in unassigned) revision.Add(problem);
             foreach (var split in SplitBrains.Of(outages, cluster, now)) revision.AddSplit(split);

@@ -32,6 +32,12 @@ internal sealed class Outages(ClusterSnapshot cluster, IEnumerable<Track> all, D
     public Timeline TimelineOf(string subject) => timelines.TryGetValue(subject, out var known) ? known
         : timelines[subject] = new([.. tracks[subject]]);
 
+    /// <summary>The outages of groups that last, and that the members have had the time to refute.</summary>
+    public IEnumerable<ServiceOutage> Lasting() => Subjects.Groups(cluster)
+        .SelectMany(group => OfGroup(group,
+            down => down.Period.To == now && down.Period.Length >= IncidentRevision.Unconfirmed))
+        .Where(static outage => outage.To is null);
+
     /// <summary>The outages of each subject that has observations.</summary>
     /// <param name="horizon">No outage begins before this time.</param>
     public Dictionary<string, MeasuredOutages> BySubject(DateTimeOffset horizon)
@@ -43,10 +49,7 @@ internal sealed class Outages(ClusterSnapshot cluster, IEnumerable<Track> all, D
             var targets = Subjects.Of(group).ToList();
             var from = CompleteFrom(
                 targets.Select(static one => one.Subject).Append(Subjects.Causes(group.Id)), horizon);
-            measured[Subjects.Group(group.Id)] = new(from, Joined(targets.SelectMany(target =>
-                TimelineOf(target.Subject).Downtimes(now).SelectMany(down => Explain(group.Id, down))
-                    .Select(outage =>
-                        outage with { Addresses = target.Vip is null ? [] : [target.Vip.Vip!.Address] }))));
+            measured[Subjects.Group(group.Id)] = new(from, OfGroup(group, static _ => true));
             foreach (var resource in group.Resources)
             {
                 var own = targets.FindIndex(target => target.Vip?.Id == resource.Id);
@@ -85,6 +88,12 @@ internal sealed class Outages(ClusterSnapshot cluster, IEnumerable<Track> all, D
 
         return joined;
     }
+
+    private List<ServiceOutage> OfGroup(GroupSnapshot served, Func<Downtime, bool> isWanted) => Joined(
+        from target in Subjects.Of(served)
+        from down in TimelineOf(target.Subject).Downtimes(now).Where(isWanted)
+        from outage in Explain(served.Id, down)
+        select outage with { Addresses = target.Vip is null ? [] : [target.Vip.Vip!.Address] });
 
     private DateTimeOffset CompleteFrom(IEnumerable<string> subjects, DateTimeOffset horizon) => subjects
         .Append(Subjects.Work).SelectMany(subject => tracks[subject]).Select(static track => track.CompleteFrom)

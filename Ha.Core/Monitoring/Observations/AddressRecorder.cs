@@ -27,7 +27,7 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
     /// <summary>The virtual IPs that the prober finds served by a node that is no member.</summary>
     public IEnumerable<ServedAddress> ServedElsewhere(ClusterSnapshot cluster) =>
         from target in Subjects.Groups(cluster).SelectMany(Subjects.Of)
-        let node = log.OpenRun(target.Subject, RunKind.Served)?.On
+        let node = (log.OpenRun(target.Subject, RunKind.Served) ?? log.OpenRun(target.Subject, RunKind.Claimed))?.On
         where node is not null && !cluster.View!.Members.Contains(node)
         select new ServedAddress(target.Vip!.Vip!.Address, node);
 
@@ -41,11 +41,14 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         {
             Set(Sight.Served, RunKind.Served);
             Set(Sight.Failed, RunKind.Failed);
+            log.Set(subject, RunKind.Claimed, next: null, reading.From);
         }
         else
         {
             last = Period.Later(reading.From, last);
             clients.Note(subject, new(reading.From, last));
+            // That peer finds this node failed too, but this node may crash before it learns that.
+            if (reading.PeerLostAt is { } lostAt) clients.Refute(subject, cluster.Node, Period.Of(lostAt, to: null));
             // A node serves before it has a view, and before it notices the end of its isolation.
             var knownFrom = log.OpenRun(subject, RunKind.Running) is { } run && run.On == cluster.Node
                 ? run.From : Period.Open;
@@ -68,6 +71,21 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
             // It is dated by the peers' silence, which may have begun earlier.
             foreach (var part in period.Without(clients.Of(subject)).OrderBy(static part => part.Length).TakeLast(1))
                 log.Put(subject, new(RunKind.Failed, cluster.Node, part.From, part.To));
+        }
+    }
+
+    /// <summary>The local node has announced its addresses at the end of a period that began with its absence.
+    /// </summary>
+    public void NoteAnnouncement(ClusterSnapshot cluster, Period period)
+    {
+        foreach (var (subject, vip) in Subjects.Groups(cluster).SelectMany(Subjects.Of))
+        {
+            if (vip?.Vip is not { IsRouted: not true }
+                || log.Find(subject)?.Periods(RunKind.Running, cluster.Node).Any() != true) continue;
+            log.Put(subject, new(RunKind.Unannounced, cluster.Node, period.From, period.To));
+            // Clients that have asked for the address again have found it without an announcement.
+            foreach (var (from, to) in clients.Of(subject).Where(one => period.Contains(one.From)).TakeLast(1))
+                log.Put(subject, new(RunKind.Served, cluster.Node, from, to));
         }
     }
 
@@ -128,7 +146,7 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
             if (serves && !cluster.Nodes.Any(node => node.Name == failure.On && node.State == NodeState.HalfConnected))
                 continue;
             // A peer that is back sends its log, which says since when.
-            log.Set(subject, RunKind.Served, serves ? failure with { Kind = RunKind.Served } : null,
+            log.Set(subject, RunKind.Claimed, serves ? failure with { Kind = RunKind.Claimed } : null,
                 LostAt(cluster, failure.On) ?? failure.From);
         }
     }
@@ -176,7 +194,7 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
             // success refutes this if only the heartbeats were lost.
             if (lostAt <= stoppedAt && stoppedAt < now && !IsCutOff(cluster)
                 && log.Find(subject)!.Periods(RunKind.Running, peer.Name).Any())
-                log.Put(subject, new(RunKind.Failed, peer.Name, stoppedAt.Value, now));
+                log.Put(subject, new(RunKind.Replaced, peer.Name, stoppedAt.Value, now));
         }
     }
 

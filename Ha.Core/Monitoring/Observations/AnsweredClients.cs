@@ -30,8 +30,11 @@ internal sealed class AnsweredClients(ObservationLog log)
         var hasRefuted = false;
         foreach (var track in log.Others.Where(track => answered.ContainsKey(track.Subject)).ToList())
         {
-            foreach (var run in track.Runs.Where(run => run.Kind == RunKind.Failed && run.On == localNode))
+            foreach (var run in track.Runs.Where(run =>
+                run.Kind is RunKind.Failed or RunKind.Replaced && run.On == localNode))
+            {
                 hasRefuted |= Refute(track.Subject, localNode, Period.Of(run.From, run.To));
+            }
         }
 
         return hasRefuted;
@@ -43,8 +46,11 @@ internal sealed class AnsweredClients(ObservationLog log)
         var doubted = failure with { From = failure.From + Timeline.Blip };
         if (doubted.From >= doubted.To || log.Find(subject) is not { } own || own.CompleteFrom > doubted.To
             || own.Periods(RunKind.Served, localNode).Any(doubted.Meets)) return false;
-        if (Of(subject).Find(doubted.Meets) is var first && first == default) return false;
-        log.Put(subject, new(RunKind.Served, localNode, first.From, first.To));
+        // Clients that were answered only at first do not refute the failure, but it has begun after them.
+        var proof = Of(subject).Find(doubted.Meets);
+        if (proof == default) proof = Of(subject).FindLast(one => failure.From < one.To && one.To < doubted.From);
+        if (proof == default || own.Periods(RunKind.Served, localNode).Contains(proof)) return false;
+        log.Put(subject, new(RunKind.Served, localNode, proof.From, proof.To));
         return true;
     }
 }

@@ -93,7 +93,9 @@ internal sealed class ObservationLog(string localNode)
                 // A success outweighs all else, so it ends where it was stored, and not at the last sign of life.
                 if (mayHaveLasted(run.Kind) && (run.Kind != RunKind.Running || run.On == localNode))
                     Doubt(track.Subject, run.Kind, since);
-                else Set(track.Subject, run.Kind, next: null, run.Kind == RunKind.Served ? track.Until : since);
+                else if (run.Kind is RunKind.Served or RunKind.Claimed)
+                    Set(track.Subject, run.Kind, next: null, track.Until);
+                else Set(track.Subject, run.Kind, next: null, since);
             }
         }
     }

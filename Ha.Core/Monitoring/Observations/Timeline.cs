@@ -5,7 +5,7 @@ namespace Ha.Core.Monitoring.Observations;
 /// <param name="After">The node that served next; null if that is unknown, or none has yet.</param>
 internal sealed record Downtime(Period Period, string? Before, string? After)
 {
-    /// <summary>Whether it may be shorter, because a node that may have served has stalled or not reported.</summary>
+    /// <summary>Whether it may be shorter, because a node may have served while no node could see it.</summary>
     public bool IsUpperBound { get; init; }
 
     /// <summary>A node that ran the resources meanwhile, but that clients could not reach.</summary>
@@ -25,26 +25,34 @@ internal sealed class Timeline
     private readonly Dictionary<string, List<Period>> failures = [];
     private readonly List<(string Node, Period Period)> serving = [];
     private readonly List<Period> evidence;
+    private readonly List<Period> measured;
+    private readonly List<Period> unattended = [];
 
     public Timeline(IReadOnlyList<Track> tracks)
     {
         this.tracks = tracks;
-        evidence = Of(RunKind.Stopped);
+        (evidence, measured) = (Of(RunKind.Stopped), Of(RunKind.Stopped));
         foreach (var node in tracks.SelectMany(static track => track.Runs).Select(static run => run.On).OfType<string>()
             .Distinct())
         {
             // A node knows of its stop before its peers do. A short one is also more precise than the probes around it.
-            var stopped = tracks.Where(track => track.Observer == node)
-                .SelectMany(static track => track.Periods(RunKind.Stopped)).ToList();
-            var running = Of(RunKind.Running, node).SelectMany(period => period.Without(stopped));
+            var own = tracks.Where(track => track.Observer == node).ToList();
+            var stopped = own.SelectMany(static track => track.Periods(RunKind.Stopped)).ToList();
+            List<Period> away = [.. stopped, .. Displacements(node)];
+            List<Period> denied = [.. stopped, .. own.SelectMany(DeniedBy)];
+            var running = Of(RunKind.Running, node).SelectMany(period => period.Without(away));
             var (stops, broken) = (stopped.FindAll(static stop => stop.Length < Blip), Of(RunKind.Broken, node));
             var served = Of(RunKind.Served, node)
-                .SelectMany(period => period.From == period.To ? [period] : period.Without(stops)).ToList();
-            var failed = failures[node] = Period.Union(tracks.SelectMany(track => FailuresOf(track, node))
-                .Select(failure => Unrefuted(failure, served)).Where(static failure => failure.From < failure.To));
+                .SelectMany(period => period.From == period.To ? [period] : period.Without(stops))
+                .Concat(Of(RunKind.Claimed, node).SelectMany(period => period.Without(denied)))
+                .OrderBy(static period => period.From).ToList();
+            var (probed, inferred) = (Failures(node, isProbed: true, served), Failures(node, isProbed: false, served));
+            var failed = failures[node] = Period.Union(probed.Concat(inferred));
             serving.AddRange(Period.Union(served.Concat(running.SelectMany(period => period.Without(failed))))
                 .SelectMany(period => period.Without(broken)).Select(period => (node, period)));
             evidence.AddRange(failed.Concat(broken));
+            measured.AddRange(probed.Concat(broken));
+            unattended.AddRange(Of(RunKind.Stalled, node).SelectMany(stall => stall.Without(probed)));
         }
     }
 
@@ -73,10 +81,8 @@ internal sealed class Timeline
             var down = isWhole ? gap : new(seen[0].From, seen[^1].To);
             yield return new(down, before, after)
             {
-                IsUpperBound = (isWhole && tracks.Any(track => track.Until < gap.To)
-                        && !seen.Exists(first => first.From - gap.From <= Blip))
-                    || failures.Any(node => down.Within(Of(RunKind.Stalled, node.Key))
-                        .SelectMany(stall => stall.Without(node.Value)).Any(static part => part.Length > Blip / 2)),
+                IsUpperBound = down.Without(measured).Concat(down.Within(unattended))
+                    .Any(static unseen => unseen.Length > Blip / 2),
                 Unreachable = failures.Keys.FirstOrDefault(node => down.Within(failures[node])
                     .SelectMany(part => part.Within(Of(RunKind.Running, node)))
                     .Any(part => part.Length >= down.Length / 2)),
@@ -84,15 +90,41 @@ internal sealed class Timeline
         }
     }
 
-    // An observer may learn only later that it was cut off itself.
-    private static IEnumerable<Period> FailuresOf(Track track, string node) => track.Periods(RunKind.Failed, node)
-        .Concat(track.Periods(RunKind.Refused, node))
-        .Where(failure => node == track.Observer || !track.Periods(RunKind.Failed, track.Observer).Any(failure.Meets));
+    // When a node knows that it has not served: it was isolated, or has run the resources only before and after.
+    private static IEnumerable<Period> DeniedBy(Track track)
+    {
+        var ran = Period.Union(track.Periods(RunKind.Running, track.Observer));
+        return ran.Zip(ran.Skip(1), static (before, after) => new Period(before.To, after.From))
+            .Concat(track.Periods(RunKind.Failed, track.Observer));
+    }
 
     // An observer that fails while a client is served does not see what clients see, until its own result changes.
     private static Period Unrefuted(Period failure, List<Period> served) =>
         failure.Length > Blip && served.Exists(new Period(failure.From + Blip, failure.To).Meets)
             ? failure with { To = served.Find(success => success.To >= failure.From + Blip).From } : failure;
+
+    /// <param name="isProbed">False for those that only the loss of heartbeats dates.</param>
+    private List<Period> Failures(string node, bool isProbed, List<Period> served) =>
+    [
+        .. from track in tracks
+        from run in track.Runs
+        where run.On == node && run.Kind is RunKind.Failed or RunKind.Refused or RunKind.Replaced
+        where isProbed == (run.Kind == RunKind.Refused || (run.Kind == RunKind.Failed && node != track.Observer))
+        let failure = track.PeriodOf(run)
+        // An observer may learn only later that it was cut off itself.
+        where node == track.Observer || !track.Periods(RunKind.Failed, track.Observer).Any(failure.Meets)
+        let standing = Unrefuted(failure, served)
+        where standing.From < standing.To
+        select standing,
+    ];
+
+    // Clients follow the last announcement, also after the node that has made it has failed.
+    private IEnumerable<Period> Displacements(string node) =>
+        from absence in Of(RunKind.Unannounced, node)
+        from track in tracks
+        from run in track.Runs
+        where run.Kind == RunKind.Running && run.On != node && absence.Contains(run.From)
+        select absence with { From = run.From };
 
     private bool HasReported(string node, DateTimeOffset at) =>
         tracks.Any(track => track.Observer == node && track.Until >= at);

@@ -29,8 +29,8 @@ public sealed record Run(RunKind Kind, string? On, DateTimeOffset From, DateTime
 }
 
 /// <summary>
-/// The first six kinds and the last measure, and <see cref="Timeline"/> reads only those. The others explain. A blind
-/// node has no run. The numbers are stored.
+/// The first six kinds and the last four measure, and <see cref="Timeline"/> reads only those. The others explain. A
+/// blind node has no run. The numbers are stored.
 /// </summary>
 public enum RunKind
 {
@@ -71,6 +71,15 @@ public enum RunKind
 
     /// <summary>The agent of the node that ran the resources has stalled. The node may have gone on serving.</summary>
     Stalled = 12,
+
+    /// <summary>The node's heartbeats were lost until another took over. No probe need have failed.</summary>
+    Replaced = 13,
+
+    /// <summary>From the start of the node's stall or isolation until its next announcement.</summary>
+    Unannounced = 14,
+
+    /// <summary>The node's heartbeats say that it answers clients. Its own log says more, once that arrives.</summary>
+    Claimed = 15,
 }
 
 /// <summary>A result of the prober for a virtual IP, which holds from <paramref name="From"/> until the next one.
@@ -81,4 +90,7 @@ public readonly record struct Reading(string Resource, Sight Sight, string? On, 
     /// <summary>Set instead for the handshakes of other hosts that the local node has answered: the last of them.
     /// </summary>
     public DateTimeOffset? AnsweredAt { get; init; }
+
+    /// <summary>With <see cref="AnsweredAt"/>: since when this node's probes of a peer have failed.</summary>
+    public DateTimeOffset? PeerLostAt { get; init; }
 }

@@ -54,7 +54,7 @@ public sealed class HistoryIncidentTests
     }
 
     [Fact]
-    public void StaleNodeBootsAlone_TheOutageIsAnUpperBound_UntilTheOtherNodeReports()
+    public void StaleNodeBootsAlone_TheOutageIsAnUpperBound_WhichTheOtherNodeCorrects()
     {
         tracked.PowerOff("s1");
         tracked.Run(15);
@@ -68,8 +68,9 @@ public sealed class HistoryIncidentTests
         tracked.Heal();
         tracked.Run(20);
 
-        Assert.DoesNotContain(tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages),
-            static outage => outage.IsUpperBound);
+        var recorded = tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages)
+            .Sum(static outage => (outage.To!.Value - outage.From).TotalSeconds);
+        Assert.Equal(tracked.ClientOutages.Sum(static seen => (seen.To - seen.From).TotalSeconds), recorded, 1.0);
     }
 
     [Fact]

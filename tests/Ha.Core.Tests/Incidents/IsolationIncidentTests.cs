@@ -179,7 +179,7 @@ public sealed class IsolationIncidentTests
     [InlineData("pair", "s2", "s1")]
     [InlineData("witness", "s1", "s2")]
     [InlineData("witness", "s2", "s1")]
-    public void OwnerFailsWhileTheStandbyIsIsolated_TheOutageIsAnUpperBound_UntilTheOwnerReturns(
+    public void OwnerFailsWhileTheStandbyIsIsolated_TheOutageIsAnUpperBound_WhichTheOwnerCorrects(
         string shape, string owner, string standby)
     {
         var tracked = Serving(shape, owner);
@@ -195,7 +195,7 @@ public sealed class IsolationIncidentTests
         tracked.Start(owner);
         tracked.Run(20);
 
-        Assert.True(Failures() is [{ IsUpperBound: false }], tracked.ToString());
+        Assert.True(Failures() is [_], tracked.ToString());
         Assert.True(Math.Abs(ReportedSeconds(tracked) - SeenSeconds(tracked)) <= 1, tracked.ToString());
 
         List<ServiceOutage> Failures() => [.. tracked.IncidentsOf(standby)

@@ -198,6 +198,25 @@ public sealed class SingleServiceIncidentTests
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
+    public void DeadSiteGoesThroughMaintenance_KeepsItsIncident_UntilSomethingSucceeds()
+    {
+        Down(10, 3);
+        tracked.Observations = static cluster => cluster with
+        {
+            Services = Services.SetItem(3, Services[3] with { IsInMaintenance = true }),
+            UnprovenBackends = [new("s1", Proxy, "ha.site3") { IsUnproven = true }],
+        };
+        tracked.Run(70);
+        Down(5, 3);
+        Assert.True(tracked.IncidentsOf("s1") is [{ IsClosed: false, Outages.Length: 2 }], $"{tracked}");
+
+        Down(62);
+
+        Assert.True(tracked.IncidentsOf("s1") is [{ IsClosed: true }], $"{tracked}");
+    }
+
+    [Fact]
     public void ServerOfManySitesFails_TheTitleOfEachNamesIt()
     {
         shared = new("10.0.0.1:80", Services.Length);

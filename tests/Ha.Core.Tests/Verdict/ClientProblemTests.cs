@@ -87,18 +87,16 @@ public sealed class ClientProblemTests
         }).Level);
 
     [Theory]
-    [InlineData(1, VerdictLevel.Warning)]
-    [InlineData(4, VerdictLevel.Down)]
-    public void ServiceIsStarting_BecomesCriticalWhenClientsHaveWaited(int seconds, VerdictLevel level)
+    [InlineData(false, VerdictLevel.Warning)]
+    [InlineData(true, VerdictLevel.Down)]
+    public void ServiceIsStarting_BecomesCriticalWhenClientsHaveWaited(bool hasOutage, VerdictLevel level)
     {
         var group = Cluster().Groups[0];
         var starting = group.Resources[1] with { Nodes = [new("s1", ResourceState.Starting, "")] };
-        group = group with
-        {
-            State = GroupState.Moving, Since = Now.AddSeconds(-seconds), Resources = [group.Resources[0], starting],
-        };
+        group = group with { State = GroupState.Moving, Resources = [group.Resources[0], starting] };
 
-        Assert.Equal(level, Of(Cluster() with { Groups = [group] }).Level);
+        Assert.Equal(level,
+            Of(Cluster() with { Groups = [group], Outages = hasOutage ? [new(Web, Now, To: null)] : [] }).Level);
     }
 
     [Fact]

@@ -36,7 +36,8 @@ public sealed class ProblemReportTests
     {
         var problem = VerdictRules.Of(Cluster() with
         {
-            Groups = [Group with { State = GroupState.Moving, ActiveOn = [], Since = Now.AddSeconds(-4) }],
+            Groups = [Group with { State = GroupState.Moving, ActiveOn = [] }],
+            Outages = [new(Web, Now.AddSeconds(-4), To: null)],
             ServiceProbes = isProbed ? [new("s2", Web, "s1", Vip, 80, "refused")] : [],
         }, Now).Problems[0];
 

@@ -66,9 +66,26 @@ public sealed class ServiceStateTests
         Assert.Null(Assert.Single(Of(cluster).Problems).Group);
     }
 
-    [Fact]
-    public void HaproxyAcceptsConnectionsButDoesNotRespond_AllServicesAreDown() => AssertStates([Down, Down, Down],
-        Healthy with { ServiceProbes = [Http with { Problem = "timeout", IsSilent = true }, Database] });
+    [Theory]
+    [InlineData(null)]
+    [InlineData("timeout")]
+    public void TimelineHasAnOutageOfTheAddress_AllServicesAreDown_WithOneProblem(string? problem)
+    {
+        var probe = Http with { Problem = problem, IsSilent = problem is not null };
+        var cluster = Healthy with { ServiceProbes = [probe, Database] };
+        AssertStates([.. Enumerable.Repeat(problem is null ? Online : Unknown, 3)], cluster);
+
+        cluster = cluster with { Outages = [new(Web, Now.AddSeconds(-2), To: null) { Addresses = [Vip] }] };
+
+        AssertStates([Down, Down, Down], cluster);
+        Assert.Equal(VerdictLevel.Down, Assert.Single(Of(cluster).Problems).Level);
+    }
+
+    [Theory]
+    [InlineData("s1", Unknown)]
+    [InlineData("s2", Online)]
+    public void NothingHasSucceededSinceAServiceWasDown_ItIsUnknownOnThatNode(string node, ServiceState shop) =>
+        AssertStates([shop, Online, Online], Healthy with { UnprovenBackends = [EmptyShop with { Node = node }] });
 
     [Fact]
     public void CertificateIsRejected_ItsServicesAreDown() => AssertStates([Down, Down, Online], Healthy with

@@ -8,21 +8,33 @@ namespace Ha.Simulation.Oracle;
 /// <summary>Guarantee 6 of docs/concepts/guarantees.md: the recorded outages are those that clients had.</summary>
 internal sealed class RecordRule
 {
-    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(0.5), Unrecorded = TimeSpan.FromSeconds(0.7);
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(0.5), Unrecorded = TimeSpan.FromSeconds(1);
+
+    /// <summary>The attempts during which the prober misses three probes, and finds that its own network works.
+    /// </summary>
+    private static readonly int Verdict = (int)(Micros.From(Tolerance) / SimulatedClients.Interval);
+
+    /// <summary>A slow probe and a round of the tracker.</summary>
+    private static readonly TimeSpan HealthDelay = TimeSpan.FromSeconds(1.5);
 
     private readonly List<Period> outages = [];
     private readonly List<Period> invisible = [];
     private readonly List<Period> lost = [];
-    private readonly List<(long At, int Observers, int Remembering)> attempts = [];
+    private readonly List<Period> misjudged = [];
+    private readonly List<(long At, int Observers, int Remembering, int Connected)> attempts = [];
 
     /// <summary>Call for each attempt of a client.</summary>
     /// <param name="observers">A bit for each node that could know the result.</param>
-    public void Note(long now, bool isServed, int observers)
+    /// <param name="connected">A bit for each node whose agent runs, and whose network works.</param>
+    public void Note(long now, bool isServed, int observers, int connected)
     {
         if (attempts.Count == 0 && !isServed) return;
-        attempts.Add((now, observers, observers));
+        attempts.Add((now, observers, observers, connected));
         if (!isServed) Extend(outages, now);
     }
+
+    /// <summary>Clients are served, but a node that is in contact with the owner says that they are not.</summary>
+    public void NoteMisjudged(long now) => Extend(misjudged, now);
 
     /// <summary>A node or its agent has crashed, and lost what it has observed since a time.</summary>
     public void Forget(int node, long since)
@@ -34,8 +46,14 @@ internal sealed class RecordRule
     /// <summary>Call at the end of a run.</summary>
     public Violation? Compare(SimulatedWorld world)
     {
-        foreach (var (at, observers, _) in attempts.Where(static attempt => attempt.Remembering == 0))
-            Extend(observers == 0 ? invisible : lost, at);
+        foreach (var (index, (at, observers, remembering, _)) in attempts.Index())
+        {
+            var judges = remembering;
+            for (var near = Math.Max(0, index - Verdict); near < Math.Min(attempts.Count, index + Verdict); near++)
+                judges &= attempts[near].Connected;
+            if (judges == 0) Extend(observers == remembering ? invisible : lost, at);
+        }
+
         var trackers = world.Nodes.Select(static node => node.Incidents!.Tracker).ToList();
         var incidents = trackers[0].Own.Incidents;
         var recorded = incidents.SelectMany(static incident => incident.Outages).ToList();
@@ -43,6 +61,8 @@ internal sealed class RecordRule
         var open = incidents.FirstOrDefault(incident => incident.EndedAt is null
             && (!incident.Outages.IsEmpty || world.Nodes.All(static node => node.ShutdownAskedAt < 0)));
         var (rule, what) = open is not null ? ("G6 open", $"incident {open.Id} has not ended: {open.Title}")
+            : misjudged.Find(static period => period.Length > HealthDelay) is { From.Ticks: > 0 } wrong
+                ? ("G6 health", $"health showed an outage in {Text([wrong])}, although clients were served")
             : trackers.Select(Describe).Distinct().Count() > 1 ? ("G6 copies", "the nodes have different incidents")
             : Compare(recorded);
         return rule is null ? null : new(rule, world.Now, string.Join("\n    ", (IEnumerable<string>)

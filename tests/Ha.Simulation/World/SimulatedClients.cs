@@ -26,6 +26,9 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     /// <summary>An agent repeats an announcement, and its requests to routers, for this long.</summary>
     private const long AnnouncementTime = 2_300 * Micros.Millisecond;
 
+    /// <summary>The time in which a prober finds that a node has gone, or has returned.</summary>
+    private const long SlowProbe = Micros.Second;
+
     private readonly Holder[] holders = [.. world.Nodes.Select(static node => new Holder(node))];
     private readonly SimulatedProber[] probers =
         [.. world.Nodes.Select(node => new SimulatedProber(world, node, Address))];
@@ -45,8 +48,9 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     internal void Begin(Fault fault)
     {
         Rule?.Begin(fault, routed?.Node.Index ?? -1);
+        // A node logs its answered clients only when its probes have missed a peer.
         if (fault.Kind is FaultKind.PowerLost or FaultKind.AgentKilled)
-            Record?.Forget(fault.Node, world.Nodes[fault.Node].Incidents!.StoredUntil);
+            Record?.Forget(fault.Node, world.Nodes[fault.Node].Incidents!.StoredUntil - SlowProbe);
         if (fault.Kind == FaultKind.PowerLost) Remove(holders[fault.Node]);
     }
 
@@ -141,19 +145,45 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         foreach (var node in world.Nodes) node.Incidents!.Advance();
         var isServed = routed is not null && Offers(routed) && !IsHung(routed);
         // No node knows where the router sends, and the prober takes a hung host for one that serves.
-        var isHidden = !isServed && holders.Any(Offers);
-        record.Note(Now, isServed,
-            isHidden ? 0 : holders.Where(one => Sees(one, isServed)).Sum(static one => 1 << one.Node.Index));
+        var isHidden = !isServed && holders.Any(one => Offers(one) || (IsHung(one) && one.HasAddress && Accepts(one)));
+        foreach (var holder in holders) Acquaint(holder);
+        record.Note(Now, isServed, isHidden ? 0 : Bits(one => Sees(one, isServed)), Bits(IsConnected));
+        if (isServed && holders.Any(one => one.Node.Incidents!.Tracker.LastingOutages is not [] && Sees(one, isServed)))
+            record.NoteMisjudged(Now);
+    }
+
+    private int Bits(Func<Holder, bool> has) => holders.Where(has).Sum(static one => 1 << one.Node.Index);
+
+    private bool IsConnected(Holder holder) => holder.Node.State == AgentState.Running && Responds(holder);
+
+    // To an agent that has not reached a member since its start or a cut, a failure there looks like that cut.
+    private void Acquaint(Holder observer)
+    {
+        if (!Responds(observer)) observer.GoneAt = Now;
+        if (observer.Node.State == AgentState.Down) observer.Reached.Clear();
+        observer.KnownOwners.RemoveWhere(static one => !one.IsOwner);
+        foreach (var peer in holders.Where(one => one != observer))
+        {
+            var pair = 1 << observer.Node.Index | 1 << peer.Node.Index;
+            if (world.Faults.Any(fault => fault.Kind == FaultKind.CutPair && fault.At <= Now && Now < fault.End
+                && (1 << fault.Node | 1 << fault.Peer) == pair)) observer.Reached.Remove(peer);
+            else if (!observer.Reached.Contains(peer) && IsConnected(observer) && Accepts(peer)
+                && observer.Node.Snapshot(Now)!.Nodes[peer.Node.Index].State == NodeState.Online)
+                observer.Reached.Add(peer);
+            if (peer.IsOwner && !observer.KnownOwners.Contains(peer) && IsConnected(observer)
+                && observer.Node.Snapshot(Now)!.Groups.Any(group => group.Resources.Any(vip => vip.Id == Address
+                    && vip.Nodes[peer.Node.Index].State == ResourceState.Started))) observer.KnownOwners.Add(peer);
+        }
     }
 
     // A node knows that it serves or has stopped. Only a peer that knows it can find it unreachable.
     private bool Sees(Holder observer, bool isServed)
     {
-        if (observer.Node.State != AgentState.Running || !Responds(observer)) return false;
+        if (!IsConnected(observer)) return false;
+        if (!isServed && holders.Any(one => one.IsOwner && one != observer && !observer.KnownOwners.Contains(one)))
+            return false;
         if (routed is null || routed == observer) return isServed || !Runs(observer);
-        var (own, other) = (observer.Node.Index, routed.Node.Index);
-        return world.ReceivedGeneration(own, other) != 0 && !world.Faults.Any(fault => fault.Kind == FaultKind.CutPair
-            && fault.At <= Now && Now < fault.End && (1 << fault.Node | 1 << fault.Peer) == (1 << own | 1 << other));
+        return observer.Reached.Contains(routed) && (isServed ? Now - routed.GoneAt > SlowProbe : !observer.IsOwner);
     }
 
     // A draining node answers no ARP request, so a new client does not find it.
@@ -253,5 +283,11 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         public Holder? ForwardsTo { get; set; }
 
         public long AnnouncesUntil { get; set; }
+
+        public HashSet<Holder> Reached { get; } = [];
+
+        public HashSet<Holder> KnownOwners { get; } = [];
+
+        public long GoneAt { get; set; }
     }
 }
