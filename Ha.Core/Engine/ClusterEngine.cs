@@ -32,6 +32,7 @@ public sealed class ClusterEngine
     private readonly CommandRouter commands;
     private readonly ReportExchange reports;
     private readonly StepDown stepDown;
+    private readonly ClientRecall recall;
     private readonly NodeLifecycle lifecycle;
 
     /// <summary>The engine of one generation of a node. Nothing happens before the first <see cref="Step"/>.</summary>
@@ -54,6 +55,7 @@ public sealed class ClusterEngine
         commands = new(options, step, nodes, transport, fencing, controller, configuration);
         reports = new(step, nodes, transport, executor, membership, fencing, controller, configuration);
         stepDown = new(options, step, running, transport, executor, membership, fencing, controller);
+        recall = new(step, transport.Events, executor.Resources, membership, fencing);
         lifecycle = new(options, step, transport, executor, membership, fencing, controller, configuration);
     }
 
@@ -131,6 +133,7 @@ public sealed class ClusterEngine
 
         // 4. What the driver and the peers must learn.
         fencing.RenewAuthority();
+        recall.Advance();
         if (executor.Settle()) controller.NoteLink(isBack: true);
         lifecycle.YieldToOlderPeer();
         lifecycle.AdvanceStop();
@@ -218,6 +221,7 @@ public sealed class ClusterEngine
                 membership.Note(stall);
                 fencing.Handle(stall);
                 executor.Handle(stall);
+                recall.Note(stall);
                 break;
             case StallDrained:
                 if (fencing.EvaluateStall(membership.Stalls.End()) is { } loss) controller.Release(loss);

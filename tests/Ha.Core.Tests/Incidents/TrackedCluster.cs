@@ -62,6 +62,9 @@ internal sealed class TrackedCluster
     /// <summary>Whether the addresses are routed, so that no prober observes them.</summary>
     public bool HasNoProber { get; set; }
 
+    /// <summary>Whether clients reach each node that serves. They do not if they follow another node.</summary>
+    public bool HasClients { get; set; } = true;
+
     /// <summary>Whether the kernel and the services of a frozen node keep running.</summary>
     public bool FreezesOnlyAgents { get; set; }
 
@@ -145,6 +148,12 @@ internal sealed class TrackedCluster
         Cluster[name].Pause();
     }
 
+    public void Thaw(string name)
+    {
+        frozen.Remove(name);
+        Cluster[name].Resume();
+    }
+
     public void Reconnect()
     {
         foreach (var name in unplugged) Cluster[name].HasNeighbour = Cluster[name].AnswersProbes = true;
@@ -156,7 +165,7 @@ internal sealed class TrackedCluster
     public void Heal()
     {
         Reconnect();
-        foreach (var name in frozen.ToList().Where(frozen.Remove)) Cluster[name].Resume();
+        foreach (var name in frozen.ToList()) Thaw(name);
         foreach (var name in Cluster.Names.Where(name => !agents.ContainsKey(name))) Start(name);
     }
 
@@ -210,7 +219,7 @@ internal sealed class TrackedCluster
         var holds = node.Runs(ScenarioCluster.Group);
         foreach (var reading in agent.Prober.Round(server, holds, seesNeighbour: !unplugged.Contains(name), now))
             agent.Tracker.Observe(reading);
-        if (!Serves(name)) agent.ServesSince = null;
+        if (!Serves(name) || !HasClients) agent.ServesSince = null;
         else agent.Tracker.Observe(new Reading(ScenarioCluster.Group, Sight.Served, null, agent.ServesSince ??= now)
         {
             AnsweredAt = now,

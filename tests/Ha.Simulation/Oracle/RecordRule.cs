@@ -20,6 +20,7 @@ internal sealed class RecordRule
     private readonly List<Period> outages = [];
     private readonly List<Period> invisible = [];
     private readonly List<Period> lost = [];
+    private readonly List<Period> stranded = [];
     private readonly List<Period> misjudged = [];
     private readonly List<(long At, int Observers, int Remembering, int Connected)> attempts = [];
 
@@ -32,6 +33,9 @@ internal sealed class RecordRule
         attempts.Add((now, observers, observers, connected));
         if (!isServed) Extend(outages, now);
     }
+
+    /// <summary>An owner could serve, but the router sends its clients to a node that is out of reach.</summary>
+    public void NoteStranded(long now) => Extend(stranded, now);
 
     /// <summary>Clients are served, but a node that is in contact with the owner says that they are not.</summary>
     public void NoteMisjudged(long now) => Extend(misjudged, now);
@@ -61,6 +65,8 @@ internal sealed class RecordRule
         var open = incidents.FirstOrDefault(incident => incident.EndedAt is null
             && (!incident.Outages.IsEmpty || world.Nodes.All(static node => node.ShutdownAskedAt < 0)));
         var (rule, what) = open is not null ? ("G6 open", $"incident {open.Id} has not ended: {open.Title}")
+            : stranded.Find(period => period.Length > 2 * world.Profile.Deadtime) is { From.Ticks: > 0 } waited
+                ? ("G6 stranded", $"no announcement recalled the clients of a lost node in {Text([waited])}")
             : misjudged.Find(static period => period.Length > HealthDelay) is { From.Ticks: > 0 } wrong
                 ? ("G6 health", $"health showed an outage in {Text([wrong])}, although clients were served")
             : trackers.Select(Describe).Distinct().Count() > 1 ? ("G6 copies", "the nodes have different incidents")

@@ -148,6 +148,8 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         var isHidden = !isServed && holders.Any(one => Offers(one) || (IsHung(one) && one.HasAddress && Accepts(one)));
         foreach (var holder in holders) Acquaint(holder);
         record.Note(Now, isServed, isHidden ? 0 : Bits(one => Sees(one, isServed)), Bits(IsConnected));
+        if (isHidden && routed is not null && !Responds(routed) && holders.Any(one => Offers(one) && IsConnected(one))
+            && !world.Faults.Any(fault => fault.Kind == FaultKind.CutPair && fault.At <= Now)) record.NoteStranded(Now);
         if (isServed && holders.Any(one => one.Node.Incidents!.Tracker.LastingOutages is not [] && Sees(one, isServed)))
             record.NoteMisjudged(Now);
     }
