@@ -3,7 +3,9 @@
 #   artifacts/packages/ha-appliance_VERSION_amd64.deb
 #   artifacts/packages/ha-appliance-VERSION.x86_64.rpm
 #   ./package.sh [--deb] [--rpm] [--check]     Default: both formats. --check also runs lintian and rpm -K.
+#   ./package.sh --repository DIR              Also adds the .deb to the signed apt repository in DIR.
 set -euo pipefail
+caller=$PWD
 root=$(cd "$(dirname "$0")" && pwd)
 cd "$root"
 # shellcheck source=packaging/prepare.sh
@@ -13,16 +15,29 @@ cd "$root"
 
 formats=()
 check=
-for word in "$@"; do
-    case "$word" in
-    --deb | --rpm) formats+=("${word#--}") ;;
+repository=
+usage() {
+    sed -n '2,6s/^# \{0,1\}//p' "$root/package.sh" >&2
+    exit 2
+}
+while [ $# -gt 0 ]; do
+    case "$1" in
+    --deb | --rpm) formats+=("${1#--}") ;;
     --check) check=1 ;;
-    *)
-        sed -n '2,5s/^# \{0,1\}//p' "$0" >&2
-        exit 2
+    --repository)
+        [[ ${2:-} == [!-]* ]] || usage
+        repository=$(cd "$caller" && realpath -m -- "$2")
+        shift
         ;;
+    *) usage ;;
     esac
+    shift
 done
+if [ -n "$repository" ]; then
+    [[ " ${formats[*]} " == *" deb "* ]] || formats+=(deb)
+    need_packages apt-utils gnupg
+    packaging/repository.sh "$repository" # a missing key fails before the long build
+fi
 [ ${#formats[@]} -gt 0 ] || formats=(deb rpm)
 
 need_dotnet
@@ -51,5 +66,8 @@ if [ -n "$check" ]; then
         *.rpm) rpm -K "$package" ;;
         esac
     done
+fi
+if [ -n "$repository" ]; then
+    packaging/repository.sh "$repository" "$packages/ha-appliance_${version}_$(dpkg --print-architecture).deb"
 fi
 ls -l "$packages" | awk 'NR > 1 { printf "%5.1f MB  %s\n", $5 / 1000000, $9 }'

@@ -71,12 +71,13 @@ install_tools() {
         names+=(cpio e2fsprogs iproute2 mmdebstrap openipmi qemu-system-x86 qemu-utils systemd util-linux xz-utils)
     fi
     if selected agent end-to-end machines packages; then names+=(gcc zlib1g-dev); fi
-    if selected agent end-to-end packages; then names+=(bird2 dnsmasq-base frr lego pebble); fi
+    if selected agent end-to-end packages; then names+=(bird2 dnsmasq-base frr lego pebble rclone); fi
     if selected end-to-end && is_long; then
         names+=(iptables mariadb-client-core mariadb-server-core patroni postgresql python3-etcd python3-psycopg2)
     fi
     if selected agent; then
         names+=(apache2-bin mariadb-client-core mariadb-server-core postgresql python3-pyftpdlib redis-server)
+        names+=(apt-utils gnupg)
     fi
     if selected api; then names+=(prometheus python3-aiosmtpd rsyslog); fi
     if selected policy; then names+=(pacemaker-cli-utils); fi
