@@ -7,6 +7,10 @@ namespace Ha.Agent.Node.Control;
 internal sealed class ControlClient : IDisposable
 {
     private static readonly TimeSpan ReplyLimit = TimeSpan.FromSeconds(15), CheckLimit = TimeSpan.FromMinutes(2);
+
+    /// <summary>The longest wait that a socket accepts. A subscription has a push every second.</summary>
+    private static readonly TimeSpan MaxPoll = TimeSpan.FromMinutes(35);
+
     private readonly Socket socket;
     private readonly LineBuffer lines = new();
     private readonly string runtimeDirectory;
@@ -170,7 +174,7 @@ internal sealed class ControlClient : IDisposable
             if (lines.IsTooLong) throw new RequestFailedException("the agent sent a line that is too long");
             try
             {
-                if (!socket.Poll(limit, SelectMode.SelectRead)) return null;
+                if (!socket.Poll(limit < MaxPoll ? limit : MaxPoll, SelectMode.SelectRead)) return null;
                 var count = socket.Receive(lines.Free.Span);
                 if (count == 0) throw new NotRunningException("the agent closed the connection");
                 lines.Added(count);
