@@ -1,6 +1,7 @@
 using Ha.Agent.Administration.Backups;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Administration.Settings;
+using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.Features;
@@ -16,11 +17,14 @@ internal sealed class SettingsFeature : Feature
 {
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(2), RequestTimeout = TimeSpan.FromSeconds(10);
 
+    private static readonly TimeSpan InspectionTimeout = TimeSpan.FromSeconds(4);
+
     /// <summary>For this time after a step, the nodes' files differ on purpose.</summary>
     private static readonly TimeSpan DifferenceGrace = TimeSpan.FromMinutes(1);
 
     private readonly AgentContext agent;
     private readonly BackupSchedule backups;
+    private readonly HaproxyInstances haproxies;
     private readonly StepUnit unit;
     private readonly SettingsChannel channel;
     private readonly ChangeCoordinator coordinator;
@@ -32,9 +36,9 @@ internal sealed class SettingsFeature : Feature
     private readonly Timer graceEnd;
     private volatile bool isChanging;
 
-    public SettingsFeature(AgentContext agent, BackupSchedule backups)
+    public SettingsFeature(AgentContext agent, BackupSchedule backups, HaproxyInstances haproxies)
     {
-        (this.agent, this.backups, unit) = (agent, backups, new(agent.Paths));
+        (this.agent, this.backups, this.haproxies, unit) = (agent, backups, haproxies, new(agent.Paths));
         channel = new(agent.Node, agent.Inputs.TryPost, call => Task.Run(() => RespondAsync(call)));
         coordinator = new(agent.Paths, channel, agent.View.Cluster, agent.Reports.Warn);
         graceEnd = new(_ =>
@@ -74,7 +78,8 @@ internal sealed class SettingsFeature : Feature
     {
         try
         {
-            var (request, settings) = (call.Request.Settings ?? new(), await ReadAllAsync());
+            var request = call.Request.Settings ?? new();
+            var settings = await ReadAllAsync(request.Inspect);
             if (request is { Change: null, Cancel: null }) return call.Reply with { Settings = settings };
             if (request is { Preview: true, Change: { } change })
             {
@@ -104,12 +109,14 @@ internal sealed class SettingsFeature : Feature
         : settings.Changes.FirstOrDefault(known => known.Id == request.Cancel)?.Node
             ?? throw new RejectedException(ChangeRejectionKind.NotFound, "No reachable node knows this change.");
 
-    private async Task<ClusterSettings> ReadAllAsync()
+    private async Task<ClusterSettings> ReadAllAsync(bool? inspect = null)
     {
         var all = Cluster.Nodes;
         var reachable = all.Where(static node => node.IsLocal
             || node.State is NodeState.Online or NodeState.Joining or NodeState.Leaving).ToList();
-        var responses = (await Task.WhenAll(reachable.Select(node => channel.AskAsync(node.Name, new(), ReadTimeout))))
+        var call = new SettingsCall { Inspect = inspect };
+        var timeout = inspect == true ? InspectionTimeout : ReadTimeout;
+        var responses = (await Task.WhenAll(reachable.Select(node => channel.AskAsync(node.Name, call, timeout))))
             .OfType<SettingsResponse>().ToList();
         foreach (var response in responses) lastChanges[response.Settings.Node] = response.Change;
         return new([.. responses.Select(static response => response.Settings)],
@@ -146,7 +153,8 @@ internal sealed class SettingsFeature : Feature
         {
             if (call.Request?.Change is { } change) Begin(Plan(change, await ReadAllAsync()), call.Actor ?? "");
             else if (call.Request?.Cancel is { } id) Cancel(id, call.Actor ?? "");
-            return call.Order is { } order ? Run(order, call.Keys) : Describe();
+            return call.Order is { } order ? Run(order, call.Keys) : Describe(call.Inspect != true ? null
+                : await NodeInspector.RunAsync(Cluster, agent.Store.Current.Current?.Document ?? new(), haproxies));
         }
         catch (Exception e) when (e is RejectedException or SetupException or StateException or IOException)
         {
@@ -184,11 +192,12 @@ internal sealed class SettingsFeature : Feature
             : Describe() with { PublicKey = sealingKey.Value.ExportSubjectPublicKeyInfo() };
     }
 
-    private SettingsResponse Describe()
+    private SettingsResponse Describe(NodeInspection? inspection = null)
     {
         var own = agent.Settings;
         var timers = new HeartbeatTimers((int)own.Keepalive.TotalMilliseconds, (int)own.Deadtime.TotalMilliseconds,
             (int)own.Initdead.TotalMilliseconds);
-        return new(new(agent.Node, own.ClusterName, timers, own.Nodes, backups.Describe()), coordinator.Progress);
+        return new(new(agent.Node, own.ClusterName, timers, own.Nodes, backups.Describe()) { Inspection = inspection },
+            coordinator.Progress);
     }
 }

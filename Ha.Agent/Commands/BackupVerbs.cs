@@ -30,6 +30,8 @@ internal static class BackupVerbs
                 paths, line.GetRequiredValue(output), Encrypts(line), line.GetValue(passphraseFile))),
             encrypt, plain, passphraseFile, output);
 
+        yield return ScheduleCommand.Build();
+
         var moved = Many("--new-address", "OLD=NEW", "Replace a node's address; repeatable, and alike on all hosts");
         yield return Verb("restore", "Restore this host from a backup and start it; run it on each node",
             (paths, line) => BackupCommand.Run(() => RestoreCommand.Run(paths, line.GetRequiredValue(input),

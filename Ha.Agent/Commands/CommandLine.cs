@@ -38,7 +38,8 @@ internal static class CommandLine
         foreach (var option in GlobalOptions) root.Add(option);
         Command[] commands =
         [
-            .. SetupVerbs.Build(), .. Running(), .. ReportVerbs.Build(), .. PlacementVerbs.Build(),
+            .. SetupVerbs.Build(), .. Running(), .. ReportVerbs.Build(), DoctorCommand.Build(),
+            .. PlacementVerbs.Build(),
             .. FencingVerbs.Build(), WitnessVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(),
             ServiceVerbs.Build(), AccessListVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(),
             .. BlockVerbs.Build(),

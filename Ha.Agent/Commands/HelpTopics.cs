@@ -20,7 +20,7 @@ internal static class HelpTopics
         new("See how the cluster is", "status incidents doctor events nodes resources haproxy checks"),
         new("Publish sites", "service certificate access-list block unblock blocks files history undo"),
         new("Work on a node", "switchover standby online reboot maintenance restart cleanup"),
-        new("Set up and save", "setup import witness node key export apply backup restore"),
+        new("Set up and save", "setup import witness node key export apply backup backup-schedule restore"),
         new("Manage people and alerts", "user token receiver"),
         new("Test and diagnose", "drill simulate jitter look results bgp cloud check-config support-bundle"),
         new("Recover from a lost node or a partition", "fence confirm-off start-alone"),

@@ -51,6 +51,7 @@ internal static class PlacementVerbs
         yield return Operation("cleanup", "Clear a group's failures and probe its resources", CommandKind.Cleanup,
             (command, line) => command with { Group = line.GetValue(anyGroup) }, anyGroup);
         yield return Drill();
+        yield return RebootCommand.Build();
     }
 
     private static Command Switchover()

@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Node.Control;
+using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands;
@@ -17,7 +18,8 @@ internal static class ReportCommands
         var open = OpenProblemEvents.Of(Events(agent, -RecentEvents, RecentEvents), snapshot);
         var now = DateTimeOffset.UtcNow;
         TerminalText.Write(verbose
-            ? StatusText.Of(snapshot, [.. open.TakeLast(WarningsShown)], now) : StatusSummary.Of(snapshot, open, now));
+            ? StatusText.Of(snapshot, [.. open.TakeLast(WarningsShown)], now)
+            : StatusSummary.Of(snapshot, open, now, () => Acknowledged(agent)));
         return ExitCode.Done;
     }
 
@@ -53,6 +55,20 @@ internal static class ReportCommands
         agent.Request(new(ControlMethod.Events) { After = after, Limit = limit })
             .Entries ??
         throw new RequestFailedException("the agent's response has no events");
+
+    private static IEnumerable<string> Acknowledged(ControlClient agent)
+    {
+        try
+        {
+            return agent.Request(new(ControlMethod.Configuration)).Configuration?.Document is { } document
+                ? ConfigurationText.Read(document.Span).Acknowledgements.Select(static known => known.Id) : [];
+        }
+        catch (RequestFailedException)
+        {
+            // The status of a node without a configuration explains that.
+            return [];
+        }
+    }
 
     private static int Json(ClusterSnapshot snapshot)
     {

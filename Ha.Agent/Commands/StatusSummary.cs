@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
+using Ha.Core.Monitoring.Readiness;
 
 namespace Ha.Agent.Commands;
 
@@ -11,7 +12,9 @@ internal static class StatusSummary
     private const int MaxEvents = 5;
 
     /// <param name="open">The warnings and errors that still apply, oldest first.</param>
-    public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> open, DateTimeOffset now)
+    /// <param name="acknowledged">The ids of intended warnings. Read only if there is a warning.</param>
+    public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> open, DateTimeOffset now,
+        Func<IEnumerable<string>>? acknowledged = null)
     {
         var verdict = VerdictRules.Of(cluster, now);
         var events = open.Select(static entry => entry.Event)
@@ -30,8 +33,9 @@ internal static class StatusSummary
             [.. verdict.Problems.SelectMany(problem => WithRemedy(problem, now)), .. Causes(cluster)]);
         text.AppendSection("In progress", Progress(cluster, now));
         text.AppendSection("Recent warnings and errors", Events([.. events[false]]));
-        if (!cluster.Warnings.IsEmpty || events.Contains(true))
-            text.AppendLine().AppendLine("There are configuration warnings; see 'ha-agent status --verbose'.");
+        if (ConfigurationNotices.Of(cluster, open).Select(static warning => warning.Id).ToList() is [_, ..] warnings
+            && warnings.Except(acknowledged?.Invoke() ?? []).Any())
+            text.AppendLine().AppendLine("There are configuration warnings; see 'ha-agent doctor'.");
         return text.ToString();
     }
 

@@ -6,6 +6,7 @@ public static class CommandText
     /// <summary>A short imperative phrase, for example <c>put s1 in standby</c>.</summary>
     public static string Title(OperatorCommand command) => command.Kind switch
     {
+        CommandKind.Standby when command.ForReboot == true => $"drain {command.Node} for a reboot",
         CommandKind.Standby when command.Set == GroupSet.All => $"put {command.Node} in standby{Until(command)}",
         CommandKind.Standby when command.Set == GroupSet.Failback => $"fail back foreign groups from {command.Node}",
         CommandKind.Standby => $"move {Word(command.Set)} groups off {command.Node}",

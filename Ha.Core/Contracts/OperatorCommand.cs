@@ -91,6 +91,12 @@ public sealed record OperatorCommand
     /// <summary>True if no shutdown follows a standby, so that the cluster may depend on the node's vote.</summary>
     public bool? StaysMember { get; init; }
 
+    /// <summary>
+    /// True for a standby after which the node reboots, and for the online command that ends only that standby. Both
+    /// have the same <see cref="Until"/>.
+    /// </summary>
+    public bool? ForReboot { get; init; }
+
     /// <summary>The name of the user or token. Never empty.</summary>
     public required string Actor { get; init; }
 

@@ -102,6 +102,15 @@ public sealed record StoredBackups(
 
     /// <summary>The option backupInterval; null if no backups are scheduled.</summary>
     public int? IntervalSeconds { get; init; }
+
+    /// <summary>Whether a command copies each backup elsewhere.</summary>
+    public bool IsCopied { get; init; }
+
+    /// <summary>When the last backup that the present command has copied was written; null without one.</summary>
+    public DateTimeOffset? CopiedAt { get; init; }
+
+    /// <summary>Whether the first attempt with the present settings has not ended yet.</summary>
+    public bool IsPending { get; init; }
 }
 
 /// <summary>The settings with which one agent runs.</summary>
@@ -111,7 +120,11 @@ public sealed record StoredBackups(
 /// <param name="Members">The nodes of its ha.cf.</param>
 /// <param name="Backups">Its scheduled backups.</param>
 public sealed record NodeSettings(
-    string Node, string Cluster, HeartbeatTimers Timers, ImmutableArray<string> Members, StoredBackups Backups);
+    string Node, string Cluster, HeartbeatTimers Timers, ImmutableArray<string> Members, StoredBackups Backups)
+{
+    /// <summary>Only in the response to <see cref="SettingsRequest.Inspect"/>.</summary>
+    public NodeInspection? Inspection { get; init; }
+}
 
 /// <summary>The settings of all nodes.</summary>
 /// <param name="Nodes">The nodes that have responded.</param>
@@ -124,4 +137,8 @@ public sealed record ClusterSettings(
 /// <param name="Change">The change to begin.</param>
 /// <param name="Preview">Whether to describe that change instead.</param>
 /// <param name="Cancel">The id of a change that is to stop waiting for its new host.</param>
-public sealed record SettingsRequest(SettingsChangeRequest? Change = null, bool Preview = false, string? Cancel = null);
+public sealed record SettingsRequest(SettingsChangeRequest? Change = null, bool Preview = false, string? Cancel = null)
+{
+    /// <summary>True if each node also measures its limits and tries its peers' ports.</summary>
+    public bool? Inspect { get; init; }
+}

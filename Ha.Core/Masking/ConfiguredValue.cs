@@ -17,7 +17,10 @@ public sealed record ConfiguredValue(JsonValue Node, string Container, string Na
     public const int MinPart = 4;
 
     public static readonly IReadOnlyList<string> Containers =
-        [Parameters, Arguments, Endpoints, .. ServiceFields.WithSecrets, Command, "password", "sharedKey"];
+    [
+        Parameters, Arguments, Endpoints, .. ServiceFields.WithSecrets, Command, "password", "passphrase", "sharedKey",
+    ];
+
     private const int MinValue = 3;
     private const int MinServicePart = 6;
     private const int MinPathWord = 12;

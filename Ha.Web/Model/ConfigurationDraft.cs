@@ -12,6 +12,9 @@ public abstract class ConfigurationDraft
     /// <summary>The page that the form returns to.</summary>
     public virtual string NextPage => "configuration";
 
+    /// <summary>An error in input that is not a part of the configuration; null if there is none.</summary>
+    public virtual ProblemError? InputError => null;
+
     /// <summary>Writes the input into a configuration, which may be newer than the one that the form shows.</summary>
     public abstract void ApplyTo(ConfigurationTree tree);
 

@@ -118,7 +118,7 @@ after_upgrade() {
 
 before_removal() {
     has_systemd || return 0
-    systemctl disable --now ha-drill.timer ha-setup.service 2>/dev/null || true
+    systemctl disable --now ha-drill.timer ha-reboot.timer ha-reboot.service ha-setup.service 2>/dev/null || true
     systemctl stop ha-settings.service ha-witness.service || true
     # The agent hands its services over before it ends.
     systemctl stop ha-web.service ha-api.service || true

@@ -21,7 +21,7 @@ public sealed class StatusSummaryTests
         Assert.Equal($"OK: {VerdictRules.Of(pair, pair.TakenAt).Sentence}", lines[0]);
         Assert.Matches(@"\ns1 +ONLINE .*\ns2 +ONLINE\n", text);
         Assert.Matches(@"RESOURCES\nvip +ACTIVE +s1 .* 192\.168\.1\.100, haproxy\n", text);
-        Assert.Contains("--verbose", lines[^1], StringComparison.Ordinal);
+        Assert.Contains("ha-agent doctor", lines[^1], StringComparison.Ordinal);
         Assert.All([pair.Promise, pair.Warnings[0], advice.Event.Sentence, "ucast", "clone", "coordinator"],
             detail => Assert.DoesNotContain(detail, text, StringComparison.Ordinal));
     }

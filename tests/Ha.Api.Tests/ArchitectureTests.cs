@@ -18,7 +18,7 @@ public sealed class ArchitectureTests() : ArchitectureRules(Assembly.Load("ha-ap
         "LoadBalancing.Haproxy", "LoadBalancing.Services", "LoadBalancing.Requests",
         "Monitoring.Incidents", "Monitoring.Metrics", "Monitoring.Statistics", "Monitoring.Health",
         "Alerts.Settings", "Alerts.Silences", "Alerts.Webhooks", "Alerts.CheckIns", "Alerts.Setup",
-        "Appliance",
+        "Doctor", "Appliance",
     ];
 
     // One generated serializer lists the types of all folders, so that their common metadata exists once.

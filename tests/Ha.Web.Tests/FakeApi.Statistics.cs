@@ -1,5 +1,6 @@
 using Ha.Web.Client;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using HttpResults = Microsoft.AspNetCore.Http.Results;
 
 namespace Ha.Web.Tests;
@@ -17,9 +18,14 @@ internal sealed partial class FakeApi
 
     public ClusterSettings Settings { get; set; } = new([], [], []);
 
+    public DoctorReport Doctor { get; set; } = new([]);
+
     private void MapStatistics()
     {
         app.MapGet("/api/v1/cluster-settings", () => FakeLoadBalancer.Json(Settings));
+        app.MapGet("/api/v1/doctor", () => FakeLoadBalancer.Json(Doctor));
+        app.Map("/api/v1/doctor/acknowledgements/{id?}", (string? id, HttpRequest request) =>
+            CommandAsync($"{request.Method} finding {id}", request));
         app.MapGet("/api/v1/host", () => FakeLoadBalancer.Json(
             new HostUsage(snapshot.Node, "0.4.0", 12.5, new(900L << 20, 4L << 30), new(19L << 30, 20L << 30))));
         app.MapGet("/api/v1/statistics/trends", (string[] service) => PageOf<ServiceTrend>([.. service.Select(id =>

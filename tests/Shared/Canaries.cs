@@ -21,7 +21,8 @@ internal sealed class Canaries
         + "unicastPeer multicastGroup arbiter/ca arbiter/certificate arbiter/key path paths addPath "
         + "directories maintenancePage html clientAuthorities serverAuthorities acme/email "
         + "acme/directory directoryCa dnsProvider dnsResolvers eabKeyId issuer clientId label scopes groupsClaim "
-        + "mailServer/host mailServer/from caCertificates dashboardUrl admittedNetworks").Split(' ');
+        + "mailServer/host mailServer/from caCertificates dashboardUrl admittedNetworks "
+        + "acknowledgements/reason").Split(' ');
 
     // Only their queries are secret.
     private static readonly string[] Queries = ["/check/path", "/checkPath", "/forwardAuth/url", "/redirectTo"];

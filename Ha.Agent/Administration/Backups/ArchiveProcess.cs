@@ -35,7 +35,8 @@ internal sealed class ArchiveProcess(AgentPaths paths)
     }
 
     /// <summary>Writes a backup that only root may read.</summary>
-    public void WriteBackup(string path) => Write(path, ["backup", "--no-encrypt"], "");
+    public void WriteBackup(string path, string? passphrase) =>
+        Write(path, ["backup", passphrase is null ? "--no-encrypt" : "--passphrase-file=-"], passphrase ?? "");
 
     /// <summary>The options that make a child process use the same directories and node name.</summary>
     public static string[] Options(AgentPaths paths) =>

@@ -48,7 +48,11 @@ internal sealed record StepResult(bool HasEnded, string? Failure = null, string?
 /// <summary>A request to one node. An empty one only asks for its state.</summary>
 /// <param name="Request">An operator's request that this node has to coordinate.</param>
 internal sealed record SettingsCall(
-    StepOrder? Order = null, SealedText? Keys = null, SettingsRequest? Request = null, string? Actor = null);
+    StepOrder? Order = null, SealedText? Keys = null, SettingsRequest? Request = null, string? Actor = null)
+{
+    /// <summary>True if its state includes an inspection.</summary>
+    public bool? Inspect { get; init; }
+}
 
 /// <param name="Change">The last change that the node has coordinated.</param>
 /// <param name="PublicKey">Set if the keys of a call were not sealed for it, so that the call must be repeated.</param>

@@ -52,6 +52,9 @@ public sealed record ConfigurationDocument
 
     public ConfiguredBgp? Bgp { get; init; }
 
+    public ImmutableArray<AcknowledgedFinding> Acknowledgements { get; init => field = value.IsDefault ? [] : value; }
+        = [];
+
     /// <summary>Maintained by the cluster: it is never shown, and ignored in an operator's submission.</summary>
     public ImmutableArray<UnusedVersion> Conflicts { get; init => field = value.IsDefault ? [] : value; } = [];
 }
@@ -93,6 +96,8 @@ public sealed record ConfiguredOptions
     public TimeSpan? BackupInterval { get; init; }
 
     public int? BackupRetention { get; init; }
+
+    public BackupCopy? BackupCopy { get; init; }
 }
 
 public sealed record ConfiguredNode

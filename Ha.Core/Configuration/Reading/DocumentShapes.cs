@@ -18,6 +18,20 @@ internal static class DocumentShapes
         new("update", new NumberShape(0, 1L << 52), "Counter of changes made by the cluster", Required: true),
     ]);
 
+    private static readonly ObjectShape Copy = new("backupCopy", "The encryption and the copies of scheduled backups",
+    [
+        new("passphrase", Texts.Argument, "Passphrase of the archives, at least 12 characters", Required: true),
+        new("command", Texts.Argument,
+            "Executable and arguments that each node runs for each archive. `{file}` stands for its path", "no copy"),
+    ]);
+
+    private static readonly ObjectShape Acknowledgement = new("acknowledgement",
+        "A finding of `ha-agent doctor` that is intended",
+    [
+        new("id", Texts.Id, "ID of the finding", Required: true),
+        new("reason", Texts.Value, "Why it is intended"),
+    ]);
+
     private static readonly ObjectShape Options = new("options", "Settings that apply to the whole cluster",
     [
         new("noQuorumPolicy", EnumShape.Of<NoQuorumPolicy>(),
@@ -41,6 +55,7 @@ internal static class DocumentShapes
         new("backupInterval", Between(TimeSpan.FromMinutes(1), TimeSpan.FromDays(30)),
             "Time between the backups that each node writes to its own disk", "off"),
         new("backupRetention", new NumberShape(1, 1000), "Number of these backups that each node keeps", "`7`"),
+        new("backupCopy", Copy, "Encrypt these backups, and copy them elsewhere", "off"),
         new("stallTolerance", Between(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1)),
             "Time for which a node with a silent agent keeps its resources while its host and services respond. It "
             + "applies to two nodes without fencing, a watchdog or an arbiter", "off"),
@@ -178,6 +193,8 @@ internal static class DocumentShapes
             "Role hooks, in the order of execution"),
         new("vrrp", RoleShapes.Vrrp, "VRRP bridge, written by `ha-agent setup --from-keepalived`"),
         new("bgp", BgpShapes.Bgp, "BGP sessions for routed virtual IPs"),
+        new("acknowledgements", new ListShape(Acknowledgement, 0, AcknowledgedFinding.MaxCount),
+            "Findings and configuration warnings that are intended"),
     ]);
 
     /// <summary>The document with the section that only the cluster writes, and that the schema omits.</summary>

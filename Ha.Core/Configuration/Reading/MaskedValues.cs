@@ -28,6 +28,9 @@ internal static class MaskedValues
             .Concat(Find("/fencing/devices", document.Fencing?.Devices ?? [],
                 static item => (item.Id, item.Parameters.Values)))
             .Concat(Find("/roleHooks", document.RoleHooks, static item => (item.Id, [item.Command])))
+            .Concat(from value in ValuesOf(document.Options?.BackupCopy)
+                where value == SecretParameters.Hidden
+                select ("/options/backupCopy", "/options/backupCopy"))
             .Concat(Find("/vrrp/instances", document.Vrrp?.Instances ?? [],
                 static item => (item.Id, [item.Password ?? ""])))
             .Concat(Find("/bgp/neighbors", document.Bgp?.Neighbors ?? [],
@@ -45,6 +48,8 @@ internal static class MaskedValues
         string list, ImmutableArray<T> items, Func<T, (string Id, IEnumerable<string> Values)> read) =>
         items.Select(read).Index().Where(static entry => entry.Item.Values.Any(SecretParameters.IsMask))
             .Select(entry => ($"{list}/{entry.Item.Id}", Pointer.To(list, entry.Index)));
+
+    private static string?[] ValuesOf(BackupCopy? copy) => [copy?.Passphrase, copy?.Command];
 
     private static IEnumerable<string> ValuesOf(IEnumerable<RealServerCheck> checks, IEnumerable<ServerHook> hooks) =>
         checks.SelectMany(static check => check.Parameters.Values).Concat(hooks.Select(static hook => hook.Command));

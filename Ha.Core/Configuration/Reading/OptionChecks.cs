@@ -42,6 +42,24 @@ internal static class OptionChecks
 
         MetaChecks.Run("/resourceDefaults", document.ResourceDefaults, names);
         Nodes(document.Nodes, names);
+        if (document.Options?.BackupCopy is { } copy) Backups(copy, findings);
+        names.MustBeUnique("/acknowledgements", document.Acknowledgements.Select(static known => known.Id));
+    }
+
+    // A simulation reads a masked configuration. MaskedValues rejects the submission of one.
+    private static void Backups(BackupCopy copy, DocumentFindings findings)
+    {
+        const string At = "/options/backupCopy";
+        if (copy.Passphrase is not ("" or SecretParameters.Hidden)
+            && BackupRequest.CheckPassphrase(copy.Passphrase) is { } problem)
+            findings.Error($"{At}/passphrase", problem, "choose another one");
+        if (copy.Command is null or "" or SecretParameters.Hidden) return;
+        CheckParameterChecks.Command(findings, $"{At}/command", copy.Command);
+        if (!copy.Command.Contains(BackupCopy.Placeholder, StringComparison.Ordinal))
+        {
+            findings.Error($"{At}/command", $"the command lacks `{BackupCopy.Placeholder}`, the archive's path",
+                $"use a form such as `rclone copy {BackupCopy.Placeholder} remote:backups`");
+        }
     }
 
     private static void Nodes(ImmutableArray<ConfiguredNode> nodes, DocumentNames names)

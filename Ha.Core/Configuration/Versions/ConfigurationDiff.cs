@@ -134,7 +134,7 @@ public static class ConfigurationDiff
 
     private static bool IsSecret(string name, bool isParameter, bool inService) => inService
         ? ServiceFields.IsSecret(name)
-        : (isParameter || name is "password" or "sharedKey") && SecretParameters.IsSecret(name);
+        : (isParameter || name is "password" or "passphrase" or "sharedKey") && SecretParameters.IsSecret(name);
 
     private static void Hide(JsonNode? value, bool isParameters, bool inService)
     {

@@ -28,6 +28,7 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
 
     private CommandRejection? RefuseInState(OperatorCommand command)
     {
+        if (command.ForReboot == true && RefuseForReboot(command) is { } outOfTurn) return outOfTurn;
         if (moves.PeerFor(command) is { } heartbeat) return moves.Refuse(command, heartbeat);
         return Command.Of(command) switch
         {
@@ -44,6 +45,23 @@ internal sealed class PlacementCommands(EngineStep step, NodeTable nodes, Runnin
             Command.SetServer server => Servers.Refuse(server),
             _ => null,
         };
+    }
+
+    // The coordinator checks each command against the intents that the one before has left.
+    private CommandRejection? RefuseForReboot(OperatorCommand command)
+    {
+        var (node, current) = (command.Node ?? nodes.LocalName, intents.Current);
+        if (nodes.IsCoordinator && !intents.AreGathered)
+            return new(RejectionCode.NotReady, RebootMessages.RebootDuringChange().Text);
+        if (command.Kind == CommandKind.Online)
+        {
+            return current.StandbyUntil.TryGetValue(node, out var end) && end == command.Until ? null
+                : new(RejectionCode.WrongBelief, RebootMessages.RebootStandbyReplaced(node).Text);
+        }
+
+        return current.Standby.IsEmpty && nodes.Names.All(name => nodes.AgreedView.Contains(nodes.IndexOf(name))) ? null
+            : new(RejectionCode.NoOtherNode,
+                RebootMessages.RebootRejected(node, RebootMessages.RebootOutOfTurn()).Text);
     }
 
     private CommandRejection? RequireMember(string node) => nodes.AgreedView.Contains(nodes.IndexOf(node))

@@ -26,6 +26,8 @@ internal abstract record Command
             return Malformed("maintenance mode must be set to on or off");
         if (command is { Kind: CommandKind.Standby, Until: not null, Set: not GroupSet.All })
             return Malformed("an end time is allowed only for a standby of all groups");
+        if (command is { ForReboot: true } and not { Kind: CommandKind.Standby or CommandKind.Online, Until: not null })
+            return Malformed("a reboot requires a standby with an end time");
         if (command.Kind == CommandKind.ConfirmOff && command.Generation is null)
             return Malformed("confirming that a node is off requires its last seen generation");
         if (command.Kind == CommandKind.Fence && command.Fence is not (FenceAction.Reboot or FenceAction.Off))

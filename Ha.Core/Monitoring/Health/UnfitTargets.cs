@@ -8,6 +8,10 @@ public static class UnfitTargets
     public static CommandRejection? Refuse(OperatorCommand? command, ClusterSnapshot? cluster)
     {
         if (command is null || cluster is null) return null;
+        var target = command.Node ?? cluster.Node;
+        if (command is { Kind: CommandKind.Standby, ForReboot: true }
+            && RebootRules.FindObstacle(cluster, target) is { } obstacle)
+            return new(RejectionCode.NoOtherNode, RebootMessages.RebootRejected(target, obstacle).Text);
         // The group would return at once, unless its owner is in standby.
         if (command.Kind != CommandKind.Standby && cluster.Groups.SelectMany(group =>
                 TargetsOf(command, cluster, group).Select(to => MissingRoutes.OfStandby(cluster, group, to)))

@@ -13,7 +13,8 @@ public sealed class BackupScheduleTests : TimeProvider, IDisposable
     private bool fails;
 
     public BackupScheduleTests() => schedule = new("s1", folder.Path,
-        () => new() { Options = new() { BackupInterval = interval, BackupRetention = 3 } }, Write, this);
+        () => new() { Options = new() { BackupInterval = interval, BackupRetention = 3 } }, Write,
+        static (_, _) => Assert.Fail("no copy is configured"), new(folder.File("record")), this);
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -80,7 +81,7 @@ public sealed class BackupScheduleTests : TimeProvider, IDisposable
         Assert.Equal((3, attempts[^1]), (schedule.Describe().Count, schedule.Describe().NewestAt));
     }
 
-    private void Write(string path)
+    private void Write(string path, string? passphrase)
     {
         attempts.Add(now);
         File.WriteAllText(path, fails ? throw new BackupException($"{path} cannot be written") : "archive");

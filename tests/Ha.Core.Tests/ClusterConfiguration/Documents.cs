@@ -18,12 +18,14 @@ internal static class Documents
             "startFailureIsFatal": false, "stopOrphanResources": false, "stopOrphanActions": false,
             "startupProbes": true, "failback": false, "recheckInterval": "5min", "batchLimit": 10,
             "requestSyslog": "tcp://logs.example.test", "backupInterval": "24h", "backupRetention": 3,
+            "backupCopy": { "passphrase": "a long passphrase", "command": "rclone copy {file} offsite:" },
             "stallTolerance": "10s", "earlyTakeover": "300ms"
           },
           "nodes": [
             { "name": "s1", "attributes": { "site": "north", "memory": "64" }, "standby": false, "votes": 2 },
             { "name": "s2", "attributes": { "site": "south" }, "maintenance": true }
           ],
+          "acknowledgements": [ { "id": "witness", "reason": "one rack" } ],
           "resourceDefaults": { "migrationThreshold": 3, "failureTimeout": "10min", "whenNoNodeIsLeft": "wait" },
           "operationDefaults": { "timeout": "30s", "onFail": "restart" },
           "resources": [
