@@ -45,6 +45,7 @@ public static class RequestLogMessages
         RequestRule.ForwardAuth => Message.Of($"the authentication server has not admitted the request"),
         RequestRule.Maintenance => Message.Of($"the service is in maintenance"),
         RequestRule.Redirect => Message.Of($"the service redirects this path"),
+        RequestRule.NotFound => Message.Of($"the service responds to every request with the status 404"),
         RequestRule.NoServer => Message.Of($"all servers are down, drained or without weight"),
     };
 

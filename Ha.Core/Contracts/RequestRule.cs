@@ -54,4 +54,7 @@ public enum RequestRule
 
     /// <summary>The client, whom a proxy has named, is blocked in all services.</summary>
     Blocked = 16,
+
+    /// <summary>The service responds to every request with the status 404.</summary>
+    NotFound = 17,
 }

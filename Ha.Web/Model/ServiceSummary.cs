@@ -34,6 +34,7 @@ public static class ServiceSummary
         return Entrance(service) + others + service switch
         {
             { Maintenance: true } => " is in maintenance",
+            { NotFound: true } => " responds with the status 404",
             { RedirectTo: { } url } => $" redirects to {url}",
             { Servers: [var only] } => $" to {only.Address}",
             _ => $" to {service.Servers.Length} servers",
@@ -44,6 +45,7 @@ public static class ServiceSummary
     public static IEnumerable<string> Access(ServiceDefinition service)
     {
         if (service.RedirectToHttps == true) yield return "HTTP on port 80 redirects to HTTPS.";
+        if (service.PlainHttp == true) yield return "It is also served on port 80, without TLS.";
         if (service is { RedirectTo: not null, RedirectExact: not true })
             yield return "The redirect appends each request's path and query.";
         if (Needs(AccessRules.Of(service), service.ClientAuthorities) is [_, ..] needs)

@@ -25,7 +25,7 @@ internal sealed class BackendRouting(ServiceBackend backend, ServiceListener lis
 
         route = route with { Needs = [.. Needs(isAllowed)] };
         if (Service.Maintenance == true) return Stop(route, RequestRule.Maintenance, 503);
-        if (Service.NotFound == true) return Stop(route, RequestRule.NoService, 404);
+        if (Service.NotFound == true) return Stop(route, RequestRule.NotFound, 404);
         if (FindRedirect() is { } redirect)
             return Stop(route, RequestRule.Redirect, redirect.Status) with { Location = redirect.Location };
 

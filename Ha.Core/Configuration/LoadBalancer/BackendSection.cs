@@ -145,7 +145,7 @@ internal sealed class BackendSection(
         if (service.MaintenancePage is { } page) responses.WritePage(503, page);
         if (service is { Maintenance: not true, NotFound: not true }) return;
         var (rule, status) =
-            service.Maintenance == true ? (RequestRule.Maintenance, 503) : (RequestRule.NoService, 404);
+            service.Maintenance == true ? (RequestRule.Maintenance, 503) : (RequestRule.NotFound, 404);
         output.Mark(rule, service.Mode);
         // Without a condition, HAProxy warns of every later rule.
         output.Line($"{AccessLines.Reject(service, status)} if TRUE");
