@@ -17,6 +17,8 @@ fill_tree() {
     find "$lib" -type f -exec chmod 644 {} +
     chmod 755 "$lib/ha-agent" "$lib/ha-witness" "$lib/ha-api/ha-api" "$lib/ha-web/ha-web"
 
+    # The agent loads it only for 'import --npm'.
+    ln -s ha-api/libe_sqlite3.so "$lib/libe_sqlite3.so"
     for name in ha-agent hb_standby hb_takeover cl_status; do
         ln -s ../lib/ha-appliance/ha-agent "$tree/usr/sbin/$name"
     done

@@ -85,17 +85,24 @@ internal static class ReportVerbs
             "With --keepalived: name the nodes, in the order of the files. Default: node1,node2");
         var target = Valued("--output", "FILE", "Write the result to this new file. Default: stdout");
         var force = Flag("--force", "Proceed even if services would lose a safeguard for their data");
-        var import = Verb("import", "Convert keepalived.conf or a Pacemaker CIB and report on each line; apply nothing",
-            (paths, line) => line.GetValue(cib) is { } file
+        var npm = new ImportNpm();
+        var import = Verb("import", "Convert keepalived, Pacemaker or Nginx Proxy Manager, with a report",
+            (paths, line) => line.GetValue(npm.Folder) is not null
+                ? npm.Run(paths, line, line.GetValue(target)!, Console.Out, Console.Error)
+                : line.GetValue(cib) is { } file
                 ? ImportCib.Run(paths, file, line.GetValue(target), line.GetValue(force), Console.Out, Console.Error)
                 : ImportKeepalived.Run(line.GetValue(keepalived)!,
                     line.GetValue(nodes)?.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries) ?? [],
                     line.GetValue(target), Console.Out, Console.Error),
-            keepalived, nodes, cib, target, force);
+            keepalived, nodes, cib, npm.Folder, npm.Addresses, npm.Servers, target, force);
         import.Validators.Add(result =>
         {
-            if (!IsGiven(result, cib) && !IsGiven(result, keepalived))
-                result.AddError("--keepalived or --cib is required.");
+            if (!IsGiven(result, cib) && !IsGiven(result, keepalived) && !IsGiven(result, npm.Folder))
+                result.AddError("--keepalived, --cib or --npm is required.");
+            Excludes(result, npm.Folder, cib, keepalived, nodes, force);
+            Requires(result, npm.Folder, target);
+            Requires(result, npm.Addresses, npm.Folder);
+            Requires(result, npm.Servers, npm.Folder);
             Excludes(result, cib, keepalived, nodes);
         });
         return import;
