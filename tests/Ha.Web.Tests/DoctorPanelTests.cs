@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http;
 using Microsoft.Playwright;
 
 namespace Ha.Web.Tests;
@@ -20,6 +21,7 @@ public sealed class DoctorPanelTests(Browser browser, DashboardSite site) : Load
     {
         First.Settings = Second.Settings = Settings;
         Report([]);
+        Answer(static _ => Results.NoContent());
         await StartAsync("/");
         await AssertUsableAsync("doctor card", "#doctor");
         await Expect("#doctor li").ToHaveCountAsync(4);
