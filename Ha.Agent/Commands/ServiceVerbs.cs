@@ -2,6 +2,7 @@ using System.CommandLine;
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Agent.Commands.Symbols;
 using static Ha.Agent.Commands.Verbs;
 
@@ -162,13 +163,21 @@ internal static class ServiceVerbs
         var status = Valued("--status", "STATUS", "Print only this status or class, such as 404 or 5xx");
         var server = Valued("--server", "SERVER", "Print only the requests of this server");
         var failed = Flag("--failed", "Print only requests with a status from 500, or with an abnormal end");
+        var slow = Valued("--slower-than", "TIME", "Print only requests that took longer, such as 500ms or 2s");
+        var top = Flag("--top-clients", "Print the clients with the most matching requests in the last hour");
         return Verb("log", "Print the request log, from all nodes", (paths, line) =>
         {
             var service = line.GetValue(name) is not { } id ? null
                 : line.GetValue(unmatched) ? throw UsageError("--unmatched cannot be combined with a service")
                 : new ServiceCommand(new(paths.RuntimeDirectory, Console.Out, Console.Error), dryRun: false).Find(id);
+            if (line.GetValue(top) && line.GetValue(follow))
+                throw UsageError("--top-clients cannot be combined with --follow");
             var query = new RequestLogQuery
             {
+                CountsClients = line.GetValue(top),
+                SlowerThanMs = line.GetValue(slow) is not { } time ? null
+                    : (long?)DurationText.TryParse(time)?.TotalMilliseconds
+                        ?? throw UsageError($"'{time}' is not a duration: use a whole number with ms, s, min or h"),
                 Service = service?.Service.Id
                     ?? (line.GetValue(unmatched) ? RequestLogQuery.NoService : RequestLogQuery.AnyService),
                 Text = line.GetValue(search), OnlyFailed = line.GetValue(failed),
@@ -181,7 +190,7 @@ internal static class ServiceVerbs
             };
             return new RequestLogCommand(paths, line.GetValue(AsJson))
                 .Run(service?.Service, query, line.GetValue(follow));
-        }, follow, limit, search, status, server, failed, unmatched, AsJson, name);
+        }, follow, limit, search, status, server, failed, slow, top, unmatched, AsJson, name);
     }
 
     private static IEnumerable<Command> ReadingServices(Argument<string> name)
