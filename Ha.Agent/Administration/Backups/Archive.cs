@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
+using Microsoft.Win32.SafeHandles;
 
 namespace Ha.Agent.Administration.Backups;
 
@@ -10,6 +11,8 @@ namespace Ha.Agent.Administration.Backups;
 /// </summary>
 internal static class Archive
 {
+    public const string StandardOutput = "-";
+
     private const string ManifestName = "manifest.json";
     private const string ChecksumsName = "SHA256SUMS";
     private const long MaxUnpackedBytes = 32L << 30;
@@ -23,11 +26,19 @@ internal static class Archive
         using var packed = content.CreateScratchFile();
         Write(packed, manifest, content);
         packed.Position = 0;
-        WriteFile(path, file =>
+        if (path != StandardOutput) WriteFile(path, Copy);
+        else
+        {
+            // The console's stream ignores a closed pipe, which would make a lost archive a success.
+            using var output = new FileStream(new SafeFileHandle(1, ownsHandle: false), FileAccess.Write, 0);
+            Copy(output);
+        }
+
+        void Copy(FileStream file)
         {
             if (passphrase is null) packed.CopyTo(file);
             else Encryption.Encrypt(packed, file, passphrase);
-        });
+        }
     }
 
     /// <summary>Replaces a file. It has mode 0600 unless <paramref name="write"/> changes that.</summary>
@@ -40,6 +51,12 @@ internal static class Archive
     /// <summary>Rejects a path that an archive cannot or must not replace.</summary>
     public static void CheckTarget(string path)
     {
+        if (path == StandardOutput)
+        {
+            if (Console.IsOutputRedirected) return;
+            throw new BackupException("standard output is a terminal; redirect it, or name a file");
+        }
+
         if (path.Length == 0 || FileStatus.Of(path, follow: false) is { IsFile: false })
             throw new BackupException($"'{path}' is not a regular file; name a file for the archive");
         if (Path.GetDirectoryName(Path.GetFullPath(path)) is var directory && !Directory.Exists(directory))

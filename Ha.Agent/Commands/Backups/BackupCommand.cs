@@ -50,11 +50,11 @@ internal static class BackupCommand
             .Where(static resource => !resource.IsVip).Select(static resource => resource.Id).ToList();
         if (unsaved.Count > 0)
         {
-            Console.Out.WriteLine($"The {(hasManagedFiles ? "unmanaged " : "")}files and data of "
+            Report(file).WriteLine($"The {(hasManagedFiles ? "unmanaged " : "")}files and data of "
                 + $"{string.Join(", ", unsaved)} are not in the backup.");
         }
 
-        Console.Out.WriteLine($"Wrote the backup {file}: {Size(file, staging)}, "
+        Report(file).WriteLine($"Wrote the backup {file}: {Size(file, staging)}, "
             + (passphrase is null ? "not encrypted. It contains the cluster's keys and passwords." : "encrypted."));
         if (manifest.MissingNodes.Count == 0) return;
         throw new BackupException("the backup restores every node, but lacks the audit log and the own settings of "
@@ -73,7 +73,7 @@ internal static class BackupCommand
         Archive.Save(file, Manifest.Create(Manifest.SupportBundle, reading.LocalNode) with { MissingNodes = missing },
             staging, passphrase: null);
         var included = peers.Except(missing.Keys).Prepend(reading.LocalNode);
-        Console.Out.WriteLine($"Wrote the support bundle {file}: {Size(file, staging)}, from "
+        Report(file).WriteLine($"Wrote the support bundle {file}: {Size(file, staging)}, from "
             + $"{string.Join(", ", included)}. Secrets are masked; names and addresses are not.");
         if (missing.Count == 0 && reading.Configuration is not null) return;
         throw new BackupException("the bundle lacks "
@@ -130,7 +130,9 @@ internal static class BackupCommand
         return sources;
     }
 
+    private static TextWriter Report(string file) => file == Archive.StandardOutput ? Console.Error : Console.Out;
+
     private static string Size(string file, Staging staging) =>
-        $"{staging.Entries.Count(static entry => !entry.Value.IsDirectory)} files, "
-        + $"{(new FileInfo(file).Length + 1023) / 1024} KiB";
+        $"{staging.Entries.Count(static entry => !entry.Value.IsDirectory)} files"
+        + (file == Archive.StandardOutput ? "" : $", {(new FileInfo(file).Length + 1023) / 1024} KiB");
 }

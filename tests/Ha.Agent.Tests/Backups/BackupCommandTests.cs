@@ -59,6 +59,18 @@ public sealed class BackupCommandTests : IDisposable
     }
 
     [Fact]
+    public void Dash_WritesOnlyTheArchiveToStandardOutput()
+    {
+        var line = $"{AgentProgram.Path} backup - --node one --config-dir {node.ConfigDirectory} "
+            + $"--state-dir {node.StateDirectory} --runtime-dir {node.RuntimeDirectory}";
+
+        AgentProgram.Execute("sh", ["-c", $"{line} | cat >{Saved}"], node.Root);
+
+        Assert.Equal(Manifest.Backup, Load(Saved, passphrase: null).Kind);
+        Assert.False(File.Exists(Path.Join(node.Root, "-")));
+    }
+
+    [Fact]
     public void ContradictoryOptions_WriteNothing() => Assert.Equal((ExitCode.Usage, false),
         (node.Ask("backup", "--no-encrypt", "--encrypt", Saved).Code, File.Exists(Saved)));
 
