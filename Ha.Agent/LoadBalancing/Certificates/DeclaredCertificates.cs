@@ -169,8 +169,10 @@ internal sealed class DeclaredCertificates(
 
         var record = edits.RecordOf(certificate.Name);
         edits.SetPem(certificate.Name, record is null ? CertificateFacts.SelfSignedMark + bundle : bundle);
-        if (record is not null && !pem.StartsWith(CertificateFacts.SelfSignedMark, StringComparison.Ordinal))
-            edits.SetRecord(certificate.Name, record with { IsRequested = false });
+        if (record is null || pem.StartsWith(CertificateFacts.SelfSignedMark, StringComparison.Ordinal)) return;
+        // Without a last order, the next one is due at once.
+        edits.SetRecord(certificate.Name,
+            record with { IsRequested = false, LastOrder = edits.FactsOf(certificate.Name).NotBefore });
     }
 
     private static string? TryBundle(string pem, string? password, DateTimeOffset now)

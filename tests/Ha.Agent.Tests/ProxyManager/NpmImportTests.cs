@@ -1,5 +1,7 @@
 using Ha.Agent.Commands;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.Tests.Certificates;
+using Ha.Core.Appliance;
 using Ha.Core.Compatibility.ProxyManager;
 using Ha.Core.Contracts;
 
@@ -139,6 +141,22 @@ public sealed class NpmImportTests : IDisposable
             Source: CertificateSource.Acme, Names: ["shop.test"],
             Acme: { Email: "owner@example.test", DnsProvider: "cloudflare", DnsCredentials: ["CF_DNS_API_TOKEN=abc"] },
         });
+    }
+
+    [Fact]
+    public void AppliedCertificate_IsServedUntilItsRenewal()
+    {
+        npm.Add("proxy_host", new { domain_names = Shop, certificate_id = 1 });
+        npm.Add("certificate", new { provider = "letsencrypt", domain_names = Shop });
+        npm.Issue(1, 1, Shop[0]);
+        using var cluster = new CertificateCluster { Now = DateTimeOffset.UtcNow };
+        var review = new ApplianceReview(prunes: false);
+
+        var change = cluster.S1.Declared.Plan(npm.Import().Document.Certificates!.Value, [], review);
+
+        Assert.Empty(review.Errors);
+        cluster.Sources("s1").Submit(change!);
+        Assert.True(cluster.S1.Only is { State: CertificateState.Valid, IsOrdering: false, NextOrder: not null });
     }
 
     [Theory]
