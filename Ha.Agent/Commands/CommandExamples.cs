@@ -10,6 +10,7 @@ internal static class CommandExamples
     [
         "import --keepalived s1.conf --keepalived s2.conf --nodes s1,s2 --output cluster.json",
         "import --cib cib.xml --output cluster.json",
+        "import --npm /root/npm --server grafana=192.168.1.11 --output sites.json",
         "setup --address 192.168.1.100/24 --service haproxy --peer s2",
         "setup --address 203.0.113.10/32 --peer s2 --bgp-neighbor 10.1.0.1 --bgp-as 65010 --bgp-neighbor-as 65000",
         "setup --address 203.0.113.10/32 --service haproxy --peer s2 --cloud cloud.conf",
@@ -33,6 +34,7 @@ internal static class CommandExamples
         "witness add 192.168.1.9",
         "witness remove",
         "witness remove s1+s2",
+        "service add blog --host blog.example.com --server 192.168.1.2:80 --acme",
         "service add shop --listen 192.168.1.100:8081 --server 192.168.1.2:80",
         "service add www --template web --listen 192.168.1.100:443 --certificate www --server 10.0.0.1:80",
         "service add db --file db.json --dry-run",

@@ -31,7 +31,8 @@ internal static class HelpTopics
     private static readonly ImmutableArray<HelpTopic> Service =
     [
         new("What to serve", "--host --server --listen --path --mode --template --file --unset"),
-        new("HTTPS", "--acme --email --accept-terms --certificate --redirect-to-https --hsts"),
+        new("HTTPS",
+            "--acme --email --accept-terms --acme-url --acme-ca --certificate --redirect-to-https --plain-http --hsts"),
         new("Who is admitted", "--public --allow --deny --basic-auth --access-list --satisfy --forward-auth "
             + "--forward-auth-provider --forward-auth-header --allow-preflight --client-ca --rate-limit"),
         new("Redirects and paths",
@@ -39,7 +40,8 @@ internal static class HelpTopics
         new("Servers", "--balance --persistence --server-protocol --server-ca --forward-headers --send-proxy"),
         new("Health checks of the servers", "--check --check-path --check-host --check-port --check-status "
             + "--check-user --check-password-file --writes"),
-        new("Responses and logs", "--maintenance --maintenance-page --error-page --compression --request-log"),
+        new("Responses and logs",
+            "--maintenance --maintenance-page --not-found --error-page --compression --request-log"),
         new("Behind another proxy", "--trusted-proxy --trusted-proxy-header"),
         new("Forwarding by the kernel", "--protocol --mirror --preserve-client-address"),
     ];

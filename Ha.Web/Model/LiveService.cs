@@ -42,6 +42,7 @@ public sealed record LiveService(ServiceStatus Status, bool IsHeld, HaproxyBacke
         { IsLoading: true, Health.State: ServiceState.Online } => Online,
         { IsLoading: true, Health.State: ServiceState.Degraded } => Degraded,
         { Backend: null } or { Health: { State: ServiceState.Unknown, Cause: not null } } => Unknown,
+        { Service.NotFound: true } => new(Tone.Good, Shape.Disc, "Online", "It responds with the status 404."),
         { Service.RedirectTo: not null } => new(Tone.Good, Shape.Disc, "Online", "It redirects its clients."),
         { ServersUp: 0 } => new(Tone.Bad, Shape.Square, "Down", "No server accepts new clients."),
         _ when !Backend.Servers.All(IsHealthy) || Health?.State == ServiceState.Degraded => Degraded,
