@@ -78,7 +78,7 @@ internal sealed class BlockTable
         return taken;
     }
 
-    /// <summary>Forgets what no node needs any more, and returns whether a block may have ended.</summary>
+    /// <summary>Forgets what no node still needs, and returns whether a block may have ended.</summary>
     public bool Expire(long now)
     {
         var isFull = Count > 2 * ClientBlock.MaxCount;

@@ -12,7 +12,7 @@ namespace Ha.Agent.Blocking;
 /// </summary>
 internal sealed class WorkerBlocks : IDisposable
 {
-    /// <summary>The key whose value is the digest of the map, so that a worker tells which state it has.</summary>
+    /// <summary>The key whose value is the digest of the map, so that a worker shows which state it has.</summary>
     public const string Marker = "0.0.0.0";
 
     /// <summary>A command must fit into HAProxy's buffer of 16 KiB. Each deletion searches the whole map.</summary>

@@ -18,7 +18,7 @@ internal sealed record GeneratedLayout(string Directory)
     /// </summary>
     public string BlockMapFile => Path.Join(Directory, "blocks", "clients.map");
 
-    /// <summary>Tells HAProxy that path. By its name, it is parsed before the services.</summary>
+    /// <summary>Gives HAProxy that path. By its name, it is parsed before the services.</summary>
     public string BlockSettingFile => Path.Join(Directory, BlockSettingName);
 
     public string TicketKeysFile => Path.Join(Directory, "ticket-keys");

@@ -4,7 +4,7 @@ using Ha.Core.Configuration.Reading;
 namespace Ha.Core.Compatibility.ProxyManager;
 
 /// <summary>An access list as its hosts use it.</summary>
-/// <param name="Access">Names the imported list, unless everyone or nobody is admitted.</param>
+/// <param name="Access">Names the imported list, unless everyone or no one is admitted.</param>
 internal sealed record ImportedList(AccessRule Access, bool HasAddresses, bool HasUsers)
 {
     /// <summary>Why its hosts must be closed; null if the list is imported.</summary>
