@@ -82,6 +82,7 @@ internal static class Program
         app.Use(ConnectionSlot.NoteAsync);
         app.UseRequestRate(options);
         app.UseAuthorization();
+        app.Use(LimitedOperations.GateAsync);
         app.UseLargeRequests();
         app.Use(AcceptsResponse.ReduceAsync);
         app.Use(static (context, next) => context.Request.Path == ApiOptions.HubPath
@@ -94,7 +95,8 @@ internal static class Program
         app.MapProblemTypes();
         app.MapHub<ClusterHub>(ApiOptions.HubPath, LiveClients.OverWebSockets);
         var api = app.MapGroup("/api/v1").AddEndpointFilter(KnownQuery.Filter)
-            .AddEndpointFilter(MaskFilter.ApplyAsync).AddEndpointFilter(AuditReceivers.FilterAsync).WithRights()
+            .AddEndpointFilter(MaskFilter.ApplyAsync).AddEndpointFilter(LimitedOperations.FilterAsync)
+            .AddEndpointFilter(AuditReceivers.FilterAsync).WithRights()
             .WithProblems(ProblemType.MalformedRequest, ProblemType.Unauthorized, ProblemType.TooManyRequests,
                 ProblemType.InternalError);
         api.MapCluster();

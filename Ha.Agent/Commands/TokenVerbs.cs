@@ -20,6 +20,7 @@ internal static class TokenVerbs
         var expires = Valued<TimeSpan?>("--expires", "TIME", "Expire after this time, such as 90d. Default: never");
         expires.CustomParser = For.CustomParser;
         var renew = Flag("--renew", "Revoke the token, and print a new one with the same lifetime");
+        var limit = new LimitOptions();
         return Family("token", "Manage the API tokens of scripts and monitoring",
         [
             Verb("list", "List the tokens, without their values", static (paths, line) => Print(line,
@@ -28,10 +29,10 @@ internal static class TokenVerbs
             Verb("add", "Create a token, and print it once", (paths, line) => Show(line, Send(new(paths), "POST", Path,
                 new()
                 {
-                    Name = line.GetRequiredValue(name), Rights = Allowed(line),
+                    Name = line.GetRequiredValue(name), Rights = Allowed(line), Limit = limit.Read(line),
                     ExpiresAt = DateTimeOffset.UtcNow + line.GetValue(expires),
-                })), name, allow, expires, AsJson),
-            SetVerb("Change or replace a token", Set, name, allow, renew),
+                })), [name, allow, expires, .. limit.OfAdd, AsJson]),
+            SetVerb("Change or replace a token", Set, name, [allow, renew, .. limit.OfSet]),
             Verb("remove", "Revoke a token on every node", (paths, line) =>
             {
                 var api = new LocalApi(paths);
@@ -44,7 +45,10 @@ internal static class TokenVerbs
         {
             var token = Find(api, line.GetRequiredValue(name));
             var path = $"{Path}/{token.Id}";
-            var changed = Send(api, "PUT", path, new() { Name = token.Name, Rights = Allowed(line) ?? token.Rights });
+            var changed = Send(api, "PUT", path, new()
+            {
+                Name = token.Name, Rights = Allowed(line) ?? token.Rights, Limit = limit.Read(line, token.Limit),
+            });
             return Show(line, line.GetValue(renew) ? api.Send("POST", $"{path}/token") : changed);
         }
 
@@ -70,9 +74,9 @@ internal static class TokenVerbs
 
     private static string Table(ImmutableArray<Person> tokens) => tokens.IsEmpty
         ? "No named token exists. Add one with 'ha-agent token add NAME'.\n"
-        : new StringBuilder().AppendTable(["TOKEN", "PERMISSIONS", "EXPIRES"], tokens.Select(static token => new[]
+        : new StringBuilder().AppendTable(["TOKEN", "PERMISSIONS", "EXPIRES", "LIMIT"], tokens.Select(token => new[]
         {
             token.Name, string.Join(' ', token.Rights.Select(ValueText.Of)),
-            token.ExpiresAt?.ToLocalTime().ToString("yyyy-MM-dd HH:mm") ?? "never",
+            token.ExpiresAt?.ToLocalTime().ToString("yyyy-MM-dd HH:mm") ?? "never", token.Limit?.Describe() ?? "-",
         })).ToString();
 }

@@ -21,14 +21,15 @@ internal static class UserVerbs
         var enabled = Switch("--enabled", "Let the user sign in; off also ends the user's sessions");
         var password = Flag("--reset-password", "Read a new password from the terminal or standard input");
         var totp = Flag("--remove-totp", "Remove the user's authenticator");
+        var limit = new LimitOptions();
         return Family("user", "Manage the users who sign in with a password",
         [
             Verb("list", "List the users", static (paths, line) => Print(line,
                 new LocalApi(paths).Get(Path, HaJson.Default.PageUserAccount).Items,
                 HaJson.Default.ImmutableArrayUserAccount, Table), AsJson),
             Verb("add", "Create a user, with a password from the terminal or standard input",
-                (paths, line) => Add(new(paths), line), name, firstRole, fencing, AsJson),
-            SetVerb("Change a user", Set, name, role, fencing, enabled, password, totp),
+                (paths, line) => Add(new(paths), line), [name, firstRole, fencing, .. limit.OfAdd, AsJson]),
+            SetVerb("Change a user", Set, name, [role, fencing, enabled, password, totp, .. limit.OfSet]),
             Verb("remove", "Delete a user, and end the user's sessions", (paths, line) =>
             {
                 var api = new LocalApi(paths);
@@ -42,7 +43,7 @@ internal static class UserVerbs
             var user = new NewAccount
             {
                 Name = line.GetRequiredValue(name), Role = Chosen<UserRole>(line, firstRole)!.Value,
-                Fencing = IsOn(line, fencing), Password = ReadPassword(),
+                Fencing = IsOn(line, fencing), Limit = limit.Read(line), Password = ReadPassword(),
             };
             return Show(line, api.Send("POST", Path, JsonSerializer.Serialize(user, HaJson.Default.NewAccount)));
         }
@@ -54,6 +55,7 @@ internal static class UserVerbs
             {
                 Role = Chosen<UserRole>(line, role) ?? user.Role, Fencing = IsOn(line, fencing) ?? user.Fencing,
                 Disabled = !IsOn(line, enabled), Password = line.GetValue(password) ? ReadPassword() : null,
+                Limit = limit.Read(line, user.Limit),
             };
             var path = $"{Path}/{user.Id}";
             var changed = api.Send("PUT", path, JsonSerializer.Serialize(settings, HaJson.Default.AccountSettings));
@@ -80,9 +82,10 @@ internal static class UserVerbs
 
     private static string Table(ImmutableArray<UserAccount> users) => users.IsEmpty
         ? "No user exists. Add the first with 'ha-agent user add NAME --role administrator'.\n"
-        : new StringBuilder().AppendTable(["USER", "ROLE", "SIGN-IN"], users.Select(static user => new[]
+        : new StringBuilder().AppendTable(["USER", "ROLE", "SIGN-IN", "LIMIT"], users.Select(static user => new[]
         {
             user.Name, ValueText.Of(user.Role) + (user.Fencing == false ? " without fencing" : ""),
             user.Disabled ? "disabled" : user.HasTotp ? "password and authenticator" : "password",
+            user.Limit?.Describe() ?? "-",
         })).ToString();
 }

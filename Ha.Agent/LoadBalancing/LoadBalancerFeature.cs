@@ -143,7 +143,8 @@ internal sealed class LoadBalancerFeature : Feature
             FileErrors.OrDefault(() => call.Reply with { Changes = history.List() })
             ?? call.Fail($"{local.Node} cannot read its history of files; ask another node"), call));
         routes.OnRequestAsync(ControlMethod.Files, call => RunAsync(files.Respond, call));
-        routes.OnRequestAsync(ControlMethod.Services, call => RunAsync(sites.RespondAsync, call).Unwrap());
+        foreach (var method in (ControlMethod[])[ControlMethod.Services, ControlMethod.LimitedServices])
+            routes.OnRequestAsync(method, call => RunAsync(sites.RespondAsync, call).Unwrap());
         routes.OnRequestAsync(ControlMethod.Certificates, call => RunAsync(Certificates.Respond, call));
         routes.OnRequestAsync(ControlMethod.SendUrlTest, call => RunAsync(
             (request, _) => sentTests.RespondAsync(request, Migrated(editor.InUse), call.Cancellation), call).Unwrap());

@@ -40,7 +40,7 @@ internal sealed class DeclaredProvider(ProviderStore store) : IDeclaredSettings
         var settings = given with { ClientSecret = ApplianceReview.Unmasked(given.ClientSecret) };
         var errors = Text.Collect(
         [
-            .. ProviderEndpoints.Validate(settings), ProviderEndpoints.CheckSecret(settings, before),
+            .. ProviderEndpoints.Validate(settings, before), ProviderEndpoints.CheckSecret(settings, before),
             given.ClientSecret != settings.ClientSecret && before is not { ClientSecret.Value.Length: > 0 }
                 ? ApplianceReview.NothingStored("/clientSecret") : null,
         ]);

@@ -19,7 +19,7 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
             Users = [.. store.All.Records.OrderBy(static user => user.Name, StringComparer.Ordinal)
                 .Select(user => new DeclaredUser(user.Name, user.Access.Role)
                 {
-                    Fencing = user.Access.Fencing, Disabled = !user.Access.IsEnabled,
+                    Fencing = user.Access.Fencing, Disabled = !user.Access.IsEnabled, Limit = user.Access.Limit,
                     PasswordHash = withSecrets ? user.Password.Value : null,
                     AuthenticatorKey = withSecrets && user.HasTotp ? user.Totp.Value : null,
                 })],
@@ -47,7 +47,7 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
 
     private void Put(SettingsPlan plan, string at, DeclaredUser user, AccountRecord? stored)
     {
-        if (plan.Review.Reject(at, Check(user, isNew: stored is null))) return;
+        if (plan.Review.Reject(at, Check(user, stored))) return;
 
         var fencing = user.Fencing ?? stored?.Access.Fencing ?? Rights.Has(plan.Caller, Right.Fence);
         var hash = user.Password is { } password
@@ -58,14 +58,16 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
         var next = stored is null ? store.NewByName(user.Name, hash ?? user.PasswordHash!, user.Role, fencing)
             : hash is null ? stored : stored.WithPassword(hash, isReset: true, store.Now);
         if (stored is null && user.AuthenticatorKey is { } key) next = next.WithTotp(key, isReset: true, store.Now);
-        Add(plan, at, stored, next.WithRole(user.Role, fencing, !user.Disabled, store.Node, store.Now));
+        Add(plan, at, stored, next.WithRole(user.Role, fencing, !user.Disabled, store.Node, store.Now)
+            .WithLimit(user.Limit, store.Node, store.Now));
     }
 
-    private IEnumerable<ProblemError> Check(DeclaredUser user, bool isNew)
+    private IEnumerable<ProblemError> Check(DeclaredUser user, AccountRecord? stored)
     {
         if (user.Password is not null && !Passwords.IsValid(user.Password))
             yield return new("/password", Passwords.Rule);
-        if (!isNew) yield break;
+        if (LimitRules.Check(stored?.Access.Limit, user.Limit, user.Role) is { } error) yield return error;
+        if (stored is not null) yield break;
 
         if (!UserNames.IsValid(user.Name)) yield return new("/name", UserNames.Rule);
         if (UserNames.Conflict(user.Name, tokens.Users.Select(static token => token.Name)) is { } conflict)
@@ -85,7 +87,8 @@ internal sealed class DeclaredUsers(AccountStore store, UserStore tokens) : IDec
         plan.Deny(at, Rights.Exceed([.. before?.Access.Granted ?? [], .. after?.Access.Granted ?? []], plan.Caller));
         plan.RemovedAdministrators.Add((at, Administrators.CountIn(before) - Administrators.CountIn(after)));
         if (before is not null && after is { Access.IsEnabled: true }
-            && (!before.Access.IsEnabled || after.Access.Granted.Except(before.Access.Granted).Any()))
+            && (!before.Access.IsEnabled || after.Access.Granted.Except(before.Access.Granted).Any()
+                || (before.Access.Limit is { } limit && (after.Access.Limit is not { } next || !limit.Contains(next)))))
         {
             plan.Risks.Add(new(RiskKind.Users, $"users/{after.Name}", after.Name, "the dashboard and the API",
                 $"The user {after.Name} gains rights in the dashboard and the API, with the role "

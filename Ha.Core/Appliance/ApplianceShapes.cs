@@ -66,11 +66,19 @@ internal static class ApplianceShapes
         new("base64", AnyText, "Content in Base64, instead of `content`"),
     ]);
 
+    private static readonly ObjectShape Limit = new("limit", "The services to which a viewer or an operator is limited",
+    [
+        new("services", Lines, "Names of services. A final `*` matches any ending"),
+        new("hosts", Lines, "Host names that they may be given. `*.` matches all names below a domain"),
+        new("remove", Flag, "End the limit", "`false`"),
+    ]);
+
     private static readonly ObjectShape User = new("user", "A user who signs in with a password",
     [
         new("name", Line, "User name", Required: true),
         new("role", EnumShape.Of<UserRole>(), "Role of the user", Required: true),
         new("fencing", Flag, "Let an administrator fence nodes", "unchanged; for a new one, whether you may"),
+        new("limit", Limit, "Limit to some services", "unchanged"),
         new("disabled", Flag, "Bar the user from signing in", "`false`"),
         new("password", Line, "Password. Secret. It replaces one that the user has chosen", "unchanged"),
         new("passwordHash", Line, "Hash from an export, for a new user. Secret"),
@@ -89,6 +97,7 @@ internal static class ApplianceShapes
         [
             new("group", Line, "Name of the group", Required: true),
             new("role", EnumShape.Of<UserRole>(), "Role of its members", Required: true),
+            new("limit", Limit, "Limit to some services", "unchanged"),
         ]), 1, 32), "Groups that may sign in", Required: true),
         new("fencing", Flag, "Let its administrators fence nodes", "unchanged; for new ones, whether you may"),
     ]);

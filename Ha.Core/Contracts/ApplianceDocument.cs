@@ -77,6 +77,8 @@ public sealed record DeclaredUser(string Name, UserRole Role)
     public string? PasswordHash { get; init; }
 
     public string? AuthenticatorKey { get; init; }
+
+    public ServiceLimit? Limit { get; init; }
 }
 
 public sealed record DeclaredSignIn(SingleSignOnSettings? SingleSignOn);

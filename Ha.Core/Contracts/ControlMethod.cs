@@ -142,4 +142,7 @@ public enum ControlMethod
 
     /// <summary><see cref="ControlRequest.Blocks"/> → blocks, the outcome of their change, or a rejection.</summary>
     Blocks = 34,
+
+    /// <summary>As <see cref="Services"/>, with a limit. An agent that does not know limits rejects it.</summary>
+    LimitedServices = 35,
 }

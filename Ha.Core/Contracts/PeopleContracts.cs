@@ -26,6 +26,9 @@ public sealed record Caller(string Name, ImmutableArray<Right> Rights)
 {
     /// <summary>True for the API token once an administrator exists: it no longer signs in to the dashboard.</summary>
     public bool? IsRestOnly { get; init; }
+
+    /// <summary>The services to which it is limited; null without a limit.</summary>
+    public ServiceLimit? Limit { get; init; }
 }
 
 /// <summary>The networks that the API and the dashboard admit, besides private ones and their own subnets.</summary>
@@ -47,6 +50,9 @@ public sealed record PersonSettings
 
     /// <summary>When the token expires. Default: never. It can be set only when the token is created.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>Limits it to some services. Default: unchanged, or no limit.</summary>
+    public ServiceLimit? Limit { get; init; }
 }
 
 /// <summary>A named API token.</summary>
@@ -69,6 +75,9 @@ public sealed record Person
 
     /// <summary>The token. It appears only in the response that issues it, and cannot be read later.</summary>
     public string? Token { get; init; }
+
+    /// <summary>The services to which it is limited; null without a limit.</summary>
+    public ServiceLimit? Limit { get; init; }
 }
 
 /// <summary>An audit log entry: an accepted or rejected request.</summary>

@@ -225,4 +225,8 @@ public sealed record ProblemError(string Pointer, string Detail)
 /// <param name="AgentConnected">False if this node's agent is not running, so the state is stale.</param>
 /// <param name="StateAgeMs">Milliseconds since the state was last confirmed; null if there is no state yet.</param>
 /// <param name="Agent">The agent's last liveness report; null if there was none.</param>
-public sealed record LiveSign(bool AgentConnected, long? StateAgeMs, AliveSign? Agent);
+public sealed record LiveSign(bool AgentConnected, long? StateAgeMs, AliveSign? Agent)
+{
+    /// <summary>True if the client has a limit, so that it gets only its own services, and no events.</summary>
+    public bool? IsLimited { get; init; }
+}

@@ -26,6 +26,9 @@ public sealed record ServiceRequest
     /// <summary>Whether the caller lacks the permission <c>configure</c>.</summary>
     public bool Restricted { get; init; }
 
+    /// <summary>The limit of the caller, for <see cref="ControlMethod.LimitedServices"/>.</summary>
+    public ServiceLimit? Limit { get; init; }
+
     /// <summary>Whether a preview shows the values that are not known to be safe.</summary>
     public bool WithSecrets { get; init; }
 

@@ -46,6 +46,9 @@ public sealed record UserAccount
 
     /// <summary>When the password was set, UTC.</summary>
     public required DateTimeOffset PasswordSince { get; init; }
+
+    /// <summary>The services to which it is limited; null without a limit.</summary>
+    public ServiceLimit? Limit { get; init; }
 }
 
 /// <summary>A new user.</summary>
@@ -62,6 +65,9 @@ public sealed record NewAccount
 
     /// <summary>Whether an administrator may fence nodes. Default: true if you may.</summary>
     public bool? Fencing { get; init; }
+
+    /// <summary>Limits a viewer or an operator to some services. Default: no limit.</summary>
+    public ServiceLimit? Limit { get; init; }
 }
 
 /// <summary>The settings of an existing user.</summary>
@@ -78,6 +84,9 @@ public sealed record AccountSettings
 
     /// <summary>Creates the user if the name is new. Otherwise it replaces a different password. Write-only.</summary>
     public string? Password { get; init; }
+
+    /// <summary>Limits it to some services. Default: unchanged, or no limit.</summary>
+    public ServiceLimit? Limit { get; init; }
 }
 
 /// <summary>A password that an administrator sets.</summary>
@@ -153,7 +162,11 @@ public sealed record SignInResult
 /// <summary>The role of the members of one of the provider's groups.</summary>
 /// <param name="Group">The group, exactly as the provider names it.</param>
 /// <param name="Role">The role.</param>
-public sealed record GroupRole([property: JsonRequired] string Group, [property: JsonRequired] UserRole Role);
+public sealed record GroupRole([property: JsonRequired] string Group, [property: JsonRequired] UserRole Role)
+{
+    /// <summary>Limits it to some services. Default: unchanged, or no limit.</summary>
+    public ServiceLimit? Limit { get; init; }
+}
 
 /// <summary>The settings of single sign-on with OpenID Connect.</summary>
 public sealed record SingleSignOnSettings

@@ -105,7 +105,8 @@ internal sealed partial record ApiSession
                 {
                     var read = await ReadAsync<Page<ClusterEvent>>(
                         api, $"api/v1/events?limit={EventList.MaxEvents}", cancellationToken);
-                    if (read.Fault is null)
+                    // A user with a limit gets no events.
+                    if (read.Fault is null or { Status: HttpStatusCode.Forbidden })
                     {
                         messages.TryWrite(new ApiMessage.EventsReceived(read.Value?.Items ?? []));
                         break;

@@ -173,6 +173,7 @@ internal sealed partial class ClusterFeed : IAsyncDisposable
             {
                 Snapshot = unconfirmed ?? view.Snapshot,
                 Alive = sign.Agent,
+                IsLimited = sign.IsLimited == true,
                 LastSignTimestamp = time.GetTimestamp() - (long)(age.TotalSeconds * time.TimestampFrequency),
                 ClockOffset = sign.Agent is { } agent ? agent.At + age - time.GetUtcNow() : view.ClockOffset,
             };

@@ -17,6 +17,9 @@ public sealed record ClusterView
     /// <summary>The last liveness report of the agent behind the API; null until one arrives.</summary>
     public AliveSign? Alive { get; init; }
 
+    /// <summary>Whether the user may reach only some services. It is known with the first snapshot.</summary>
+    public bool IsLimited { get; init; }
+
     /// <summary>Local monotonic time of the last snapshot or liveness report.</summary>
     public long? LastSignTimestamp { get; init; }
 

@@ -2,7 +2,11 @@ namespace Ha.Web.Model;
 
 public static class AccountAppearance
 {
-    public static string Role(UserAccount account) => Role(account.Role, account.Rights.Contains(Right.Fence));
+    public static string Role(UserAccount account) =>
+        Role(account.Role, account.Rights.Contains(Right.Fence)) + LimitDraft.Suffix(account.Limit);
+
+    public static string Role(GroupRole group, bool fencing) =>
+        Role(group.Role, fencing) + LimitDraft.Suffix(group.Limit is { Remove: null } limit ? limit : null);
 
     public static string Role(UserRole role, bool fencing) =>
         role == UserRole.Administrator && !fencing ? "Administrator without fencing" : role.ToString();

@@ -4,17 +4,20 @@ namespace Ha.Web.Model;
 public static class AccountPlan
 {
     public static CommandPlan Add(NewAccount user) => Plan($"Add user {user.Name}?", "Add user",
-        [.. Describe(user.Role, user.Fencing == true), $"{user.Name} can sign in on every node."],
+        [.. Describe(user.Role, user.Fencing == true, user.Limit), $"{user.Name} can sign in on every node."],
         $"User {user.Name} added.", ClusterCommand.AddAccount(user)) with
     {
         Evidence = new(ClusterCommand.AccountsPath, "items", new { user.Name, user.Role }),
     };
 
-    public static CommandPlan SetRole(UserAccount user, UserRole role, bool fencing) => Plan(
+    public static CommandPlan SetRole(UserAccount user, UserRole role, bool fencing, ServiceLimit? limit) => Plan(
         $"Change the role of {user.Name}?", "Change role",
-        [$"Current role: {AccountAppearance.Role(user)}.", .. Describe(role, fencing), "It applies to open sessions."],
+        [
+            $"Current role: {AccountAppearance.Role(user)}.", .. Describe(role, fencing, limit),
+            "It applies to open sessions.",
+        ],
         $"Role of {user.Name} changed.",
-        ClusterCommand.ChangeAccount(user.Id, new AccountSettings { Role = role, Fencing = fencing })) with
+        ClusterCommand.ChangeAccount(user.Id, new() { Role = role, Fencing = fencing, Limit = limit })) with
     {
         Evidence = new(ClusterCommand.AccountsPath, "items", new { user.Id, role }),
     };
@@ -49,7 +52,7 @@ public static class AccountPlan
         $"Use {settings.Issuer} for single sign-on?", "Save",
         [
             .. settings.Groups.Select(group =>
-                $"Members of {group.Group}: {AccountAppearance.Role(group.Role, settings.Fencing == true)}."),
+                $"Members of {group.Group}: {AccountAppearance.Role(group, settings.Fencing == true)}."),
             "The provider's other users are denied.",
             .. current is null ? (string[])[]
                 : (current.Issuer, current.ClientId) == (settings.Issuer, settings.ClientId)
@@ -69,8 +72,11 @@ public static class AccountPlan
         ["The provider's users are signed out on every node.", "The settings and the client secret are deleted."],
         "Single sign-on is off.", ClusterCommand.RemoveProvider());
 
-    private static string[] Describe(UserRole role, bool fencing) =>
-        [$"Role: {AccountAppearance.Role(role, fencing)}.", AccountAppearance.Meaning(role)];
+    private static string[] Describe(UserRole role, bool fencing, ServiceLimit? limit) =>
+    [
+        $"Role: {AccountAppearance.Role(role, fencing)}.",
+        .. LimitDraft.Effects(limit).DefaultIfEmpty(AccountAppearance.Meaning(role)),
+    ];
 
     private static string SignedOut(UserAccount user) => $"{user.Name} is signed out on every node.";
 

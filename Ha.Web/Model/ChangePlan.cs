@@ -43,6 +43,8 @@ public sealed record ChangePlan(string Title, string Confirm, string Done, Chang
 
     public bool IsDestructive { get; init; }
 
+    public bool OffersUndo { get; init; } = true;
+
     /// <summary>Whether a form shows invalid fields and edit conflicts, so that they close the dialog.</summary>
     public bool HasForm { get; init; }
 

@@ -24,26 +24,27 @@ public static class TokenPlan
             : string.Join(
                 ", ", Rights.Where(one => rights.Contains(one.Right)).Select(one => one.Name.ToLowerInvariant()));
 
-    public static CommandPlan Add(string name, ImmutableArray<Right> rights, DateTimeOffset? expiresAt) => new(
+    public static CommandPlan Add(
+        string name, ImmutableArray<Right> rights, DateTimeOffset? expiresAt, ServiceLimit? limit) => new(
         $"Create the token {name}?",
         "Create token",
         [
-            $"Permissions: {TextOf(rights)}.",
+            $"Permissions: {TextOf(rights)}.", .. LimitDraft.Effects(limit),
             expiresAt is { } end ? $"It expires on {end.UtcDateTime:yyyy-MM-dd} (UTC)." : "It never expires.",
             "The token is shown once. It works on all nodes.",
         ],
         $"API token for {name}",
-        (_, _) => ClusterCommand.AddUser(new PersonSettings { Name = name, Rights = rights, ExpiresAt = expiresAt }))
+        (_, _) => ClusterCommand.AddUser(new() { Name = name, Rights = rights, ExpiresAt = expiresAt, Limit = limit }))
     {
         TakesReason = false, Secret = "token", Evidence = new(Path, "items", new { name }),
     };
 
-    public static CommandPlan Change(Person user, ImmutableArray<Right> rights) => new(
+    public static CommandPlan Change(Person user, ImmutableArray<Right> rights, ServiceLimit? limit) => new(
         $"Change the permissions of {user.Name}?",
         "Save",
-        [$"Current: {TextOf(user.Rights)}.", $"New: {TextOf(rights)}."],
+        [$"Current: {TextOf(user.Rights)}.", $"New: {TextOf(rights)}.", .. LimitDraft.Effects(limit)],
         $"Permissions of {user.Name} updated.",
-        (_, _) => ClusterCommand.ChangeUser(user.Id, new PersonSettings { Name = user.Name, Rights = rights }))
+        (_, _) => ClusterCommand.ChangeUser(user.Id, new() { Name = user.Name, Rights = rights, Limit = limit }))
     {
         TakesReason = false,
         Evidence = new(Path, "items", new { user.Id, Rights = rights.Append(Right.Read).Distinct().Order() }),

@@ -249,6 +249,7 @@ internal sealed class FakeAgent : IAsyncDisposable
         request.Appliance is { Resume: true } ? OnResume(new() { Id = request.Id })
         : request.Method is ControlMethod.Files or ControlMethod.Services or ControlMethod.Certificates
             or ControlMethod.Appliance or ControlMethod.SendUrlTest or ControlMethod.Changes or ControlMethod.Blocks
+            or ControlMethod.LimitedServices
             ? await OnLoadBalancer(request).WaitAsync(stop.Token) : Reply(request);
 
     private ControlReply? Reply(ControlRequest request)

@@ -74,6 +74,8 @@ internal sealed partial class FakeApi
         app.MapGet("/api/v1/single-sign-on", () =>
             HttpResults.Json(new SingleSignOnStatus(null, HasClientSecret: false), ApiSession.Json));
         app.MapPost("/api/v1/users", (HttpRequest request) => CommandAsync("add person", request));
+        app.MapPut("/api/v1/users/{id}", (HttpRequest request) => CommandAsync("change person", request));
+        app.MapPost("/api/v1/accounts", (HttpRequest request) => CommandAsync("add account", request));
         app.MapGet("/api/v1/audit", (HttpResponse response) =>
         {
             response.Headers["X-Served-By"] = snapshot.Node;

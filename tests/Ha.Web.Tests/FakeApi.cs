@@ -123,6 +123,9 @@ internal sealed partial class FakeApi : IAsyncDisposable
 
     private LiveSign Sign => AgentRuns
         ? new(true, 20, new AliveSign(DateTimeOffset.UtcNow, snapshot.Version, 3, 0.4))
+        {
+            IsLimited = Caller?.Limit is null ? null : true,
+        }
         : new(false, 60_000, null);
 
     private IHubContext<FakeHub> Hub => app.Services.GetRequiredService<IHubContext<FakeHub>>();

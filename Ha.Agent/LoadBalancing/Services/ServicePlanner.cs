@@ -32,6 +32,8 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
             ? ("access list", "accessLists", document.AccessLists.Select(ServiceMasks.AsService))
             : ("service", "services", document.Services);
         if (IdOf(request) is not { } id) return Reject(ChangeRejectionKind.Invalid, $"the request names no {kind}");
+        if (request.Limit?.Covers(id) == false)
+            return Reject(ChangeRejectionKind.Forbidden, $"{kind} {id} is outside your limit");
         if (document.Conflicts.FirstOrDefault(unused => unused.Name == $"{section}/{id}") is { } disputed)
         {
             return Reject(ChangeRejectionKind.Conflict, $"{MergeMessages.MergeObjectLocked(disputed.Name)}; "
@@ -55,7 +57,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         {
             return request is { Basis: { } basis, Service: { } edited, Restricted: false } && current is not null
                 && ServiceMerge.Of(basis, edited, current) is { } merged
-                ? Put(merged, current, document, isRestricted: false)
+                ? Put(merged, current, document, request)
                 : Reject(ChangeRejectionKind.Outdated,
                     $"{kind} {id} may have changed since you read it; read it again, and reapply your change");
         }
@@ -67,7 +69,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
                 : IsRemoval(request) ? RemoveList(id, document) : PutList(request.AccessList!, current, document);
         }
 
-        if (!IsRemoval(request)) return Put(request.Service!, current, document, request.Restricted);
+        if (!IsRemoval(request)) return Put(request.Service!, current, document, request);
         return request.Restricted && RestrictedChanges.HasRawLines(current!)
             ? Reject(ChangeRejectionKind.Forbidden, [RestrictedChanges.Denied("", "removing a service with raw lines")])
             : Validate(document with { Services = document.Services.Remove(current!) }, document);
@@ -135,7 +137,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
     }
 
     private EditPlan Put(
-        ServiceDefinition submitted, ServiceDefinition? current, ConfigurationDocument document, bool isRestricted)
+        ServiceDefinition submitted, ServiceDefinition? current, ConfigurationDocument document, ServiceRequest request)
     {
         if (submitted.PathRules.Contains(null!))
             return Reject(ChangeRejectionKind.Invalid, [new ProblemError("/pathRules", "a rule is null; remove it")]);
@@ -143,14 +145,17 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         if (ServicePasswords.FindErrors(submitted).ToImmutableArray() is [_, ..] unusable)
             return Reject(ChangeRejectionKind.Invalid, unusable);
         // An unchanged hash would confirm a restricted user's guess.
-        submitted = ServicePasswords.Hash(submitted, isRestricted ? null : current);
+        submitted = ServicePasswords.Hash(submitted, request.Restricted ? null : current);
         if (Errors(ConfigurationReader.CheckService(submitted), "") is [_, ..] invalid)
             return Reject(ChangeRejectionKind.Invalid, invalid);
         var topology = new ServiceTopology(document);
         var created = ServiceListener.Of(submitted).DistinctBy(static listener => listener.Address.Host)
             .Where(listener => !topology.VirtualIps.ContainsKey(listener.Address.Host)).ToList();
-        if (isRestricted && FindPrivileged(submitted, document, topology, created) is [_, ..] denied)
+        if (request.Restricted && FindPrivileged(submitted, document, topology, created) is [_, ..] denied)
             return Reject(ChangeRejectionKind.Forbidden, denied);
+        if (request.Limit is { } limit && new LimitedChanges(limit, document, files.CertificatesOf(topology))
+            .Find(submitted).ToImmutableArray() is [_, ..] beyond)
+            return Reject(ChangeRejectionKind.Forbidden, beyond);
 
         var service = ServiceMasks.Restore(submitted, current);
         var index = current is null ? document.Services.Length : document.Services.IndexOf(current);

@@ -55,6 +55,7 @@ internal sealed class BearerAuthentication(
             if (!sessions.HasEnded(token)) refused.Count(Context);
             return AuthenticateResult.Fail("The token is not valid.");
         }
+        Context.Features.Set(holder.Limit);
         var identity = new ClaimsIdentity(Rights.Claims(holder.Name, holder.Rights), SchemeName, ClaimTypes.Name, null);
         identity.AddClaim(new(TokenClaim, token));
         if (holder.AccountId is { } account) identity.AddClaim(new(AccountClaim, account));

@@ -18,7 +18,10 @@ internal sealed class TokenHolders(TokenStore tokens, UserStore users, Sessions 
         if (Sessions.IsSessionToken(token)) return sessions.HolderOf(token);
         var hash = Secrets.HashOf(token);
         if (users.WithTokenHash(hash) is { } named)
-            return named.ExpiresAt <= clock.GetUtcNow().ToMicroseconds() ? null : new(named.Name, named.RightsOf());
+        {
+            return named.ExpiresAt <= clock.GetUtcNow().ToMicroseconds() ? null
+                : new(named.Name, named.RightsOf()) { Limit = named.Limit };
+        }
         return scopeOf(hash) is { } scope
             ? new(scope.Actor, scope == TokenScope.Fencing ? Rights.All : Rights.OfFirstToken) : null;
     }

@@ -65,10 +65,13 @@ internal static class AccountEndpoints
         note.Set("role", AuditNote.Word(request.Role));
         if (!Passwords.IsValid(request.Password))
             return ProblemResult.Malformed(new ProblemError("/password", Passwords.Rule));
+        if (LimitRules.Check(null, request.Limit, request.Role) is { } invalid) return ProblemResult.Malformed(invalid);
+
         var fencing = request.Fencing ?? Rights.Has(context.User, Right.Fence);
         if (Rights.Exceed(RoleRecord.RightsOf(request.Role, fencing), context.User) is { } denied) return denied;
         var account = AccountRecord.Create(
-            request.Name.Trim(), Passwords.Hash(request.Password), request.Role, fencing, store.Now);
+            request.Name.Trim(), Passwords.Hash(request.Password), request.Role, fencing, store.Now)
+            .WithLimit(request.Limit, store.Node, store.Now);
         return Add(account, store, tokens, note) is { } conflict ? conflict
             : TypedResults.Created($"/api/v1/accounts/{account.Id}", account.Show());
     }
@@ -88,6 +91,9 @@ internal static class AccountEndpoints
         string id, AccountSettings settings, AccountStore store, UserStore tokens, HttpContext context)
     {
         AuditNote.Of(context).Set("role", AuditNote.Word(settings.Role));
+        if (LimitRules.Check(Find(store, id)?.Access.Limit, settings.Limit, settings.Role) is { } invalid)
+            return ProblemResult.Malformed(invalid);
+
         var fencing = settings.Fencing ?? Rights.Has(context.User, Right.Fence);
         if (Rights.Exceed(RoleRecord.RightsOf(settings.Role, fencing), context.User) is { } denied) return denied;
         if (settings.Password is not { } password) return Edit(id, store, context, WithRole);
@@ -107,7 +113,8 @@ internal static class AccountEndpoints
             : TypedResults.Ok(created.Show());
 
         AccountRecord WithRole(AccountRecord account) => account.WithRole(
-            settings.Role, fencing, !settings.Disabled ?? account.Access.IsEnabled, store.Node, store.Now);
+            settings.Role, fencing, !settings.Disabled ?? account.Access.IsEnabled, store.Node, store.Now)
+            .WithLimit(settings.Limit, store.Node, store.Now);
     }
 
     private static Results<Ok<UserAccount>, ProblemResult> ResetPassword(

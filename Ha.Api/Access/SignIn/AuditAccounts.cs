@@ -13,6 +13,7 @@ internal static class AuditAccounts
         note.Target = AuditTargets.User((after ?? before)?.Name, (after ?? before)?.Id);
         note.Changes.Clear();
         note.Compare("role", Role(before?.Access), Role(after?.Access));
+        note.Compare("limit", before?.Access.Limit?.Describe(), after?.Access.Limit?.Describe());
         if (before is null || after is null) return;
         note.Compare("disabled", AuditNote.Word(!before.Access.IsEnabled), AuditNote.Word(!after.Access.IsEnabled));
         if (before.Password != after.Password) note.Set("password", AuditNote.Changed);
@@ -29,7 +30,10 @@ internal static class AuditAccounts
         note.Compare("scopes", before?.Options.Scopes, after.Options.Scopes);
         note.Compare("groupsClaim", before?.Options.GroupsClaim, after.Options.GroupsClaim);
         foreach (var group in after.Groups.Keys.Union(before?.Groups.Keys ?? []))
+        {
             note.Compare($"group {group}", Role(before, group), Role(after, group));
+            note.Compare($"limit of {group}", before?.LimitOf(group)?.Describe(), after.LimitOf(group)?.Describe());
+        }
     }
 
     private static string? Role(ProviderRecord? provider, string group) =>

@@ -25,6 +25,7 @@ internal static class AuditUsers
         note.Changes.Clear();
         note.Compare("permissions", before is null ? null : Permissions(before.RightsOf()),
             after is null ? null : Permissions(after.RightsOf()));
+        note.Compare("limit", before?.Limit?.Describe(), after?.Limit?.Describe());
         if (after is not null && before?.ExpiresAt != after.ExpiresAt)
             note.Set("expiresAt", after.Show().ExpiresAt?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'"));
         if (before is null || after is null) return;

@@ -13,6 +13,9 @@ internal static class ProviderEndpoints
     private const int MaxText = 200;
     private const int MaxSecret = 1024;
 
+    // The record must fit one message between nodes.
+    private const int MaxLimitText = 64_000;
+
     private static readonly SingleSignOnStatus Off = new(null, HasClientSecret: false);
 
     public static void MapSingleSignOn(this RouteGroupBuilder api)
@@ -38,7 +41,7 @@ internal static class ProviderEndpoints
     private static Results<Ok<SingleSignOnStatus>, ProblemResult> Set(
         SingleSignOnSettings settings, ProviderStore store, Administrators administrators, HttpContext context)
     {
-        if (Validate(settings) is { IsEmpty: false } errors) return ProblemResult.Malformed(errors);
+        if (Validate(settings, store.Current) is { IsEmpty: false } errors) return ProblemResult.Malformed(errors);
         var fencing = settings.Fencing ?? Rights.Has(context.User, Right.Fence);
         ProblemResult? problem = null;
         ProviderRecord? before = null, after = null;
@@ -101,7 +104,8 @@ internal static class ProviderEndpoints
         settings.ClientSecret is null && stored is { ClientSecret.Value.Length: > 0 } && !stored.IsClientOf(settings)
             ? new("/clientSecret", "Required when the issuer or the client id changes.") : null;
 
-    public static ImmutableArray<ProblemError> Validate(SingleSignOnSettings settings) => Text.Collect(
+    public static ImmutableArray<ProblemError> Validate(
+        SingleSignOnSettings settings, ProviderRecord? stored) => Text.Collect(
     [
         Check(settings.Issuer ?? "", "/issuer") ?? (IsIssuer(settings.Issuer!) ? null
             : new("/issuer", "Must be an https URL without user, query or fragment; http works only on loopback.")),
@@ -115,7 +119,11 @@ internal static class ProviderEndpoints
         .. settings.Groups.Take(MaxGroups).Select((mapping, index) =>
             Check(mapping?.Group ?? "", $"/groups/{index}/group")
             ?? (settings.Groups.Take(index).Any(other => other?.Group == mapping!.Group)
-                ? new($"/groups/{index}/group", "The group is listed twice.") : null)),
+                ? new ProblemError($"/groups/{index}/group", "The group is listed twice.") : null)
+            ?? (LimitRules.Check(stored?.LimitOf(mapping!.Group), mapping!.Limit, mapping.Role) is { } error
+                ? error with { Pointer = $"/groups/{index}{error.Pointer}" } : null)),
+        settings.Groups.Sum(group => (group?.Limit ?? stored?.LimitOf(group?.Group ?? ""))?.Describe().Length)
+            > MaxLimitText ? new("/groups", $"The limits exceed {MaxLimitText} characters in all. Use a *.") : null,
     ]);
 
     private static bool IsIssuer(string issuer) => Uri.TryCreate(issuer, UriKind.Absolute, out var url)

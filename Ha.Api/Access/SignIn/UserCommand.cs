@@ -59,6 +59,7 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
     private static string Describe(AccountRecord account) => $"{account.Name}: {AuditNote.Word(account.Access.Role)}"
         + (account.Access.Role == UserRole.Administrator && !account.Access.Granted.Contains(Right.Fence)
             ? " without fencing" : "")
+        + (account.Access.Limit is { } limit ? $" of {limit.Describe()}" : "")
         + (account.HasTotp ? ", authenticator" : "") + (account.Access.IsEnabled ? "" : ", disabled");
 
     private static Replica<AccountRecord> ReadAccounts(ApiOptions options)
@@ -85,6 +86,8 @@ internal sealed record UserCommand(string Action, string? Name = null, UserRole?
             SetRole when Role != UserRole.Administrator && Administrators.CountIn(account) > 0
                 && accounts.Records.Sum(Administrators.CountIn) == 1 => throw new InvalidDataException(
                 $"No other user is an administrator, so '{Name}' keeps that role. Give it to another user first."),
+            SetRole when LimitRules.Check(account.Access.Limit, null, Role!.Value) is { } error =>
+                throw new InvalidDataException(error.Detail),
             ResetPassword => account.WithPassword(passwordHash(), isReset: true, Now()),
             RemoveTotp => account.WithTotp("", isReset: true, Now()),
             _ => account.WithRole(

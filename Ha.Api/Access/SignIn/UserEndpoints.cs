@@ -20,10 +20,11 @@ internal static class UserEndpoints
                 {
                     IsRestOnly =
                         context.User.Identity.Name == TokenScope.Api.Actor && administrators.Count > 0 ? true : null,
+                    Limit = LimitRules.Of(context),
                 }))
             .WithName("getCaller").WithTags("Users")
             .WithSummary("Get the current user")
-            .WithDescription("Returns the name and the permissions of the request's token.");
+            .WithDescription("Returns the name, the permissions and the limit of the request's token.");
         var users = api.MapGroup("/users");
         users.WithTags("Users").Need(Right.Administer).WithProblems(ProblemType.StorageUnavailable);
         users.MapGet("", static (UserStore store) =>
@@ -37,7 +38,7 @@ internal static class UserEndpoints
         users.MapPut("/{id}", Change).WithName("updateUser")
             .WithSummary("Change an API token's name and permissions")
             .WithMetadata(new AcceptsResponse(typeof(Person)))
-            .WithDescription("Replaces both. The token stays valid, and the permissions apply from the next request.")
+            .WithDescription("Replaces both, and the limit if one is given. They apply from the next request.")
             .WithProblems(ProblemType.NotFound, ProblemType.MalformedRequest, ProblemType.UnsupportedMediaType,
                 ProblemType.TooLarge, ProblemType.Conflict);
         users.MapPost("/{id}/token", Renew).WithName("replaceUserToken")
@@ -55,7 +56,7 @@ internal static class UserEndpoints
         PersonSettings settings, UserStore store, UserReplicator shared, TimeProvider clock, HttpContext context)
     {
         AuditUsers.RecordRequest(context, settings, isNew: true);
-        if (Check(settings, context) is { } problem) return problem;
+        if ((Check(settings, context) ?? CheckLimit(settings, null)) is { } problem) return problem;
         if (settings.ExpiresAt <= clock.GetUtcNow() || settings.ExpiresAt > clock.GetUtcNow().AddYears(MaxYears))
             return ProblemResult.Malformed(new ProblemError("/expiresAt", $"Must be in the next {MaxYears} years."));
         var (token, hash) = UserStore.NewToken();
@@ -65,8 +66,9 @@ internal static class UserEndpoints
             refusal = CheckName(settings.Name, null, list, context)
                 ?? (list.Length < UserStore.MaxUsers ? null : new ProblemResult(ProblemType.Conflict,
                     $"The limit of {UserStore.MaxUsers} tokens is reached. Delete a token first."));
+            var now = clock.GetUtcNow().ToMicroseconds();
             return refusal is not null ? null : UserRecord.Create(UserStore.NewId(), settings.Name.Trim(),
-                settings.Rights ?? [], hash, clock.GetUtcNow().ToMicroseconds()) with
+                settings.Rights ?? [], hash, now).WithLimit(settings.Limit, "", now) with
             {
                 ExpiresAt = settings.ExpiresAt?.ToMicroseconds(),
             };
@@ -82,12 +84,12 @@ internal static class UserEndpoints
         TimeProvider clock, HttpContext context)
     {
         AuditUsers.RecordRequest(context, settings, isNew: false);
+        var (node, now) = (agent.State.Snapshot?.Node ?? Environment.MachineName, clock.GetUtcNow().ToMicroseconds());
         return Check(settings, context) is { } problem ? problem : Edit(id, store, shared, context, (user, list) =>
-            (CheckName(settings.Name, user.Id, list, context) ?? CheckExpiry(settings, user)) is { } invalid
-                ? (null, invalid)
-            : (user.WithSettings(
-                settings.Name.Trim(), settings.Rights ?? [], agent.State.Snapshot?.Node ?? Environment.MachineName,
-                clock.GetUtcNow().ToMicroseconds()), null), null);
+            (CheckName(settings.Name, user.Id, list, context) ?? CheckExpiry(settings, user)
+                ?? CheckLimit(settings, user)) is { } invalid ? (null, invalid)
+            : (user.WithSettings(settings.Name.Trim(), settings.Rights ?? [], node, now)
+                .WithLimit(settings.Limit, node, now), null), null);
     }
 
     private static Results<Ok<Person>, ProblemResult> Renew(
@@ -141,6 +143,10 @@ internal static class UserEndpoints
             context.RequestServices.GetRequiredService<AccountStore>()
                 .All.Records.Select(static account => account.Name)))
             is { } conflict ? new ProblemResult(ProblemType.Conflict, conflict) : null;
+
+    private static ProblemResult? CheckLimit(PersonSettings settings, UserRecord? token) =>
+        LimitRules.Check(token?.Limit, settings.Limit, settings.Rights ?? []) is { } error
+            ? ProblemResult.Malformed(error) : null;
 
     private static ProblemResult? CheckExpiry(PersonSettings settings, UserRecord token) =>
         settings.ExpiresAt is null || settings.ExpiresAt.Value.ToMicroseconds() == token.ExpiresAt ? null

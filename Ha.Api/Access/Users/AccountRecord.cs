@@ -63,6 +63,13 @@ internal sealed record AccountRecord : IMergeable<AccountRecord>
     public AccountRecord WithRole(UserRole role, bool fencing, bool enabled, string node, long now) =>
         this with { Access = Access.Set(role, fencing, enabled, node, Stamp(now)), ChangedAt = Stamp(now) };
 
+    /// <param name="requested">As in a request, so null changes nothing.</param>
+    public AccountRecord WithLimit(ServiceLimit? requested, string node, long now) => requested is null ? this
+        : this with
+        {
+            Access = Access.WithLimit(LimitRules.After(null, requested), node, Stamp(now)), ChangedAt = Stamp(now),
+        };
+
     public AccountRecord WithPassword(string hash, bool isReset, long now) =>
         this with { Password = Password.With(hash, isReset, Stamp(now)), ChangedAt = Stamp(now) };
 
@@ -97,6 +104,7 @@ internal sealed record AccountRecord : IMergeable<AccountRecord>
     {
         Id = Id, Name = Name, Role = Access.Role, Rights = Access.Granted, Disabled = !Access.IsEnabled,
         Fencing = Access.Fencing, HasTotp = HasTotp, PasswordSince = UnixTime.FromMicroseconds(Password.ChangedAt),
+        Limit = Access.Limit,
     };
 
     private long Stamp(long now) => ChangeStamp.After(ChangedAt, now);

@@ -1,3 +1,5 @@
+using Ha.Core.Contracts;
+
 namespace Ha.Api.Access.Users;
 
 /// <summary>
@@ -11,20 +13,67 @@ namespace Ha.Api.Access.Users;
 internal sealed record PermissionRecord(long GrantedAt, long AbsentAt,
     ImmutableSortedDictionary<string, long> Revoked, ImmutableSortedDictionary<string, long> Restored)
 {
+    // No node's name has a space.
+    private const string LimitKey = "limit by ";
+
     public static readonly PermissionRecord Never =
         new(0, 0, ImmutableSortedDictionary<string, long>.Empty, ImmutableSortedDictionary<string, long>.Empty);
 
-    public bool IsHeld() => GrantedAt > AbsentAt
-        && Revoked.All(revocation => Restored.GetValueOrDefault(revocation.Key) >= revocation.Value);
+    /// <summary>
+    /// The content of each limit that is in force, by its key in <see cref="Revoked"/>. A limit is a revocation of
+    /// <see cref="Right.Operate"/> that spares some services, so a node that knows no limits sees a viewer.
+    /// </summary>
+    public ImmutableSortedDictionary<string, StampedLimit>? Limits { get; init; }
+
+    // A grant of release 0.4.0 restores a revocation with its own stamp, so only a greater one ends a limit.
+    private IEnumerable<KeyValuePair<string, long>> LimitsInForce => Revoked.Where(revocation =>
+        IsLimit(revocation) && Restored.GetValueOrDefault(revocation.Key) <= revocation.Value);
+
+    public bool IsHeld() => GrantedAt > AbsentAt && Revoked.All(revocation =>
+        IsLimit(revocation) || Restored.GetValueOrDefault(revocation.Key) >= revocation.Value);
+
+    /// <summary>What all concurrent limits permit. One whose content has not arrived yet permits nothing.</summary>
+    public ServiceLimit? Limit() => LimitsInForce
+        .Select(revocation => Limits?.GetValueOrDefault(revocation.Key)?.Limit ?? ServiceLimit.Nothing)
+        .Aggregate((ServiceLimit?)null, static (others, limit) => others?.Intersect(limit) ?? limit);
 
     public PermissionRecord Set(bool held, string node, long stamp) => held == IsHeld() ? this
-        : held ? this with { GrantedAt = stamp, Restored = Revoked }
+        : held ? this with { GrantedAt = stamp, Restored = Restored.SetItems(Revoked.Where(one => !IsLimit(one))) }
         : this with { Revoked = Revoked.SetItem(node, stamp) };
 
-    public PermissionRecord Merge(PermissionRecord other) => new(Math.Max(GrantedAt, other.GrantedAt),
-        Math.Max(AbsentAt, other.AbsentAt), Latest(Revoked, other.Revoked), Latest(Restored, other.Restored));
+    /// <summary>Replaces the limits that this node knows.</summary>
+    public PermissionRecord WithLimit(ServiceLimit? limit, string node, long stamp)
+    {
+        if (limit == Limit()) return this;
+
+        var (key, ended) = (LimitKey + node, LimitsInForce.Select(one => KeyValuePair.Create(one.Key, one.Value + 1)));
+        var lifted = this with { Restored = Restored.SetItems(ended), Limits = null };
+        return limit is null ? lifted : lifted with
+        {
+            Revoked = Revoked.SetItem(key, stamp),
+            Limits = ImmutableSortedDictionary<string, StampedLimit>.Empty.Add(key, new(stamp, limit)),
+        };
+    }
+
+    public PermissionRecord WithoutLimits() => this with { Limits = null };
+
+    public PermissionRecord Merge(PermissionRecord other)
+    {
+        var merged = new PermissionRecord(Math.Max(GrantedAt, other.GrantedAt), Math.Max(AbsentAt, other.AbsentAt),
+            Latest(Revoked, other.Revoked), Latest(Restored, other.Restored));
+        var limits = new[] { Limits, other.Limits }.SelectMany(static known => known?.ToList() ?? [])
+            .Where(entry => merged.LimitsInForce.Contains(new(entry.Key, entry.Value.Stamp)))
+            .DistinctBy(static entry => entry.Key).ToImmutableSortedDictionary();
+        return limits.IsEmpty ? merged : merged with { Limits = limits };
+    }
+
+    private static bool IsLimit(KeyValuePair<string, long> revocation) =>
+        revocation.Key.StartsWith(LimitKey, StringComparison.Ordinal);
 
     private static ImmutableSortedDictionary<string, long> Latest(
         ImmutableSortedDictionary<string, long> own, ImmutableSortedDictionary<string, long> other) =>
         own.SetItems(other.Where(entry => entry.Value > own.GetValueOrDefault(entry.Key)));
 }
+
+/// <summary>A limit with the stamp of its revocation.</summary>
+internal sealed record StampedLimit(long Stamp, ServiceLimit Limit);

@@ -53,23 +53,40 @@ internal sealed record ProviderRecord : IMergeable<ProviderRecord>
             .Distinct().Order(),
     ];
 
+    /// <summary>
+    /// The limit of a member of some groups. Only those with the highest role count, or a group of viewers without a
+    /// limit would lift that of a group of operators.
+    /// </summary>
+    public ServiceLimit? LimitOf(Func<string, bool> isMember) => MappedGroups().Where(group => isMember(group.Key))
+        .GroupBy(static group => group.Value.Role, static group => group.Value.Limit).MaxBy(static role => role.Key)
+        ?.Aggregate(static (first, second) => second is null ? null : first?.Union(second));
+
+    /// <summary>The limit of a mapped group.</summary>
+    public ServiceLimit? LimitOf(string group) => RoleOf(group) is { IsEnabled: true } role ? role.Limit : null;
+
     /// <summary>Whether a group was removed and mapped again after a stamp, which ends its earlier sessions.</summary>
     public bool WasRestoredAfter(string group, long stamp) =>
         RoleOf(group).Enabled is { Revoked.IsEmpty: false } mapping && mapping.GrantedAt > stamp;
 
+    /// <param name="settings">A group without a limit gets none.</param>
     public ProviderRecord With(SingleSignOnSettings settings, bool fencing, string node, long now)
     {
         var stamp = ChangeStamp.After(ChangedAt, now);
-        var roles = settings.Groups.ToDictionary(static group => group.Group, static group => group.Role);
+        var roles = settings.Groups.ToDictionary(static group => group.Group);
         return this with
         {
             ChangedAt = stamp,
             ClientSecret = settings.ClientSecret is { } secret ? new(secret, stamp, stamp) : ClientSecret,
             Options = new(settings.Label ?? "single sign-on", settings.Scopes ?? "openid profile email",
                 settings.GroupsClaim ?? "groups", stamp),
-            Groups = Groups.Keys.Union(roles.Keys).ToImmutableSortedDictionary(static name => name, name =>
-                RoleOf(name).Set(roles.GetValueOrDefault(name), fencing, roles.ContainsKey(name), node, stamp)),
+            Groups = Groups.Keys.Union(roles.Keys).ToImmutableSortedDictionary(static name => name, Next),
         };
+
+        // A removed group stays limited, because a concurrent change may map it again.
+        RoleRecord Next(string name) => roles.TryGetValue(name, out var mapping)
+            ? RoleOf(name).Set(mapping.Role, fencing, enabled: true, node, stamp).WithLimit(mapping.Limit, node, stamp)
+            : RoleOf(name).Set(UserRole.Viewer, fencing, enabled: false, node, stamp)
+                .WithLimit(RoleOf(name).Limit is null ? null : ServiceLimit.Nothing, node, stamp);
     }
 
     public ProviderRecord Merge(ProviderRecord other) => this with
@@ -85,7 +102,8 @@ internal sealed record ProviderRecord : IMergeable<ProviderRecord>
     {
         Issuer = Issuer, ClientId = ClientId, Label = Options.Label, Scopes = Options.Scopes,
         GroupsClaim = Options.GroupsClaim, Fencing = RightsOf(static _ => true).Contains(Right.Fence),
-        Groups = [.. MappedGroups().Select(static group => new GroupRole(group.Key, group.Value.Role))],
+        Groups = [.. MappedGroups().Select(static group =>
+            new GroupRole(group.Key, group.Value.Role) { Limit = group.Value.Limit })],
     }, HasClientSecret: ClientSecret.Value.Length > 0);
 
     private RoleRecord RoleOf(string group) => Groups.GetValueOrDefault(group, RoleRecord.None);

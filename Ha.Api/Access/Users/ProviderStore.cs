@@ -21,6 +21,11 @@ internal sealed class ProviderStore(
     public ProviderRecord Preview(SingleSignOnSettings settings, bool fencing)
     {
         var before = Current;
+        settings = settings with
+        {
+            Groups = [.. settings.Groups.Select(group =>
+                group with { Limit = LimitRules.After(before?.LimitOf(group.Group), group.Limit) })],
+        };
         var same = before?.IsClientOf(settings) == true ? before : null;
         var isKept = same?.Groups.Keys.Union(settings.Groups.Select(group => group.Group)).Count() <= MaxKnownGroups;
         return (isKept ? same! : ProviderRecord.Create(settings.Issuer, settings.ClientId,
@@ -31,6 +36,12 @@ internal sealed class ProviderStore(
     /// <summary>The change that makes a provider the only one, or that turns single sign-on off.</summary>
     public Replica<ProviderRecord> ChangeTo(ProviderRecord? next) =>
         new(next is null ? [] : [next], Current is { } before && before.Id != next?.Id ? [before.Id] : []);
+
+    protected override ProviderRecord ForPreviousRelease(ProviderRecord record) => record with
+    {
+        Groups = record.Groups.SetItems(
+            record.Groups.Select(static group => KeyValuePair.Create(group.Key, group.Value.WithoutLimits()))),
+    };
 
     // Of providers that were set up on both sides of a partition, the later one stays.
     protected override Replica<ProviderRecord> Resolve(Replica<ProviderRecord> merged) => Union(merged, new([],

@@ -55,9 +55,8 @@ internal static class Rights
     {
         ((IEndpointConventionBuilder)api).Finally(static endpoint =>
         {
-            if (NeededBy(endpoint.Metadata) is not { } right) return;
-            endpoint.Metadata.Add(new AuthorizeAttribute(right.ToString()));
-            endpoint.Metadata.Add(new PossibleProblems([ProblemType.Forbidden]));
+            if (NeededBy(endpoint.Metadata) is { } right)
+                endpoint.Metadata.Add(new AuthorizeAttribute(right.ToString()));
         });
         return api;
     }

@@ -17,8 +17,11 @@ internal sealed record RoleRecord(
     public bool IsEnabled => Enabled.IsHeld();
 
     [JsonIgnore]
-    public UserRole Role =>
-        !Operate.IsHeld() ? UserRole.Viewer : Administer.IsHeld() ? UserRole.Administrator : UserRole.Operator;
+    public UserRole Role => !Operate.IsHeld() ? UserRole.Viewer
+        : Administer.IsHeld() && Limit is null ? UserRole.Administrator : UserRole.Operator;
+
+    [JsonIgnore]
+    public ServiceLimit? Limit => Operate.Limit();
 
     [JsonIgnore]
     public ImmutableArray<Right> Granted => RightsOf(Role, Fence.IsHeld());
@@ -38,6 +41,11 @@ internal sealed record RoleRecord(
         Enabled.Set(enabled, node, stamp), Operate.Set(role >= UserRole.Operator, node, stamp),
         Administer.Set(role == UserRole.Administrator, node, stamp),
         Fence.Set(role == UserRole.Administrator && fencing, node, stamp));
+
+    public RoleRecord WithLimit(ServiceLimit? limit, string node, long stamp) =>
+        this with { Operate = Operate.WithLimit(limit, node, stamp) };
+
+    public RoleRecord WithoutLimits() => this with { Operate = Operate.WithoutLimits() };
 
     public RoleRecord Merge(RoleRecord other) => new(Enabled.Merge(other.Enabled), Operate.Merge(other.Operate),
         Administer.Merge(other.Administer), Fence.Merge(other.Fence));

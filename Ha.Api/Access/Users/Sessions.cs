@@ -9,7 +9,10 @@ namespace Ha.Api.Access.Users;
 /// <param name="Name">The actor in events and in the audit log.</param>
 /// <param name="Rights">The current permissions.</param>
 /// <param name="AccountId">The account of a user who signed in with a password.</param>
-internal sealed record TokenHolder(string Name, ImmutableArray<Right> Rights, string? AccountId = null);
+internal sealed record TokenHolder(string Name, ImmutableArray<Right> Rights, string? AccountId = null)
+{
+    public ServiceLimit? Limit { get; init; }
+}
 
 /// <summary>The signed content of a session token.</summary>
 /// <param name="ExpiresAt">Seconds since 1970.</param>
@@ -55,14 +58,16 @@ internal sealed class Sessions(
         if (accounts.Find(id) is { } account)
         {
             return account.Access.IsEnabled && Verify(token, account.SessionKey) is { NeedsCode: false }
-                ? new(account.Name, account.Access.Granted, account.Id) : null;
+                ? new(account.Name, account.Access.Granted, account.Id) { Limit = account.Access.Limit } : null;
         }
 
-        return providers.Find(id) is { } provider
-            && Verify(token, provider.SessionKey) is { Name: { } name, Groups: { } groups }
-            && provider.RightsOf(group => groups.Contains(Fingerprints.Of(group))
-                && !provider.WasRestoredAfter(group, stamp)) is { IsEmpty: false } rights
-            ? new(name, rights) : null;
+        if (providers.Find(id) is not { } provider
+            || Verify(token, provider.SessionKey) is not { Name: { } name, Groups: { } groups }) return null;
+
+        bool IsMember(string group) =>
+            groups.Contains(Fingerprints.Of(group)) && !provider.WasRestoredAfter(group, stamp);
+        return provider.RightsOf(IsMember) is { IsEmpty: false } rights
+            ? new(name, rights) { Limit = provider.LimitOf(IsMember) } : null;
     }
 
     /// <summary>Whether a rejected session has ended, as opposed to awaiting the replication of its record.</summary>

@@ -38,6 +38,9 @@ internal sealed record UserRecord : IReplicated
     [JsonIgnore]
     public bool IsRemoved => Sha256.Length == 0;
 
+    [JsonIgnore]
+    public ServiceLimit? Limit => Permission(Right.Operate).Limit();
+
     private static IEnumerable<Right> Grantable => Rights.All.Where(static right => right != Right.Read);
 
     public static UserRecord Create(string id, string name, ImmutableArray<Right> rights, string sha256, long now) =>
@@ -51,7 +54,21 @@ internal sealed record UserRecord : IReplicated
     public static ImmutableSortedDictionary<string, PermissionRecord> Each(Func<Right, PermissionRecord> record) =>
         Grantable.ToImmutableSortedDictionary(static right => right.ToString(), record, StringComparer.Ordinal);
 
-    public ImmutableArray<Right> RightsOf() => [Right.Read, .. Grantable.Where(right => Permission(right).IsHeld())];
+    public ImmutableArray<Right> RightsOf() =>
+    [
+        Right.Read,
+        .. Grantable.Where(right => Permission(right).IsHeld() && (Limit is null || LimitRules.Permits(right))),
+    ];
+
+    /// <param name="requested">As in a request, so null changes nothing.</param>
+    public UserRecord WithLimit(ServiceLimit? requested, string node, long now)
+    {
+        var stamp = ChangeStamp.After(ChangedAt, now);
+        return requested is null ? this : WithOperate(
+            Permission(Right.Operate).WithLimit(LimitRules.After(null, requested), node, stamp), stamp);
+    }
+
+    public UserRecord WithoutLimits() => WithOperate(Permission(Right.Operate).WithoutLimits(), ChangedAt);
 
     public UserRecord WithSettings(string name, ImmutableArray<Right> rights, string node, long now)
     {
@@ -97,8 +114,11 @@ internal sealed record UserRecord : IReplicated
     public Person Show(string? token = null) => new()
     {
         Id = Id, Name = Name, Rights = RightsOf(), TokenSince = UnixTime.FromMicroseconds(TokenSince), Token = token,
-        ExpiresAt = ExpiresAt is { } end ? UnixTime.FromMicroseconds(end) : null,
+        ExpiresAt = ExpiresAt is { } end ? UnixTime.FromMicroseconds(end) : null, Limit = Limit,
     };
+
+    private UserRecord WithOperate(PermissionRecord record, long stamp) =>
+        this with { Permissions = Permissions.SetItem(nameof(Right.Operate), record), ChangedAt = stamp };
 
     private PermissionRecord Permission(Right right) =>
         Permissions.GetValueOrDefault(right.ToString(), PermissionRecord.Never);

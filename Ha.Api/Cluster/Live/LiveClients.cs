@@ -25,6 +25,7 @@ internal sealed class LiveClients(
         parts.AddSignalR(hub =>
         {
             hub.MaximumReceiveMessageSize = 4096; // clients send nothing but pings
+            hub.AddFilter<LimitedInvocations>();
             hub.KeepAliveInterval = TimeSpan.FromSeconds(5);
             hub.ClientTimeoutInterval = TimeSpan.FromSeconds(40);
         });
@@ -78,7 +79,7 @@ internal sealed class LiveClients(
         var token = connection.User!.FindFirst(BearerAuthentication.TokenClaim)!.Value;
         try
         {
-            await pump.RunAsync(() => holders.Of(token)?.Rights, stop);
+            await pump.RunAsync(() => holders.Of(token), stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

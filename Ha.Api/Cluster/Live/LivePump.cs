@@ -1,4 +1,5 @@
 using Ha.Api.Access.Masking;
+using Ha.Api.Access.Users;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Core.Contracts;
 
@@ -13,13 +14,16 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
 
     private ClusterSnapshot? sent;
     private SecretMask? lastMask;
+    private ServiceLimit? lastLimit;
     private long? snapshotSentAt;
     private long? signSentAt;
     private bool? connected;
 
+    private IClusterClient Client => lastLimit is null ? client : new LimitedClient(client, lastLimit);
+
     /// <summary>Runs until the token is no longer valid.</summary>
-    /// <param name="permissions">The present permissions of the token; null when it is no longer valid.</param>
-    public async Task RunAsync(Func<ImmutableArray<Right>?> permissions, CancellationToken stop)
+    /// <param name="holder">The present holder of the token; null when it is no longer valid.</param>
+    public async Task RunAsync(Func<TokenHolder?> holder, CancellationToken stop)
     {
         using var listener = agent.Listen(MaxEventsWaiting);
         while (true)
@@ -27,17 +31,18 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
             var taken = listener.Take();
             var state = agent.State;
             // Read last, so that nothing that happened after a revocation is sent with the earlier permissions.
-            if (permissions() is not { } rights) return;
-            var mask = rights.Contains(Right.Configure) ? null : await secrets.MaskAsync(stop);
-            if (mask != lastMask) (lastMask, sent) = (mask, null); // the same snapshot reads differently
+            if (holder() is not { } caller) return;
+            var mask = caller.Rights.Contains(Right.Configure) ? null : await secrets.MaskAsync(stop);
+            if (mask != lastMask || caller.Limit != lastLimit)
+                (lastMask, lastLimit, sent) = (mask, caller.Limit, null); // the same snapshot reads differently
             if (SnapshotIsDue(state)) await SendAsync(state.Snapshot!, mask);
-            foreach (var entry in taken.Entries) await client.EventAppended(mask?.Apply(entry) ?? entry);
+            foreach (var entry in taken.Entries) await Client.EventAppended(mask?.Apply(entry) ?? entry);
             if (taken.LostEntries)
-                await client.Resync("Events were dropped for this client. Read them from /api/v1/events.");
+                await Client.Resync("Events were dropped for this client. Read them from /api/v1/events.");
             if (state.Connected != connected || Remaining(signSentAt, BetweenSigns) == TimeSpan.Zero)
             {
                 (connected, signSentAt) = (state.Connected, clock.GetTimestamp());
-                await client.Alive(state.Sign(clock));
+                await Client.Alive(state.Sign(clock));
             }
             await listener.WaitAsync(UntilNextDuty(), stop);
         }
@@ -49,7 +54,7 @@ internal sealed class LivePump(AgentClient agent, IClusterClient client, KnownSe
     private async Task SendAsync(ClusterSnapshot snapshot, SecretMask? mask)
     {
         (sent, snapshotSentAt) = (snapshot, clock.GetTimestamp());
-        await client.Snapshot(mask?.Snapshot(snapshot) ?? snapshot);
+        await Client.Snapshot(mask?.Snapshot(snapshot) ?? snapshot);
     }
 
     private TimeSpan UntilNextDuty()

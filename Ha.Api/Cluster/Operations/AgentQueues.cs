@@ -23,7 +23,7 @@ internal sealed class AgentQueues(AgentClient agent) : IDisposable
     public static ControlRequest Request(FileRequest files) => new(ControlMethod.Files) { Files = files };
 
     public static ControlRequest Request(ServiceRequest services) =>
-        new(ControlMethod.Services) { Services = services };
+        new(services.Limit is null ? ControlMethod.Services : ControlMethod.LimitedServices) { Services = services };
 
     public static ControlRequest Request(CertificateRequestMessage certificates) =>
         new(ControlMethod.Certificates) { Certificates = certificates };

@@ -43,9 +43,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     public Func<Task> Track()
     {
         var before = OwnBuckets().Digests;
-        return () => SendAsync(
-            () => [.. OwnBuckets().Differing(before).Select(part => Message(null, new() { Part = part }))],
-            CancellationToken.None);
+        return () => SendAsync(() => Messages(null, OwnBuckets().Differing(before)), CancellationToken.None);
     }
 
     public List<PeerMessage> BeginRound() => [Message(null, new() { Digests = OwnBuckets().Digests, Asks = true })];
@@ -68,6 +66,9 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
 
     /// <summary>Merges records of another node; true when the local replica has changed.</summary>
     protected abstract bool Merge(Replica<T> theirs);
+
+    /// <summary>The record without the fields that the previous release does not know.</summary>
+    protected virtual T ForPreviousRelease(T record) => record;
 
     /// <summary>Repeats a write that has failed. It is called every few seconds.</summary>
     protected virtual void RetryWrite()
@@ -103,7 +104,7 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
         if (received.Part is { Records.IsDefault: false, Removed.IsDefault: false } part && Merge(part)) Announce();
         if (received.Digests is not { Length: Buckets<T>.Count } theirs) return [];
         var own = OwnBuckets();
-        List<PeerMessage> replies = [.. own.Differing(theirs).Select(next => Message(node, new() { Part = next }))];
+        var replies = Messages(node, own.Differing(theirs));
         if (received.Asks && !own.Digests.SequenceEqual(theirs))
             replies.Add(Message(node, new() { Digests = own.Digests }));
         return replies;
@@ -116,6 +117,15 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
             lastBuckets = last = new(replica, new Buckets<T>(replica, recordShape));
         return last.Item2;
     }
+
+    // The previous release ignores a message with an unknown field, and would miss the revocations in it.
+    private List<PeerMessage> Messages(string? node, List<Replica<T>> parts) =>
+    [
+        .. from part in parts
+        let known = part with { Records = [.. part.Records.Select(ForPreviousRelease)] }
+        from sent in new[] { part, known }.Take(known.Records.SequenceEqual(part.Records) ? 1 : 2)
+        select Message(node, new() { Part = sent }),
+    ];
 
     private PeerMessage Message(string? node, SyncMessage<T> message) =>
         topic.Message(JsonSerializer.Serialize(message, messageShape), node);

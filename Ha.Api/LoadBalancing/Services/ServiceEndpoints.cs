@@ -140,7 +140,7 @@ internal static class ServiceEndpoints
     {
         var request = AgentQueues.Request(change with
         {
-            Restricted = IsRestricted(context), Reason = query.Reason,
+            Restricted = IsRestricted(context), Limit = LimitRules.Of(context), Reason = query.Reason,
             ExpectedTag = RequestValidation.ExpectedTag(context.Request),
         });
         var note = AuditNote.Of(context);
@@ -151,6 +151,9 @@ internal static class ServiceEndpoints
         {
             var reply = await agent.DryRunAsync(query.AppliedTo(request), context.RequestAborted);
             if (reply.Preview is not { } preview) return AgentQueues.ProblemOf(reply);
+            // A frontend has the routes of all services on its port.
+            if (LimitRules.Of(context) is not null) preview = preview with { Generated = "", Lines = [] };
+
             // The agent renders a restricted preview from masked services. The general mask would hide most lines.
             return TypedResults.Bytes(
                 JsonSerializer.SerializeToUtf8Bytes(preview, ApiJson.Readable.ServicePreview), "application/json");

@@ -16,8 +16,9 @@ internal sealed class OperationRules : IOperationFilter
     public void Apply(OpenApiOperation operation, OperationFilterContext context)
     {
         var metadata = context.ApiDescription.ActionDescriptor.EndpointMetadata;
-        AddProblems(
-            operation, context, metadata.OfType<PossibleProblems>().SelectMany(response => response.Types).Distinct());
+        // Any token may lack a permission, or have a limit.
+        AddProblems(operation, context, metadata.OfType<PossibleProblems>().SelectMany(response => response.Types)
+            .Union(metadata.OfType<IAllowAnonymous>().Any() ? [] : [ProblemType.Forbidden]));
         foreach (var known in metadata.OfType<KnownQuery>().SelectMany(query => query.Parameters))
             Describe(operation, known);
         foreach (var inPath in operation.Parameters ?? [])

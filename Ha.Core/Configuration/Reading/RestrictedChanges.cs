@@ -75,7 +75,7 @@ public sealed class RestrictedChanges(ImmutableArray<ServiceDefinition> all, IRe
         || ClientVerification.AuthoritiesOf(service) is not null;
 
     // An authentication server counts with its whole URL, because clients get its responses.
-    private static IEnumerable<(string Field, ServiceServer Server)> Destinations(ServiceDefinition service) =>
+    internal static IEnumerable<(string Field, ServiceServer Server)> Destinations(ServiceDefinition service) =>
         ServiceBackend.ServersIn(service).Select(static entry => ($"{entry.Field}/address", entry.Server)).Concat(
             from entry in AccessRules.In(service)
             where entry.Access.ForwardAuth is not null

@@ -187,7 +187,7 @@ public sealed partial class LivePage
     {
         if (change is not null) return ChangeOutcome.None;
         var closed = new TaskCompletionSource<ChangeOutcome>();
-        change = (requested, closed);
+        change = (view.IsLimited ? requested with { OffersUndo = false, Differences = null } : requested, closed);
         StateHasChanged();
         var offer = mark.OfferAsync(new(requested.Title.TrimEnd('?')) { RollsOut = true }, requested.Evidence);
         var result = await closed.Task;

@@ -40,6 +40,8 @@ public sealed record LiveState(
 
     private bool IsReceiving => Interactive && Fresh.CanAct && View.State == FeedState.Live;
 
+    public bool IsLimited => View.IsLimited;
+
     public bool May(Right right) => Permissions.Allow(right);
 
     public bool MayDo(Right right) => IsReceiving && Underway is null && May(right);
