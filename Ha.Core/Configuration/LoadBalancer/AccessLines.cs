@@ -14,6 +14,8 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
 
     private AccessRule Access => zone.Access;
 
+    private ImmutableArray<string> Allowed => AddressSet.WithoutMappedIpv4(Access.Allow);
+
     public static string Reject(ServiceDefinition service, int status) => service.Mode is null or ServiceMode.Http
         ? $"http-request deny deny_status {status}" : "tcp-request content reject";
 
@@ -36,7 +38,7 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
         if (ProxySenders.AreUnnamed(service)) ProxySenders.WriteCondition($"ha_denied{suffix}", Access.Deny, output);
         if (!Access.Deny.IsEmpty) Deny(RequestRule.DenyList, 403, $"ha_denied{suffix}");
         if (ProxySenders.AreUnnamed(service) && !Access.Allow.IsEmpty) WriteAllowedSender();
-        else output.Networks($"ha_allowed{suffix}", Access.Allow);
+        else output.Networks($"ha_allowed{suffix}", Allowed);
         if (!Access.Allow.IsEmpty && !zone.AddressSuffices) Deny(RequestRule.AllowList, 403, $"!ha_allowed{suffix}");
         if (zone.ClientAuthorities is { } authorities) WriteClientCertificate(new(authorities));
     }
@@ -80,8 +82,8 @@ internal sealed class AccessLines(ServiceBackend backend, int index, HaproxyWrit
     // Without named proxies, a stated address must not admit a sender that the list itself would reject.
     private void WriteAllowedSender()
     {
-        output.Networks($"ha_stated{suffix}", Access.Allow);
-        ProxySenders.WriteCondition($"ha_stating{suffix}", Access.Allow, output);
+        output.Networks($"ha_stated{suffix}", Allowed);
+        ProxySenders.WriteCondition($"ha_stating{suffix}", Allowed, output);
         output.Line($"{RequestRules(service.Mode)} set-var(txn.ha_allowed{suffix}) int(1)"
             + If($"ha_stated{suffix}", $"ha_stating{suffix}"));
         output.Line($"acl ha_allowed{suffix} var(txn.ha_allowed{suffix}) -m found");

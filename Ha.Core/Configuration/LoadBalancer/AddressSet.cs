@@ -8,6 +8,8 @@ internal sealed class AddressSet
 {
     public static readonly AddressSet None = Of([]), All = Of(["0.0.0.0/0", "::/0"]);
 
+    private static readonly Block Mapped = new(IsV6: true, 0xffff_0000_0000UL, 0xffff_ffff_ffffUL);
+
     // In ascending order, and without overlaps.
     private readonly List<Block> blocks;
 
@@ -22,6 +24,17 @@ internal sealed class AddressSet
         blocks.SelectMany(static block => block.Split()).Select(static block => block.Show());
 
     public static AddressSet Of(IEnumerable<string> networks) => Merge(networks.Select(Block.Parse));
+
+    /// <summary>
+    /// The same networks for an allow list of HAProxy, which also compares an IPv4 client as <c>::ffff:a.b.c.d</c>.
+    /// An IPv6 network around that range, such as <c>::/0</c>, would admit all of IPv4.
+    /// </summary>
+    public static ImmutableArray<string> WithoutMappedIpv4(ImmutableArray<string> networks) =>
+    [
+        .. networks.SelectMany(static network => Block.Parse(network) is { IsV6: true } block
+            && block.First < Mapped.First && block.Last >= Mapped.Last
+                ? new AddressSet([block]).Except(new([Mapped])).Networks : [network]),
+    ];
 
     public AddressSet Union(AddressSet other) => Merge(blocks.Concat(other.blocks));
 

@@ -130,7 +130,7 @@ public sealed class ServiceTrafficTests : IDisposable
         var open = Site("open", 81, server) with { Mode = mode };
         Start(open, open with
         {
-            Id = "guarded", Hosts = ["guarded"], Allow = ["127.0.1.0/24", "fd00::/64"], Deny = ["127.0.1.9"],
+            Id = "guarded", Hosts = ["guarded"], Allow = ["127.0.1.0/24", "::/0"], Deny = ["127.0.1.9"],
             RateLimit = new() { Limit = 2, Period = "60min" },
         });
         int From(string client, string host = "guarded") =>
