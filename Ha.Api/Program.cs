@@ -22,6 +22,7 @@ using Ha.Api.Cluster.Resources;
 using Ha.Api.Cluster.Simulations;
 using Ha.Api.Cluster.Status;
 using Ha.Api.Cluster.Takeovers;
+using Ha.Api.Doctor;
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.LoadBalancing.Haproxy;
@@ -53,7 +54,7 @@ internal static class Program
         UserParts.AddTo(parts);
         SignInEndpoints.AddTo(parts);
         parts.AddRunning<AgentClient>();
-        parts.AddSingleton<DocumentLimiter>().AddSingleton<KnownSecrets>();
+        parts.AddSingleton<DocumentLimiter>().AddSingleton<KnownSecrets>().AddSingleton<Examination>();
         HistoryProjection.AddTo(parts);
         MetricsEndpoint.AddTo(parts);
         parts.AddRunning<IncidentFeed>();
@@ -104,6 +105,7 @@ internal static class Program
         api.MapIncidents();
         api.MapStatistics();
         api.MapNodes();
+        api.MapReboot();
         api.MapJitter();
         api.MapHost();
         api.MapSettings();
@@ -126,6 +128,7 @@ internal static class Program
         api.MapAlertSettings();
         api.MapSilences();
         api.MapAppliance();
+        api.MapDoctor();
         api.MapTokenUsers();
         api.MapAccounts();
         api.MapOwnAccount();

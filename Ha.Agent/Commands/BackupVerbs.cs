@@ -11,7 +11,7 @@ internal static class BackupVerbs
 {
     public static IEnumerable<Command> Build()
     {
-        var output = Required("FILE", "Archive to write; replaces an existing file");
+        var output = Required("FILE", "Archive to write; replaces an existing file. - is standard output");
         var input = Required("FILE", "Archive written by 'ha-agent backup'");
         var encrypt = Flag("--encrypt", "Encrypt the archive; prompts for a passphrase. The default on a terminal");
         var plain = Flag("--no-encrypt", "Write a plain archive, with the cluster's keys and passwords");

@@ -3,7 +3,6 @@ using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.LoadBalancing.Services;
-using Ha.Api.Doctor;
 using Ha.Api.Rest.Problems;
 using Ha.Api.Rest.Requests;
 using Ha.Core.Appliance;
@@ -30,13 +29,12 @@ internal static class ApplianceEndpoints
     public static void AddTo(IServiceCollection parts) => parts
         .AddSingleton<IDeclaredSettings, DeclaredUsers>().AddSingleton<IDeclaredSettings, DeclaredProvider>()
         .AddSingleton<IDeclaredSettings, DeclaredAlertSettings>().AddSingleton<IDeclaredSettings, DeclaredReceivers>()
-        .AddSingleton<IDeclaredSettings, DeclaredNetworks>().AddSingleton<LocalRequests>().AddSingleton<Examination>()
+        .AddSingleton<IDeclaredSettings, DeclaredNetworks>().AddSingleton<LocalRequests>()
         .AddSingleton<IStartupFilter>(static provider => provider.GetRequiredService<LocalRequests>())
         .AddRunning<InterruptedApplies>().AddSingleton<ApplianceDocuments>().AddHostedService<CommandSocket>();
 
     public static void MapAppliance(this RouteGroupBuilder api)
     {
-        api.MapDoctor();
         var routes = api.MapGroup("/appliance").WithTags("Appliance").Need(Right.Configure)
             .AddEndpointFilter(RequestValidation.FilterAsync).AddEndpointFilter(InTurnAsync)
             .WithProblems(ProblemType.MalformedRequest, ProblemType.Conflict, ProblemType.Busy,

@@ -11,7 +11,6 @@ internal static class NodeEndpoints
 {
     public static void MapNodes(this RouteGroupBuilder api)
     {
-        api.MapReboot();
         var nodes = api.MapGroup("/nodes").WithTags("Nodes").WithProblems(ProblemType.NoState);
         nodes.MapGet("", List).WithName("listNodes")
             .WithSummary("List nodes")
