@@ -36,14 +36,15 @@ internal sealed partial class BlockJson : JsonSerializerContext;
 /// Keeps the members' tables equal. A node repeats its version until each member has confirmed it. A small change
 /// travels with the version; a member that lacks more pulls the differing buckets, one page at a time. Pure.
 /// </summary>
-/// <param name="version">Differs from all versions of earlier runs.</param>
-internal sealed class BlockExchange(BlockTable table, long version, Action<string, BlockMessage> send)
+/// <param name="firstVersion">Differs from all versions of earlier runs.</param>
+internal sealed class BlockExchange(BlockTable table, long firstVersion, Action<string, BlockMessage> send)
 {
     private static readonly TimeSpan PageInterval = TimeSpan.FromMilliseconds(8);
     private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(400), MaxRetry = TimeSpan.FromSeconds(10);
 
     private Dictionary<string, Peer> peers = [];
     private string membership = "";
+    private long version = firstVersion;
 
     public long Version => version;
 

@@ -47,8 +47,5 @@ internal static class ApplianceVerbs
             return UndoCommand.Undo(paths, line.GetValue(change), options, line.GetValue(AsJson));
         }, change, DryRun, force, Yes, Reason, AsJson);
 
-        yield return UserVerbs.Build();
-        yield return TokenVerbs.Build();
-        yield return ReceiverVerbs.Build();
     }
 }

@@ -43,7 +43,8 @@ internal static class CommandLine
             .. FencingVerbs.Build(), WitnessVerbs.Build(), .. ConfigurationVerbs.Build(), .. NodeVerbs.Build(),
             ServiceVerbs.Build(), AccessListVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(),
             .. BlockVerbs.Build(),
-            .. ApplianceVerbs.Build(), .. BackupVerbs.Build(), HelpPage.Build(root),
+            .. ApplianceVerbs.Build(), .. BackupVerbs.Build(), UserVerbs.Build(), TokenVerbs.Build(),
+            ReceiverVerbs.Build(), HelpPage.Build(root),
         ];
         foreach (var command in commands) root.Add(command);
         return root;

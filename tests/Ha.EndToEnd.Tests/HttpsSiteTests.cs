@@ -9,6 +9,7 @@ public sealed class HttpsSiteTests(ITestOutputHelper output) : IDisposable
     private readonly LoadBalancerCluster cluster = new(ClusterScenario.Calm);
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void EachSite_IsOneCommand_AndOnlyTheFirstNamesTheAccount()
     {
         var (lab, authority) = (cluster.Lab, cluster.Authority);

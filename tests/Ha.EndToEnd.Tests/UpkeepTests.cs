@@ -24,6 +24,7 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
     private static readonly TimerProfile Timers = TimerProfile.Setup with { Deadtime = "8", Initdead = "120" };
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public async Task TwoRebootsAtOnce_TakeTurns_AndFailNoRequest()
     {
         BuildAndServe(Timers, haproxy: ReferenceHaproxy.Setup);
@@ -65,6 +66,7 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
     }
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void Doctor_FollowsBackupsAFirewallAndAcknowledgements()
     {
         BuildAndServe(Timers, haproxy: ReferenceHaproxy.Setup);

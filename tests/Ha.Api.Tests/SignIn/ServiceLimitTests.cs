@@ -175,7 +175,7 @@ public sealed partial class ServiceLimitTests
         Assert.Equal(RiskKind.Users, Assert.Single(lifted.Risks).Kind);
     }
 
-    [GeneratedRegex("{[^}]+}")]
+    [GeneratedRegex("{[^}]+}", RegexOptions.None, 1000)]
     private static partial Regex Parameter();
 
     private static HttpRequestMessage Request(RouteEndpoint endpoint, string? operation, string method, string name)
