@@ -8,9 +8,10 @@ public static class ConfigurationNotices
     /// <param name="open">The warnings and errors that still apply.</param>
     public static IEnumerable<DoctorFinding> Of(ClusterSnapshot cluster, IEnumerable<JournalEntry> open) => open
         .Select(static entry => entry.Event)
-        // An event with a key is a problem of cluster health.
+        // An event with a key is a problem of cluster health, and the snapshot has the warnings of the start.
         .Where(static warning =>
-            warning.Kind == EventKind.ConfigurationWarning && !warning.Data.ContainsKey(ServiceFinding.EventKey))
+            warning.Kind == EventKind.ConfigurationWarning && !warning.Data.ContainsKey(ServiceFinding.EventKey)
+            && !warning.Is(nameof(LifecycleMessages.AgentStartupWarning)))
         .Select(static warning => warning.Sentence).Concat(cluster.Warnings)
         .Select(static text => text.TrimEnd('.')).Distinct()
         .Select(static text => new DoctorFinding(IdOf(text), DoctorCheck.Warning, FindingState.Open, text));

@@ -1,3 +1,4 @@
+using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Readiness;
 using static Ha.Core.Tests.Verdict.ExampleSnapshot;
@@ -77,6 +78,22 @@ public sealed class DoctorRulesTests
         var open = Open(facts with { Cluster = Cluster() with { Warnings = ["site a is open", "site b is open"] } });
 
         Assert.Equal("site b is open", Assert.Single(open).Text);
+    }
+
+    [Fact]
+    public void WarningOfTheStart_IsOneFinding()
+    {
+        var message = LifecycleMessages.AgentStartupWarning("ha.cf:3: unused");
+        var reported = new ClusterEvent
+        {
+            Id = "s1/1/1", Node = "s1", At = Now, MonotonicMicroseconds = 1, Kind = EventKind.ConfigurationWarning,
+            Severity = EventSeverity.Warning, Subject = "s1", Sentence = message.Text, Data = message.ToEventData(null),
+        };
+
+        Assert.Single(Open(Prepared with
+        {
+            Cluster = Cluster() with { Warnings = ["ha.cf:3: unused"] }, OpenEvents = [new(1, reported)],
+        }));
     }
 
     private static List<DoctorFinding> Open(DoctorFacts facts) =>
