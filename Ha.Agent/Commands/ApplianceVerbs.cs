@@ -46,6 +46,5 @@ internal static class ApplianceVerbs
             };
             return UndoCommand.Undo(paths, line.GetValue(change), options, line.GetValue(AsJson));
         }, change, DryRun, force, Yes, Reason, AsJson);
-
     }
 }

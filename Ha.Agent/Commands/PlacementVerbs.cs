@@ -74,7 +74,7 @@ internal static class PlacementVerbs
         var kind = Required("KIND", "Action to apply to the active node");
         kind.AcceptOnlyFromAmong([.. words.Keys]);
         var group = Valued("--group", "GROUP", "Measure this group. Default: the first group with a virtual IP");
-        var port = Valued<int?>("--port", "N", "Connect to this TCP port. Default: HAProxy's plain HTTP port, else 80");
+        var port = Valued<int?>("--port", "N", "Connect to this TCP port. Default: one of HAProxy's, else 80");
         port.Validators.Add(static result =>
         {
             if (result.Tokens is [{ Value: var word }]

@@ -62,11 +62,12 @@ internal sealed class NodeDrills : Feature
 
         if (DrillRules.Find(cluster, request, out refusal) is not { } parts) return null;
         var address = IPAddress.Parse(parts.Address);
+        var port = request.Port ?? entrances.PortOf(parts.Group, address) ?? entrances.BindsOf(parts.Group, address)
+            .Select(static bind => bind.Port.Number).FirstOrDefault(HttpPort);
         var begun = new DrillReport
         {
             Id = id, Kind = request.Kind, Group = parts.Group, On = parts.On, From = parts.From, Actor = actor,
-            Address = new IPEndPoint(
-                address, request.Port ?? entrances.PortOf(parts.Group, address) ?? HttpPort).ToString(),
+            Address = new IPEndPoint(address, port).ToString(),
             StartedAt = DateTimeOffset.UtcNow,
         };
         if (parts.From != agent.Node)
