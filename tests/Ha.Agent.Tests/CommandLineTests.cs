@@ -175,7 +175,7 @@ public sealed class CommandLineTests
 
     [Theory]
     [InlineData]
-    [InlineData("reboot")]
+    [InlineData("explode")]
     [InlineData("status", "--yaml")]
     [InlineData("standby", "s1", "s2")]
     [InlineData("standby", "--kind", "half")]

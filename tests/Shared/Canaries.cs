@@ -22,7 +22,7 @@ internal sealed class Canaries
         + "directories maintenancePage html clientAuthorities serverAuthorities acme/email "
         + "acme/directory directoryCa dnsProvider dnsResolvers eabKeyId issuer clientId label scopes groupsClaim "
         + "mailServer/host mailServer/from caCertificates dashboardUrl admittedNetworks "
-        + "acknowledgements/reason").Split(' ');
+        + "acknowledgements/reason limit/services limit/hosts").Split(' ');
 
     // Only their queries are secret.
     private static readonly string[] Queries = ["/check/path", "/checkPath", "/forwardAuth/url", "/redirectTo"];

@@ -107,7 +107,7 @@ public class SchemaTests
     {
         var compared = new HashSet<Type>();
         Compare(ConfigurationText.TypeInfo, Schema, compared);
-        Assert.Equal(48, compared.Count);
+        Assert.Equal(50, compared.Count);
     }
 
     [Fact]
