@@ -49,7 +49,8 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
             var node = Assert.Single(waiting, IsRebooting);
             waiting.Remove(node);
             node.StopAgent();
-            Assert.Equal(0, (await commands[node]).ExitCode);
+            // As in a real shutdown, SIGTERM can reach the command before it sees the agent leave.
+            Assert.Contains((await commands[node]).ExitCode, (int[])[0, 143]);
             WaitUntil(() => node.Node.Processes(HaNode.AgentProcess).Count == 0, "the agent does not stop");
             node.Node.Die();
             node.Node.Boot();
