@@ -8,6 +8,9 @@ namespace Ha.Agent.Blocking;
 /// <summary>Keeps the nftables table equal to the blocks, and closes the connections of blocked clients.</summary>
 internal sealed class KernelBlocks : IDisposable
 {
+    // The kernel need not yield the processor during a transaction, not even to the heartbeat thread.
+    private const int MaxElements = 2000;
+
     private static readonly TimeSpan NftTimeout = TimeSpan.FromSeconds(30);
 
     private readonly RuleListing listing = new();
@@ -25,10 +28,9 @@ internal sealed class KernelBlocks : IDisposable
         if (installed != (blocked.Digest, chains, revision))
         {
             var isKnown = revision != 0 && (installed.Digest, installed.Revision) == (delta.From, revision);
-            Run(chains.Length == 0 ? new(BlockRules.Table.Removal)
-                : isKnown ? new StringBuilder(chains).AppendElements("delete", delta.Removed)
-                    .AppendElements("add", delta.Added)
-                : new StringBuilder(BlockRules.Table.Removal + chains).AppendElements("add", blocked.All));
+            if (chains.Length == 0) Run(new(BlockRules.Table.Removal));
+            else if (isKnown) Change(chains, delta.Removed, delta.Added);
+            else Change(BlockRules.Table.Removal + chains, [], blocked.All);
             hasSurvivors |= !isKnown || delta.Added.Count > 0 || chains != installed.Chains;
             installed = (blocked.Digest, chains, listing.RevisionOf(BlockRules.Table.Id));
         }
@@ -46,9 +48,18 @@ internal sealed class KernelBlocks : IDisposable
         flows.Dispose();
     }
 
+    private static void Change(string rules, IEnumerable<BlockNetwork> removed, IEnumerable<BlockNetwork> added)
+    {
+        var script = new StringBuilder(rules);
+        foreach (var part in removed.Chunk(MaxElements)) Run(script.AppendElements("delete", part));
+        foreach (var part in added.Chunk(MaxElements)) Run(script.AppendElements("add", part));
+        if (script.Length > 0) Run(script);
+    }
+
     private static void Run(StringBuilder script)
     {
         if (PacketFilter.Run(script.ToString(), NftTimeout) is { } error) throw new IOException(error);
+        script.Clear();
     }
 
     // The rules reset a connection only at its client's next packet. The kernel knows the sockets of old workers too.
