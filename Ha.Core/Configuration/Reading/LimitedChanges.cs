@@ -21,7 +21,8 @@ public sealed class LimitedChanges(
 
     /// <param name="submitted">A valid service whose id is within the limit.</param>
     public IEnumerable<ProblemError> Find(ServiceDefinition submitted) => Routes(submitted).Concat(Servers(submitted))
-        .Concat(SharedObjects(submitted)).Concat(Subdomains(submitted)).DistinctBy(static error => error.Pointer);
+        .Concat(SharedObjects(submitted)).Concat(Subdomains(submitted)).Concat(Proxies(submitted))
+        .DistinctBy(static error => error.Pointer);
 
     private static ProblemError Denied(string field, string cause) => new(field, $"{cause}; ask an administrator");
 
@@ -107,6 +108,11 @@ public sealed class LimitedChanges(
             && OtherHosts.Exists(other => host.Length == 0
                 || other.EndsWith($".{host.TrimStart('*', '.')}", StringComparison.OrdinalIgnoreCase))
         select Denied("/hsts", "a service outside your limit has a host name in one of these subdomains");
+
+    // No service blocks a trusted proxy, so a new one would lift blocks for all of them.
+    private IEnumerable<ProblemError> Proxies(ServiceDefinition submitted) => (submitted.TrustedProxies?.Networks ?? [])
+        .Except(document.Services.SelectMany(static service => service.TrustedProxies?.Networks ?? []))
+        .Select(static network => Denied("/trustedProxies/networks", $"no service trusts the proxy {network} yet"));
 
     private sealed record Claim(
         ServiceListener Listener, (HostPort Address, int Count, bool IsUdp) Port, string Host, string Path);

@@ -20,7 +20,8 @@ public sealed class LimitedChangeTests
         Site("shop-db") with { Mode = ServiceMode.Tcp, Listen = ["192.168.1.100:5432"] },
         Site("vault", "vault.example.test") with { Servers = [new() { Address = VaultServer }] },
         Site("portal", "portal.test") with { Paths = ["/", "/docs/api"] }, Site("apps", "*.apps.test"),
-        Site("previews", "*.preview.example.test"), Site("default"),
+        Site("previews", "*.preview.example.test"),
+        Site("default") with { TrustedProxies = new() { Networks = ["10.9.0.1"] } },
     ];
 
     private static readonly Dictionary<string, ServedCertificate> Certificates = new()
@@ -51,6 +52,9 @@ public sealed class LimitedChangeTests
             (Shop with { ForwardAuth = new() { Url = $"http://{VaultServer}/admin" } }, "/forwardAuth/url"),
         ["another's certificate"] = (Shop with { Certificates = ["portal"] }, "/certificates/0"),
         ["another's list"] = (Shop with { AccessList = "staff" }, "/accessList"),
+        ["a known proxy"] = (Shop with { TrustedProxies = new() { Networks = ["10.9.0.1"] } }, null),
+        ["a new proxy"] =
+            (Shop with { TrustedProxies = new() { Networks = ["10.9.0.0/16"] } }, "/trustedProxies/networks"),
     };
 
     public static TheoryData<string> Names => [.. Cases.Keys];
