@@ -43,10 +43,12 @@ internal sealed class DocumentCheck(
 
     /// <summary>
     /// Finds what this node lacks for a configuration submitted elsewhere. Empty if this node has already validated it.
+    /// Certificates do not count: they are managed files, which may arrive after the configuration.
     /// </summary>
     public async Task<ImmutableArray<DocumentFinding>> FindMissingAsync(
         ConfigurationDocument adopted, ConfigurationDocument? before) =>
-        ContentOf(adopted) == lastValidated ? [] : await FindAsync(adopted, before);
+        ContentOf(adopted) == lastValidated ? [] : (await FindAsync(adopted, before))
+            .RemoveAll(static finding => finding.Pointer.Contains("/certificates/", StringComparison.Ordinal));
 
     /// <summary>Checks all resources, changed or not, for a validation on another node.</summary>
     public Task<ImmutableArray<DocumentFinding>> FindAllAsync(ConfigurationDocument document) =>

@@ -117,7 +117,7 @@ public sealed class AccessReview(IEnumerable<ServiceDefinition> services)
     {
         var hosts = open.Hosts.FindAll(host =>
             (includesOtherHosts || host.Length == 0 || IsSameSite(host)) && counts(closed, open, host));
-        if (hosts.Count == 0) return [];
+        if (hosts.Count == 0 || open.Zone.DeniesEveryone) return [];
         var (inner, outer) = (UrlPaths.Resolve(closed.ServerPath), UrlPaths.Resolve(open.ServerPath));
         var isWhole = inner.StartsWith(outer, StringComparison.Ordinal);
         if (!isWhole && !outer.StartsWith(inner, StringComparison.Ordinal)) return [];

@@ -19,6 +19,8 @@ internal sealed record ServiceZone(string Path, AccessRule Access, string Realm,
             ? Access.HasCredentials() && Access.Satisfy != SatisfyMode.Any
             : Access.HasCredentials() || !Access.Allow.IsEmpty);
 
+    public bool DeniesEveryone => Access.Deny.Contains("0.0.0.0/0") && Access.Deny.Contains("::/0");
+
     /// <summary>The zones of a service, each after those that enclose it.</summary>
     public static List<ServiceZone> Of(ServiceDefinition service)
     {

@@ -42,6 +42,21 @@ public sealed class CheckProgramTests : IDisposable
         Assert.Empty(check.Find(document));
     }
 
+    [Fact]
+    public async Task ConfigurationFromAnotherNode_MayPrecedeItsCertificates()
+    {
+        var check = new DocumentCheck(new(["s1", "s2"], TimeSpan.FromSeconds(30), TimeSpan.FromSeconds(2)),
+            new ResourceCheck(folder.Environment, new AgentInventory(folder.Environment, folder.Groups)),
+            new FenceDeviceCheck(new FenceAgents([], new DeviceProcess(folder.Groups))), static () => null)
+        {
+            Services = static (_, _, _) => [new(FindingSeverity.Error, "/services/0/certificates/0", "absent", "add")],
+        };
+
+        Assert.DoesNotContain(await check.FindMissingAsync(new(), before: null),
+            static finding => finding.Severity == FindingSeverity.Error);
+        Assert.Contains(check.Find(new()), static finding => finding.Severity == FindingSeverity.Error);
+    }
+
     private string Script(string name, string mode)
     {
         File.WriteAllText(folder.File(name), "#!/bin/sh\n");
