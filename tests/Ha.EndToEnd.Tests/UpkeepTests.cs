@@ -3,6 +3,7 @@ using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
+using Ha.Lab.Hosts;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
@@ -39,6 +40,9 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
         Assert.Equal(0, Cli(S1, "reboot", "--if-required").ExitCode);
         Assert.Empty(S1.Snapshot!.Operations);
         waiting.ForEach(static node => node.Node.Write("/run/reboot-required", ""));
+        // Its one connection would hold up the drain for longer than the test waits.
+        var keptAlive = Task.Run(() => Cluster.Lab.Client.Try(TimeSpan.FromMinutes(6), "curl", "-s", "--noproxy", "*",
+            "--rate", "10/s", "-m", "2", "-o", "/dev/null", $"http://{Laboratory.VirtualAddress}/?[1-3000]"));
         var from = LabClock.Now;
         var commands = waiting.ToDictionary(
             static node => node, node => Task.Run(() => Cli(node, "reboot", "--if-required")));
@@ -62,6 +66,7 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
 
         Print($"{Probe.Recording.Records.Count(request => request.Start >= from)} requests");
         Assert.Empty(Probe.Recording.Broken(from));
+        Assert.False(keptAlive.IsCompleted);
 
         static bool IsRebooting(HaNode node) => node.Node.Read("/run/reboot").Length > 0;
     }

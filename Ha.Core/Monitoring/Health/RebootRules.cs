@@ -57,6 +57,15 @@ public static class RebootRules
         return drain.State == CommandState.Succeeded ? new(until, null) : null;
     }
 
+    /// <summary>The end time of the standby for whose reboot this node still drains connections; else null.</summary>
+    public static DateTimeOffset? Draining(ClusterSnapshot cluster) => cluster.Groups
+        .SelectMany(static group => group.Resources).SelectMany(static resource => resource.Nodes)
+        .Any(on => on.Node == cluster.Node && on.Drain is not null)
+        ? cluster.Operations.FirstOrDefault(operation => IsPending(operation)
+            && operation.Command is { Kind: CommandKind.Standby, ForReboot: true } command
+            && command.Node == cluster.Node)?.Command?.Until
+        : null;
+
     private static Message? FindAbsence(ClusterSnapshot cluster, IEnumerable<NodeSnapshot> nodes) =>
         cluster.Maintenance ? RebootInMaintenance() : nodes
             .Select(static node => FailoverCandidates.Membership(node)?.Obstacle

@@ -92,7 +92,7 @@ public sealed class RiskGuardTests : IDisposable
         Assert.Equal([RiskKind.UnencryptedPasswords], Needed(Site("new", 81, 9002) with { BasicAuth = Users("a:b") }));
         Assert.Empty(Needed(Office with { Listen = [$"{Vip}:444"] }));
         Assert.Empty(Needed(Site("open", 81, 9002)));
-        Assert.Empty(Needed(Site("closed", 81) with { Deny = ["0.0.0.0/0", "::/0"] }));
+        Assert.Empty(Needed(Site("closed", 83) with { Deny = ["0.0.0.0/0", "::/0"] }));
         Assert.Empty(Needed(Site("guarded", 82, 9002) with { Allow = Office.Allow }));
     }
 
