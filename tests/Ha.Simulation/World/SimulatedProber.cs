@@ -67,7 +67,7 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
             && peer.State == AgentState.Running && world.Connects(peer, node)
             && world.PathsOf(world.Now, peer).HasOwnAddress);
         ref var own = ref addresses[node.Index];
-        own.Note(isAsked ? world.PathsOf(world.Now, node).AcceptsConnections : null);
+        own.Note(isAsked ? world.PathsOf(world.Now, node).AcceptsConnections && world.Admits(node) : null);
         return new(resource, SimulationProfile.NodeName(node.Index), own.Sight, Sight.Blind)
         {
             IsUnresolved = !world.PathsOf(world.Now, node).HasOwnAddress,

@@ -64,10 +64,13 @@ public sealed partial class SimulatedWorld
 
     /// <summary>Whether a probe finds a virtual IP served. A node without an address can only use ARP.</summary>
     internal bool Accepts(SimulatedNode from, SimulatedNode to, string resource) =>
-        Holds(to, resource) && Connects(from, to)
+        Holds(to, resource) && Admits(to) && Connects(from, to)
         && (PathsOf(now, from).HasOwnAddress ? PathsOf(now, to).AcceptsConnections : PathsOf(now, to).AnswersArp);
 
-    internal HostPaths PathsOf(long at, SimulatedNode node)
+    internal HostPaths PathsOf(long at, SimulatedNode node) =>
+        Admits(node) ? FilteredPaths(at, node) : FilteredPaths(at, node) with { AnswersArp = false };
+
+    private HostPaths FilteredPaths(long at, SimulatedNode node)
     {
         foreach (var fault in plan.Faults)
         {
