@@ -23,7 +23,7 @@ internal static class ChecksText
     }
 
     private static string Effect(CheckSnapshot check) =>
-        check.Group is { } group ? $"controls the placement of {group}"
+        check.Group is { } group ? $"controls the placement of {GroupName.Of(group)}"
             : check.Attribute is { } attribute ? $"sets node attribute {attribute}" : "reports events only";
 
     private static string State(CheckOnNode on, DateTimeOffset now)

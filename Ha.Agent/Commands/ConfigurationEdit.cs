@@ -41,12 +41,8 @@ internal sealed class ConfigurationEdit(TextReader responses, TextWriter output,
                 ConfigurationCommands.Line(withSecrets ? difference : ConfigurationCommands.Masked(difference)));
         }
 
-        var simulation = new SimulateOptions
-        {
-            FailedNodes = [], FailedResources = [], Standby = [], Online = [], Configuration = file,
-        };
         using var masked = new MaskedIdWriter(output);
-        new SimulateCommand(simulation, withSecrets ? output : masked, errors).Run(paths);
+        new SimulateCommand(new() { Configuration = file }, withSecrets ? output : masked, errors).Run(paths);
         masked.Flush();
         return ExitCode.Done;
     }

@@ -69,11 +69,12 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
             : $"{ended.Title}: version {snapshot.ConfigurationVersion} is active, but some groups are not running");
         foreach (var group in snapshot.Groups)
         {
+            var name = GroupName.Of(group.Id);
             if (group.State == GroupState.Active)
-                Console.Out.WriteLine(ScriptIds.MaskUnknown($"{group.Id} runs on {string.Join(", ", group.ActiveOn)}"));
+                Console.Out.WriteLine(ScriptIds.MaskUnknown($"{name} runs on {string.Join(", ", group.ActiveOn)}"));
             else
                 Console.Error.WriteLine(ScriptIds.MaskUnknown(
-                    $"warning: {group.Id} does not run as configured ({ValueText.Of(group.State)}): {group.Reason}"));
+                    $"warning: {name} does not run as configured ({ValueText.Of(group.State)}): {group.Reason}"));
         }
     }
 

@@ -13,13 +13,7 @@ namespace Ha.Agent.Commands;
 
 internal sealed record SimulateOptions
 {
-    public required ImmutableArray<string> FailedNodes { get; init; }
-
-    public required ImmutableArray<string> FailedResources { get; init; }
-
-    public required ImmutableArray<string> Standby { get; init; }
-
-    public required ImmutableArray<string> Online { get; init; }
+    public SimulationRequest Scenario { get; init; } = new();
 
     /// <summary>File with another configuration; null: the one that is active.</summary>
     public string? Configuration { get; init; }
@@ -45,11 +39,8 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
     {
         if (Begin(paths) is not { } situation) return ExitCode.Failed;
         if (options.SaveState is { } file && !Save(file, situation)) return ExitCode.Failed;
-        if (situation.Coordinator is not { } coordinator)
-        {
-            return Fail($"{situation.Node} currently has no coordinator. "
-                + "Retry when 'ha-agent status' shows one");
-        }
+        if (situation.Coordinator is null)
+            return Fail($"{situation.Node} has not joined the cluster. Retry when 'ha-agent status' shows it online");
 
         var facts = new ClusterFacts([.. situation.State.Nodes.Select(static node => node.Name)],
             TimeSpan.FromMilliseconds(situation.DeadtimeMs), TimeSpan.FromMilliseconds(situation.KeepaliveMs));
@@ -73,17 +64,14 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
         if (Assume(configuration, state, assumptions) is not { } assumed) return ExitCode.Usage;
         var walk = SimulatedWalk.Run(configuration, state, assumed);
         if (options.Json) SimulationJson.Write(configuration, walk, assumptions, situation, output);
-        else output.Write(WalkText.Of(
-            configuration, walk, assumptions, Origin(situation, coordinator), options.Scores));
+        else output.Write(WalkText.Of(configuration, walk, assumptions, Origin(situation), options.Scores));
         return walk.Settles ? ExitCode.Done : ExitCode.Failed;
     }
 
-    private string Origin(ClusterSituation situation, string coordinator)
+    private string Origin(ClusterSituation situation)
     {
         var from = options.State is { } file ? $"From {file}: state" : "State";
-        var who = situation.Node == coordinator ? $"{coordinator} (coordinator)"
-            : $"{situation.Node} (the coordinator, {coordinator}, uses the same reports)";
-        return $"{from} on {who} at {ValueText.LocalTime(situation.State.At)}";
+        return $"{from} on {situation.Node} at {ValueText.LocalTime(situation.State.At)}";
     }
 
     private ClusterSituation? Begin(AgentPaths paths)
@@ -176,11 +164,7 @@ internal sealed class SimulateCommand(SimulateOptions options, TextWriter output
 
     private ClusterState? Assume(ActiveConfiguration configuration, ClusterState state, List<string> words)
     {
-        var (assumed, reported, refusal) = Assumptions.Apply(configuration, state, new SimulationRequest
-        {
-            FailNodes = options.FailedNodes, Standby = options.Standby, Online = options.Online,
-            FailResources = options.FailedResources,
-        });
+        var (assumed, reported, refusal) = Assumptions.Apply(configuration, state, options.Scenario);
         if (refusal is not null) errors.WriteLine($"ha-agent: {refusal}");
         words.AddRange(reported);
         return assumed;

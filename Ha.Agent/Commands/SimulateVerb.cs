@@ -12,6 +12,11 @@ internal static class SimulateVerb
     private static readonly Option<string[]> FailResource = Many("--fail-resource", "ID[@NODE]",
         "Simulate one monitor that finds the resource not running; repeatable");
 
+    private static readonly Option<bool> FailWitness = Flag("--fail-witness", "Simulate a failure of the witness");
+
+    private static readonly Option<bool> FailLink =
+        Flag("--fail-link", "Simulate lost heartbeats between the two nodes, while clients reach both");
+
     private static readonly Option<string[]> Standby =
         Many("--standby", "NODE", "Simulate putting a node in standby; repeatable");
 
@@ -35,7 +40,10 @@ internal static class SimulateVerb
     public static Command Build()
     {
         Option[] assumptions =
-            [FailNode, FailResource, Standby, Online, Configuration, State, SaveState, AsJson, Scores];
+        [
+            FailNode, FailResource, FailWitness, FailLink, Standby, Online, Configuration, State, SaveState, AsJson,
+            Scores,
+        ];
         var command = MaskedIdWriter.Report("simulate",
             "Predict and explain the response to a failure or change; change nothing",
             static (paths, line) => line.GetValue(Cib) is { } cib
@@ -53,10 +61,12 @@ internal static class SimulateVerb
 
     private static SimulateOptions Options(ParseResult line) => new()
     {
-        FailedNodes = [.. (line.GetValue(FailNode) ?? []).Select(static node => node.ToLowerInvariant())],
-        FailedResources = [.. line.GetValue(FailResource) ?? []],
-        Standby = [.. (line.GetValue(Standby) ?? []).Select(static node => node.ToLowerInvariant())],
-        Online = [.. (line.GetValue(Online) ?? []).Select(static node => node.ToLowerInvariant())],
+        Scenario = new()
+        {
+            FailNodes = Nodes(line, FailNode), FailResources = [.. line.GetValue(FailResource) ?? []],
+            FailWitness = line.GetValue(FailWitness), FailLink = line.GetValue(FailLink),
+            Standby = Nodes(line, Standby), Online = Nodes(line, Online),
+        },
         Configuration = line.GetValue(Configuration),
         State = line.GetValue(State),
         SaveState = line.GetValue(SaveState),
@@ -64,4 +74,7 @@ internal static class SimulateVerb
         Json = line.GetValue(AsJson),
         Scores = line.GetValue(Scores),
     };
+
+    private static ImmutableArray<string> Nodes(ParseResult line, Option<string[]> option) =>
+        [.. (line.GetValue(option) ?? []).Select(static node => node.ToLowerInvariant())];
 }

@@ -34,8 +34,7 @@ internal static class SimulationJson
     private static JsonObject Group(ActiveConfiguration configuration, SimulatedTransition first, SimulatedGroup group)
     {
         var placement = first.Placements.First(other => other.Group == group.Group);
-        var verdicts = NodeVerdicts.Of(configuration.Groups.First(other => other.Id == group.Group),
-            first.Decided.Plan);
+        var verdicts = NodeVerdicts.Of(configuration.Groups.First(other => other.Id == group.Group), first);
         return new()
         {
             ["group"] = group.Group, ["service"] = ValueText.Of(group.Effect),

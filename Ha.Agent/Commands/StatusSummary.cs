@@ -97,8 +97,8 @@ internal static class StatusSummary
 
     private static string[] GroupRow(GroupSnapshot group, IEnumerable<ResourceSnapshot> needed, DateTimeOffset now) =>
     [
-        group.Id, StatusText.State(group), group.ActiveOn.IsEmpty ? "-" : string.Join(' ', group.ActiveOn),
-        ValueText.Duration(now - group.Since),
+        GroupName.Of(group.Id), StatusText.State(group),
+        group.ActiveOn.IsEmpty ? "-" : string.Join(' ', group.ActiveOn), ValueText.Duration(now - group.Since),
         string.Join(", ", group.Resources.Concat(needed).Select(static one => one.Vip?.Address ?? one.Id)),
     ];
 

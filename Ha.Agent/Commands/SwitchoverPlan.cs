@@ -26,8 +26,9 @@ internal sealed record SwitchoverPlan
     public static SwitchoverPlan Of(
         ClusterSnapshot cluster, IReadOnlyCollection<string> clones, SwitchoverRequest request)
     {
-        if (request.Group is { } id && clones.Contains(id))
-            return Reject($"{id} is a clone, which does not move. To empty a node, run 'ha-agent standby'");
+        if (GroupName.Resolve(request.Group, cluster.Groups.Select(static group => group.Id)) is { } id
+            && clones.Contains(id))
+            return Reject($"{request.Group} runs on several nodes at once. To empty a node, run 'ha-agent standby'");
         var running = cluster.Groups.Where(group => !clones.Contains(group.Id) && group.ActiveOn.Length == 1
             && (request.Group ?? group.Id) == group.Id && (request.From is null || group.ActiveOn[0] == request.From))
             .ToList();

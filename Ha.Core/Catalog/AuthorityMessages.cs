@@ -34,7 +34,7 @@ public static class AuthorityMessages
         Message.Of($"Node {node} keeps its resources and fences unreachable node {peer}.");
 
     public static Message AuthorityKeepsClonesAndFences(string node, string peer) =>
-        Message.Of($"Node {node} reaches no ping node. It keeps its clones and fences unreachable node {peer}.");
+        Message.Of($"Node {node} reaches no ping node. It keeps its resources and fences unreachable node {peer}.");
 
     public static Message AuthorityIsolatedDoesNotFence(string node, string peer) =>
         Message.Of($"Node {node} does not fence {peer}: it reaches no ping node either, so its own network is probably "

@@ -13,7 +13,7 @@ public static class ChangeMessages
         Message.Of($"the cluster changed during the rollout, so the change was not applied; submit it again");
 
     public static Message ChangeOutcomeUnknown() =>
-        Message.Of($"the coordinator changed, so the outcome is unknown; see 'ha-agent config history'");
+        Message.Of($"the cluster's members changed, so the outcome is unknown; see 'ha-agent config history'");
 
     public static Message ChangeTimedOut(TimeSpan limit) =>
         Message.Of($"the rollout took more than {limit}, so the change was not applied; see 'ha-agent files list'");

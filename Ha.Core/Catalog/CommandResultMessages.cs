@@ -15,7 +15,7 @@ public static class CommandResultMessages
     public static Message CommandResultText(string detail) => Message.Of($"{detail:text}");
 
     public static Message CommandResultCoordinatorChanged() =>
-        Message.Of($"the coordinator changed before it accepted the command. Repeat the command");
+        Message.Of($"the cluster's members changed before it accepted the command. Repeat the command");
 
     public static Message CommandResultPartlyApplied(string version, IReadOnlyList<Message> rejections) =>
         Message.Of($"configuration version {version} is active, but not on all nodes: {Join("; ", rejections)}");

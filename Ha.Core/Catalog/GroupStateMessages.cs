@@ -30,7 +30,7 @@ public static class GroupStateMessages
             + $"Cause: {reason}{PeriodAfter(reason)}");
 
     public static Message GroupInstanceRetrying(string group, string node) =>
-        Message.Of($"Clone {group} has failed on {node} and is retried there until it starts.");
+        Message.Of($"Group {group} has failed on {node} and is retried there until it starts.");
 
     public static Message GroupCheckOverruled(string group, string node, string check) =>
         Message.Of($"Group {group} runs on {node} although health check {check} fails there: no healthier node is "

@@ -3,7 +3,7 @@ namespace Ha.Core.Catalog;
 public static class MembershipMessages
 {
     public static Message MembershipChanged(IReadOnlyList<string> members, string coordinator) =>
-        Message.Of($"Cluster members: {members}. The coordinator is {coordinator}.");
+        Message.Of($"Cluster members: {members}. Node {coordinator} makes the decisions.");
 
     public static TransitionCause MembershipFormedCause(IReadOnlyList<string> nodes) => new(
         CauseKind.ClusterStarted, "",

@@ -4,7 +4,8 @@ namespace Ha.Core.Catalog;
 
 /// <summary>
 /// Turns the interpolated string of a catalog entry into text and facts. A placeholder that is a plain name, such as
-/// <c>{node}</c>, becomes a fact of that name. A computed placeholder appears only in the text.
+/// <c>{node}</c>, becomes a fact of that name. A computed placeholder appears only in the text. The text has
+/// the <see cref="GroupName"/> of a group, and the fact its id.
 /// </summary>
 [InterpolatedStringHandler]
 internal readonly ref struct MessageTemplate(int literalLength, int formattedCount)
@@ -24,7 +25,7 @@ internal readonly ref struct MessageTemplate(int literalLength, int formattedCou
     public void AppendFormatted(
         string? value, string? format = null, [CallerArgumentExpression(nameof(value))] string name = "")
     {
-        text.Append(value);
+        text.Append(GroupName.Of(value));
         if (format != "text") AddFact(name, value);
     }
 
@@ -47,7 +48,7 @@ internal readonly ref struct MessageTemplate(int literalLength, int formattedCou
     {
         for (var i = 0; i < value.Count; i++)
             text.Append(i == 0 ? "" : i == value.Count - 1 && format is not null ? $" {format} " : ", ")
-                .Append(value[i]);
+                .Append(GroupName.Of(value[i]));
         AddFact(name, string.Join(',', value));
     }
 

@@ -27,6 +27,6 @@ public static class ServerMessages
         Message.Of($"{obstacle}. The change stays in effect; repeat the command to keep waiting");
 
     public static Message ServerNeedsNewCoordinator(string node) => Message.Of(
-        $"the release on the coordinator {node} cannot wait for a server; run 'ha-agent service drain' or 'enable' on "
+        $"the release on {node} cannot wait for a server; run 'ha-agent service drain' or 'enable' on "
         + $"{node}, or upgrade it");
 }

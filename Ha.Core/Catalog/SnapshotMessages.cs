@@ -35,7 +35,7 @@ public static class SnapshotMessages
     public static Message SnapshotAwaitingReports() => Message.Of($"waiting for reports from all members");
 
     public static Message SnapshotAwaitingCoordinator(string coordinator) =>
-        Message.Of($"waiting for a decision from the coordinator, {coordinator}");
+        Message.Of($"waiting for a decision from {coordinator}");
 
     public static Message SnapshotNextRetry(string reason, string node, DateTimeOffset at) =>
         Message.Of($"{reason:text}; next retry on {node} at {at.UtcDateTime:HH:mm:ss} UTC");

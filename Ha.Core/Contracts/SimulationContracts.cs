@@ -11,6 +11,15 @@ public sealed record SimulationRequest
     /// </summary>
     public ImmutableArray<string>? FailResources { get; init; }
 
+    /// <summary>Whether the witness, or another arbiter, stops responding to both nodes.</summary>
+    public bool? FailWitness { get; init; }
+
+    /// <summary>
+    /// Whether no heartbeats pass between the nodes of a pair, while clients reach both. The result is the view of the
+    /// node that serves.
+    /// </summary>
+    public bool? FailLink { get; init; }
+
     /// <summary>Nodes that are put in standby.</summary>
     public ImmutableArray<string>? Standby { get; init; }
 

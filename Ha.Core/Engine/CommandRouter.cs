@@ -106,7 +106,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
             {
                 commands.Forwarded.Remove(command);
                 commands.End(command.OperationId, CommandState.Failed,
-                    $"the coordinator did not respond within {Seconds(ForwardTimeout)}");
+                    $"the cluster did not respond within {Seconds(ForwardTimeout)}");
             }
             else if (nodes.IsCoordinator)
             {
@@ -128,6 +128,7 @@ internal sealed class CommandRouter(EngineOptions options, EngineStep step, Node
         command = OneLine.Of(command) with
         {
             Node = command.Node ?? nodes.LocalName, Server = controller.Placement.Resolve(command.Server),
+            Group = GroupName.Resolve(command.Group, configuration.Active.Groups.Select(static group => group.Id)),
         };
         if (commands.All.FirstOrDefault(operation =>
             operation.Command?.Id == command.Id || ServerCommands.Repeats(command, operation)) is { } known)

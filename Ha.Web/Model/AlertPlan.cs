@@ -61,7 +61,7 @@ public static class AlertPlan
             "Add receiver",
             [
                 Subscription(draft.Content, draft.Severity),
-                "The coordinator sends the alerts. If it cannot, another node does.",
+                "One node sends the alerts. If it cannot, another node does.",
             ],
             isSigned ? $"Signing key for {draft.Title}" : $"Receiver {draft.Title} added. Send a test to verify it.",
             (_, _) => ClusterCommand.AddWebhook(settings))

@@ -57,7 +57,7 @@ public sealed record ConfigurationEffects(
         List<string> lines = [.. Fates.Select(Warning).OfType<string>()];
         lines.AddRange(FailoverRisks().Select(static risk =>
             $"If {risk.Resource} fails to start, the cluster moves {risk.Unit.Title} to another node."));
-        if (Check.Simulation is null) lines.Add("The cluster has no coordinator, so the effect cannot be predicted.");
+        if (Check.Simulation is null) lines.Add("This node has not joined, so the effect cannot be predicted.");
         if (Check.Simulation?.Settles == false) lines.Add("The cluster would not reach a stable state.");
         if (Before.IsFencingEnabled && !After.IsFencingEnabled)
             lines.Insert(0, "Fencing is disabled by this change, so it no longer prevents split-brain.");
@@ -67,7 +67,8 @@ public sealed record ConfigurationEffects(
         if (!JsonNode.DeepEquals(Before.Witness, After.Witness)
             && Cluster.Nodes.FirstOrDefault(static node => node.State != NodeState.Online) is { } absent)
             lines.Insert(0, $"{absent.Name} is not online. If it is running, this change can cause a split-brain.");
-        lines.AddRange(Check.Remarks.Select(static remark => $"{remark.Pointer}: {remark.Problem}; {remark.Advice}."));
+        lines.AddRange(Check.Remarks.Select(static remark =>
+            ApiFault.Describe(new(remark.Pointer, $"{remark.Problem}; {remark.Advice}."))));
         return Shorten(lines);
     }
 
@@ -80,7 +81,7 @@ public sealed record ConfigurationEffects(
     private string? Warning(SimulatedFate fate)
     {
         var known = Cluster.Groups.FirstOrDefault(group => group.Id == fate.Group);
-        var name = known is null ? fate.Group : GroupAppearance.Heading(known);
+        var name = known is null ? GroupName.Of(fate.Group) : GroupAppearance.Heading(known);
         return fate.Service switch
         {
             ServiceEffect.Lost => $"{name} stops and stays down. {fate.Why}",

@@ -85,7 +85,7 @@ public static class GroupAppearance
     public static string Heading(GroupSnapshot group)
     {
         var addresses = group.Resources.Select(resource => resource.Vip?.Address).OfType<string>().ToList();
-        return addresses.Count > 0 ? string.Join(", ", addresses) : group.Id;
+        return addresses.Count > 0 ? string.Join(", ", addresses) : GroupName.Of(group.Id);
     }
 
     /// <summary>The resource's address, its systemd unit, or its id without arguments.</summary>

@@ -14,8 +14,8 @@ public static class ProgressAppearance
 
     public static Appearance Of(CommandState state) => state switch
     {
-        CommandState.Queued => new(Tone.Busy, Shape.Ring, "Queued", "Waiting for the coordinator."),
-        CommandState.Running => new(Tone.Busy, Shape.Half, "Running", "The coordinator is running the command."),
+        CommandState.Queued => new(Tone.Busy, Shape.Ring, "Queued", "Waiting for the cluster."),
+        CommandState.Running => new(Tone.Busy, Shape.Half, "Running", "The cluster is running the command."),
         CommandState.Succeeded => new(Tone.Good, Shape.Check, "Succeeded", "The requested state was reached."),
         CommandState.Failed => new(Tone.Bad, Shape.Square, "Failed", "The requested state cannot be reached."),
     };

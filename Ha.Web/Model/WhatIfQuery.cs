@@ -10,6 +10,7 @@ public sealed record WhatIfQuery
     private const string Broken = "broken";
     private const string Standby = "standby";
     private const string Online = "online";
+    private const string Lose = "lose", Witness = "witness", Heartbeats = "link";
 
     private readonly ImmutableArray<(string Kind, string Name)> all;
 
@@ -24,12 +25,13 @@ public sealed record WhatIfQuery
     public SimulationRequest Request => new()
     {
         FailNodes = Names(Fail), FailResources = Names(Broken), Standby = Names(Standby), Online = Names(Online),
+        FailWitness = all.Contains((Lose, Witness)), FailLink = all.Contains((Lose, Heartbeats)),
     };
 
     public static WhatIfQuery Parse(string address) => new(
     [
         .. QueryHelpers.ParseQuery(new Uri(address).Query)
-            .Where(pair => pair.Key is Fail or Broken or Standby or Online)
+            .Where(pair => pair.Key is Fail or Broken or Standby or Online or Lose)
             .SelectMany(pair => pair.Value, (pair, name) => (pair.Key, name ?? "")).Where(one => one.Item2.Length > 0),
     ]);
 
@@ -44,6 +46,8 @@ public sealed record WhatIfQuery
                 : Choice($"{node.Name} enters standby", Standby, node.Name);
         }
 
+        if (cluster.Nodes.Length == 2) yield return Choice("heartbeat link fails", Lose, Heartbeats);
+        if (cluster.Arbiter is not null) yield return Choice("witness fails", Lose, Witness);
         foreach (var resource in cluster.Groups.SelectMany(group => group.Resources))
         {
             foreach (var on in resource.Nodes.Where(on => on.State == ResourceState.Started))

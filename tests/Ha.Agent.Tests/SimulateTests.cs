@@ -13,7 +13,8 @@ public sealed class SimulateTests
         var (code, output, error) = AgentProgram.Run(agent, "simulate", "--fail-node", "s1");
 
         Assert.True(code == 0, error);
-        Assert.Matches(@"^What if s1 .*\nState on s1 \(coordinator\) at", output);
+        Assert.Matches(@"^What if s1 .*\nState on s1 at", output);
+        Assert.DoesNotMatch("clone|coordinator", output);
         Assert.Matches("s1 -> s2; SERVICE .*the plan", output);
         Assert.Matches("s1: .*not.*: ", output);
         Assert.Contains("1: start haproxy on s2 after 0", output, StringComparison.Ordinal);
@@ -98,6 +99,8 @@ public sealed class SimulateTests
     [InlineData(" on s2: ", "--fail-resource", "haproxy@s2")]
     [InlineData("resource nginx", "--fail-resource", "nginx")]
     [InlineData("cannot be combined", "--cib", "/tmp/none.xml", "--standby", "s1")]
+    [InlineData("witness", "--fail-witness")]
+    [InlineData("link", "--fail-link", "--fail-node", "s2")]
     public async Task InvalidScenario_Exit2AndTheReason(string reason, params string[] arguments)
     {
         await using var agent = new ControlFixture();
@@ -116,7 +119,7 @@ public sealed class SimulateTests
         var (code, _, error) = AgentProgram.Run(agent, "simulate", "--fail-node", "s1");
 
         Assert.Equal(1, code);
-        Assert.Contains("has no coordinator", error, StringComparison.Ordinal);
+        Assert.Contains("ha-agent status", error, StringComparison.Ordinal);
     }
 
     [Theory]

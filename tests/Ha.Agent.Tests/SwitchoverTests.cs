@@ -51,7 +51,8 @@ public sealed class SwitchoverTests
 
     [Theory]
     [InlineData(null, null, "--from")]
-    [InlineData("haproxy-clone", null, "clone")]
+    [InlineData("haproxy-clone", null, "ha-agent standby")]
+    [InlineData("haproxy", null, "ha-agent standby")]
     [InlineData("web", null, "web")]
     [InlineData("vip", "s2", "s2")]
     public void AmbiguousOrWrongSelection_IsRejected(string? group, string? from, string named)

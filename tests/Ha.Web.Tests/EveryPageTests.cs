@@ -6,7 +6,7 @@ namespace Ha.Web.Tests;
 
 /// <summary>
 /// Every page in the states that all pages have. With <c>HA_WEB_PICTURES=DIRECTORY</c> each is also taken as a picture,
-/// at three widths and in both themes.
+/// at two widths and in both themes.
 /// </summary>
 public sealed class EveryPageTests(Browser browser, DashboardSite site) : DashboardScenario(browser, site)
 {

@@ -35,7 +35,10 @@ internal sealed partial class FakeApi
             return Json(new BlockOutcome(1, 0));
         });
         api.MapGet("requests/export", (HttpRequest request) => HttpResults.Text($"{request.QueryString}", "text/csv"));
-        api.MapGet("url-test", (string url, string? client) => PageOf([Balancer.Route(new(url, client))]));
+        api.MapGet("url-test", (string url, string? client) =>
+            client is null || System.Net.IPAddress.TryParse(client, out _)
+            ? PageOf([Balancer.Route(new(url, client))])
+            : Problem(400, "Malformed request", "", new ProblemError("?client", "This is no IP address.")));
         api.MapGet("dns-providers", () => PageOf<DnsProvider>([new("cloudflare"), new("rfc2136")]));
         api.MapGet("dns-providers/{code}", (string code) => Json(new DnsProvider(code)
         {

@@ -292,6 +292,24 @@ public sealed class FormRecoveryTests(Browser browser, DashboardSite site) : Con
         await Expect("#recovered-skipped").ToHaveCountAsync(0);
     }
 
+    [Fact]
+    public async Task FormThatAButtonOpens_ComesBack_AndANewJoinCommandIsNamed()
+    {
+        First.Settings = Second.Settings =
+            new([new("s1", "shop", new(500, 2000, 12_000), ["s1", "s2"], new("/b", 0, 0))], [], []);
+        Configure("2.0", SampleConfigurations.Setup);
+        await StartAsync("/configuration?view=cluster");
+        await Page.ClickAsync("button:text-is('Change timers')");
+        await Page.FillAsync("#settings-timers-deadtimeMs", "3000");
+        await ReloadAsync();
+        await Expect("#settings-timers-deadtimeMs").ToHaveValueAsync("3000");
+
+        await Page.GotoAsync("/configuration/witness");
+        await Page.FillAsync("#item-address", "w1");
+        await ReloadAsync();
+        await AssertUsableAsync("recovery witness", "#recovered-skipped");
+    }
+
     private static async Task ReviewServiceAsync(IPage page, string id)
     {
         await page.FillAsync("#service-id", id);

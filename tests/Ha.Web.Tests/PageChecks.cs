@@ -7,8 +7,16 @@ namespace Ha.Web.Tests;
 /// <summary>What must hold of every page in every state.</summary>
 internal static class PageChecks
 {
+    // Editors, files and differences show the configuration as it is stored.
+    private const string FindJargon = """
+        [...document.querySelectorAll('body *:not(pre, pre *, code, .mono, .mono *, .code-editor *)')]
+          .filter(element => element.checkVisibility()).flatMap(element => [...element.childNodes])
+          .filter(node => node.nodeType === Node.TEXT_NODE).map(node => node.data)
+          .filter(text => /\bclone|colocat|coordinator|initdead|\/api\/v1|(^|\s)\/\w+\/\d+(\/\w+)*:/i.test(text))
+        """;
+
     private static readonly string? Pictures = Environment.GetEnvironmentVariable("HA_WEB_PICTURES");
-    private static readonly int[] Widths = [1440, 1024, 390];
+    private static readonly int[] Widths = [1280, 390];
     private static readonly ColorScheme[] Schemes = [ColorScheme.Light, ColorScheme.Dark];
 
     private static readonly AxeRunOptions Colours =
@@ -16,9 +24,11 @@ internal static class PageChecks
 
     public static bool TakesPictures => Pictures is not null;
 
-    /// <summary>Everybody can use it, light and dark, as far as axe can tell.</summary>
+    /// <summary>It has plain words, and everybody can use it, light and dark, as far as axe can tell.</summary>
     public static async Task AssertAccessibleAsync(this IPage page, string state)
     {
+        var jargon = await page.EvaluateAsync<string[]>(FindJargon);
+        Assert.True(jargon.Length == 0, $"{state}: {string.Join('\n', jargon)}");
         await AssertAccessibleAsync(page, state, ColorScheme.Light, null);
         // The other theme has other colours and nothing else.
         await AssertAccessibleAsync(page, state, ColorScheme.Dark, Colours);

@@ -25,5 +25,9 @@ public sealed class PermissionPageTests(Browser browser, DashboardSite site) : D
 
         await Assertions.Expect(page.Locator("[aria-labelledby=permission-title] code")).ToHaveTextAsync("administer");
         await Assertions.Expect(page.Locator("#people-title, #record-title, .notice")).ToHaveCountAsync(0);
+        await Assertions.Expect(page.Locator(".pages :is([href=alerts], [href=people]):visible")).ToHaveCountAsync(0);
+        var swagger = new Uri((await page.GetAttributeAsync("#swagger", "href"))!);
+        Assert.Equal((Dashboard.Address.Host, "/swagger"), (swagger.Host, swagger.AbsolutePath));
+        Assert.NotEqual(Dashboard.Address.Port, swagger.Port);
     }
 }

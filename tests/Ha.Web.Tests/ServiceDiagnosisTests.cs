@@ -91,6 +91,9 @@ public sealed class ServiceDiagnosisTests(Browser browser, DashboardSite site) :
         await Page.Keyboard.PressAsync("Enter");
 
         await AssertUsableAsync("url test", ".url-route[data-rule=denyList]");
+        await Page.FillAsync("#tested-client", "10.0.0.x");
+        await Page.Keyboard.PressAsync("Enter");
+        await AssertUsableAsync("url test mistyped", "#tested-client[aria-invalid=true]");
     }
 
     [Fact]

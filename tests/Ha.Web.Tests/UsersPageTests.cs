@@ -27,6 +27,7 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
         await page.GetByRole(AriaRole.Button, new() { Name = "Create token …" }).ClickAsync();
         var dialog = page.GetByRole(AriaRole.Dialog);
         await Assertions.Expect(dialog).ToContainTextAsync("Permissions: fence.");
+        First.People = Second.People = [Anna, Anna with { Id = "p-2", Name = "bert" }];
         await dialog.GetByRole(AriaRole.Button, new() { Name = "Create token" }).ClickAsync();
 
         await Assertions.Expect(dialog).ToContainTextAsync("ha_new");
@@ -34,6 +35,7 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
         await dialog.GetByRole(AriaRole.Button, new() { Name = "Close" }).ClickAsync();
         await Assertions.Expect(dialog).ToBeHiddenAsync();
         await Assertions.Expect(page.GetByText("ha_new")).ToHaveCountAsync(0);
+        await Assertions.Expect(page.GetByLabel("Token name")).ToBeEmptyAsync();
         Assert.Equal("""{"name":"bert","rights":["fence"]}""", Assert.Single(Commands).Body.ToString());
         await page.AssertFitsPhoneAsync();
     }
@@ -58,6 +60,21 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
         Assert.Equal("audit-s2.csv", download.SuggestedFilename);
         var table = await File.ReadAllTextAsync(await download.PathAsync());
         Assert.StartsWith("time,actor", table, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task SignOutThatEveryNodeHasRecorded_IsListedOnce_AndATokenIsNoUser()
+    {
+        var signOut = Entry(1, "Sign out", DateTimeOffset.UtcNow, 204) with { Request = "PUT /api/v1/sign-outs/a1" };
+        var token = signOut with { Id = 2, Request = "POST /api/v1/users", Target = new("user", "deploy") };
+        (First.Audit, Second.Audit) = ([signOut, token], [signOut]);
+
+        var page = await OpenAsync("/people");
+
+        var entries = page.GetByRole(AriaRole.Region, new() { Name = "Audit log" }).GetByRole(AriaRole.Listitem);
+        await Assertions.Expect(page.GetByText("token deploy")).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Button, new() { Name = "Download CSV" })).ToHaveCountAsync(2);
+        Assert.Equal(2, await entries.CountAsync());
     }
 
     [Fact]

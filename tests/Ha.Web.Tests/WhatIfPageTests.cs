@@ -85,6 +85,23 @@ public sealed class WhatIfPageTests(Browser browser, DashboardSite site) : Dashb
             query.Choices(SampleCluster.AtRest()).Single(choice => choice.IsSupposed).Next.Link);
     }
 
+    [Fact]
+    public void PairWithAWitness_OffersItsFailure_AndThatOfTheLink()
+    {
+        var query = WhatIfQuery.Parse("http://localhost/what-if");
+
+        Assert.Equal((1, 0), Offered(SampleCluster.AtRest()));
+        Assert.Equal((1, 1), Offered(SampleCluster.AtRest() with { Arbiter = new("s1", SampleCluster.Then, null) }));
+
+        (int Link, int Witness) Offered(ClusterSnapshot cluster)
+        {
+            var requests = query.Choices(cluster)
+                .Select(static choice => WhatIfQuery.Parse($"http://localhost/{choice.Next.Link}").Request).ToList();
+            return (requests.Count(static one => one.FailLink == true),
+                requests.Count(static one => one.FailWitness == true));
+        }
+    }
+
     internal static DrillReport Tried(DateTimeOffset now) => new()
     {
         Id = "s2-1", Kind = DrillKind.Move, Group = "192.168.1.100/24/eth0:0", Address = "192.168.1.100:80", On = "s1",

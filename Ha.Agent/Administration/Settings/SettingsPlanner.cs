@@ -93,8 +93,8 @@ internal sealed class SettingsPlanner(
     {
         (string Name, Func<HeartbeatTimers, long> Ms)[] all =
         [
-            ("keepalive", static of => of.KeepaliveMs), ("deadtime", static of => of.DeadtimeMs),
-            ("initdead", static of => of.InitdeadMs),
+            ("keepalive to", static of => of.KeepaliveMs), ("deadtime to", static of => of.DeadtimeMs),
+            ("the wait at startup to", static of => of.InitdeadMs),
         ];
         var changed = all.Where(timer => staying.Exists(node => timer.Ms(node.Timers) != timer.Ms(timers))).ToArray();
         return string.Join(" and ",

@@ -23,8 +23,8 @@ internal sealed class NewDependencies(ActiveConfiguration present, Predicate<str
         where resource is not null && resource.Digest != present.Find(resource.Id)?.Digest
         let problem = FindMissingUnit(resource, document) ?? (changesFrontends ? null : FindFailingUrl(resource))
         where problem is not null
-        select new DocumentFinding(
-            FindingSeverity.Error, $"/resources/{entry.Index}", problem, "correct it, or force the change");
+        select new DocumentFinding(FindingSeverity.Error, $"/resources/{entry.Index}", problem,
+            "correct it, or apply it with 'ha-agent config edit --force'");
 
     private static IEnumerable<string?> DependentsOf(string id, ConfigurationDocument document) =>
     [

@@ -115,7 +115,7 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
         {
             var response = await submit(command, proposed, CancellationToken.None);
             if (Permanent(response.Rejection) is { } permanent) return new(default, permanent);
-            obstacle = response.Rejection?.Detail ?? "the coordinator has not confirmed it";
+            obstacle = response.Rejection?.Detail ?? "the cluster has not confirmed it";
             if (response.OperationId is { } operation)
             {
                 if (await AwaitFailureAsync(operation, basis, () => PauseAsync(PollInterval)) is not { } failed)

@@ -142,7 +142,7 @@ internal sealed class RecentRollouts
             foreach (var rollout in Where(static rollout => rollout.State == RolloutState.Running))
             {
                 if (!context.IsDue(_entries[rollout.Id].At + Lifetime)) continue;
-                Update(Interrupted(rollout, context.Node, "the coordinator reported no progress"), context.Now);
+                Update(Interrupted(rollout, context.Node, "the cluster reported no progress"), context.Now);
             }
         }
     }

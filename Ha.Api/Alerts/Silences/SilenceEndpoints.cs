@@ -66,7 +66,7 @@ internal static class SilenceEndpoints
     {
         if (agent.State.Snapshot is not { } cluster) return StateReading.NoState;
         if (!cluster.Nodes.Any(node => node.Name == name))
-            return new ProblemResult(ProblemType.UnknownNode, $"Node '{name}' does not exist. See GET /api/v1/nodes.");
+            return new ProblemResult(ProblemType.UnknownNode, $"Node '{name}' does not exist.");
         return Set(SilenceKind.Node, name, request, store, context);
     }
 

@@ -35,7 +35,7 @@ internal static class SimulationEndpoints
         {
             var cluster = await PresentCluster.FetchAsync(agent, cancel);
             if (cluster.Situation.Coordinator is null)
-                return new ProblemResult(ProblemType.NotReady, "The cluster has no coordinator. Retry shortly.");
+                return new ProblemResult(ProblemType.NotReady, "This node has not joined yet. Retry shortly.");
             var (state, words, refusal) = Assumptions.Apply(cluster.Active, cluster.Situation.State, request);
             return state is null ? ProblemResult.Malformed([new("", $"Cannot simulate this scenario: {refusal}.")])
                 : TypedResults.Ok(cluster.Simulate(cluster.Active, state, words));

@@ -41,7 +41,7 @@ internal sealed record PresentCluster(ClusterSituation Situation, ClusterFacts F
             Groups = [.. walk.Groups.Select(group => new SimulatedFate(
                 group.Group, group.Effect, group.Before, group.After,
                 first.Placements.First(placement => placement.Group == group.Group).Reason,
-                NodeVerdicts.Of(configuration.Groups.First(other => other.Id == group.Group), first.Decided.Plan)))],
+                NodeVerdicts.Of(configuration.Groups.First(other => other.Id == group.Group), first)))],
             Steps = [.. Turns(walk).Index().SelectMany(turn => turn.Item.Select(action =>
                 new SimulatedStep(turn.Index + 1, action.Node, action.Resource, action.Kind)))],
             Remarks = first.Decided.Plan.Remarks,

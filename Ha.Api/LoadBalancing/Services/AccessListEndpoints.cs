@@ -46,7 +46,7 @@ internal static class AccessListEndpoints
         if (lists.FirstOrDefault(status => status.List.Id == id) is not { } found)
         {
             return new ProblemResult(ProblemType.NotFound,
-                $"Access list '{id}' does not exist. GET /api/v1/access-lists lists them.");
+                $"Access list '{id}' does not exist.");
         }
 
         context.Response.Headers.ETag = $"\"{found.Tag}\"";

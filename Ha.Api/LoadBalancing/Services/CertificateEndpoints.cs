@@ -76,8 +76,7 @@ internal static class CertificateEndpoints
         if (reply.Certificates is not { } certificates) return AgentQueues.ProblemOf(reply);
         return certificates.FirstOrDefault(certificate => certificate.Name == name) is { } found
             ? TypedResults.Ok(found)
-            : new ProblemResult(ProblemType.NotFound,
-                $"Certificate '{name}' does not exist. GET /api/v1/certificates lists the certificates.");
+            : new ProblemResult(ProblemType.NotFound, $"Certificate '{name}' does not exist.");
     }
 
     private static async Task<IResult> ListProvidersAsync(AgentQueues agent, CancellationToken cancel)

@@ -40,7 +40,7 @@ internal static class ServiceEndpoints
         ProblemResult.Malformed(new ProblemError("/id", "Must be the id in the path; it cannot be changed."));
 
     public static ProblemResult Unknown(string id) =>
-        new(ProblemType.NotFound, $"Service '{id}' does not exist. GET /api/v1/services lists the services.");
+        new(ProblemType.NotFound, $"Service '{id}' does not exist.");
 
     public static RouteHandlerBuilder ChangesServices(
         this RouteHandlerBuilder route, params ReadOnlySpan<KnownParameter> others) => route

@@ -41,7 +41,7 @@ public static class ProxyNames
 
     internal const string SignInSuffix = ":sign-in";
     private const string Prefix = "ha.", PathMark = ":path.";
-    private const int MaxPathLength = 40;
+    private const int MaxPathLength = 40, DigestLength = 12;
 
     public static string Backend(ServiceDefinition service) => Prefix + service.Id;
 
@@ -59,6 +59,12 @@ public static class ProxyNames
     /// <summary>Like <see cref="ServiceOf"/>, but null for the backends of paths and of authentication.</summary>
     public static string? WholeServiceOf(string backend) =>
         backend.Contains(':', StringComparison.Ordinal) ? null : ServiceOf(backend);
+
+    /// <summary>For people: the service, with the path if a path rule has the backend, as in <c>blog/api</c>.</summary>
+    public static string? SiteOf(string backend) =>
+        ServiceOf(backend) is { } id && backend.Split(PathMark) is [_, var path]
+        ? $"{id}/{(path.Length == DigestLength && path.All(char.IsAsciiHexDigitLower) ? "…" : path.Replace('.', '/'))}"
+        : WholeServiceOf(backend);
 
     public static string Frontend(HostPort listen) => $"ha.{listen.Host}:{listen.Port}";
 
@@ -96,5 +102,5 @@ public static class ProxyNames
 
     internal static string Redirect(int port) => $"ha.redirect:{port}";
 
-    internal static string Digest(string text) => ConfigurationText.Hash(Encoding.UTF8.GetBytes(text))[..12];
+    internal static string Digest(string text) => ConfigurationText.Hash(Encoding.UTF8.GetBytes(text))[..DigestLength];
 }

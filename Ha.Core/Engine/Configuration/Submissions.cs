@@ -186,7 +186,7 @@ internal sealed class Submissions(
         if (text.IsEmpty)
         {
             commands.End(id, CommandState.Failed,
-                $"version {version} is not stored on the coordinator, {nodes.LocalName}");
+                $"version {version} is not stored on {nodes.LocalName}");
             return;
         }
 

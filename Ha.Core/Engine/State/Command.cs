@@ -40,8 +40,8 @@ internal abstract record Command
         if (command.From is { } from && !nodes.Contains(from)) return UnknownNode(from, nodes);
         if (command.Group is { } group && groups.All(other => other.Id != group))
         {
-            return new(RejectionCode.UnknownGroup,
-                $"unknown group {group}; configured groups: {string.Join(", ", groups.Select(other => other.Id))}");
+            return new(RejectionCode.UnknownGroup, $"unknown group {group}; configured groups: "
+                + string.Join(", ", groups.Select(static other => GroupName.Of(other.Id))));
         }
 
         return null;

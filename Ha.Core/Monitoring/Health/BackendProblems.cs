@@ -36,14 +36,14 @@ internal sealed class BackendProblems(ClusterSnapshot cluster)
             .SelectMany(static resource => resource.ServerIntents ?? [])
             .FirstOrDefault(intent => intent.Backend == empty.Backend
                 && intent.State is HaproxyServerAdmin.Maintenance or HaproxyServerAdmin.Drain);
-        var (service, whole) = (ProxyNames.ServiceOf(empty.Backend), ProxyNames.WholeServiceOf(empty.Backend));
+        var (service, site) = (ProxyNames.ServiceOf(empty.Backend), ProxyNames.SiteOf(empty.Backend));
         var unresolved = ServersOf(empty).ToList();
         if (!unresolved.TrueForAll(static down => down.IsUnresolved)) unresolved.Clear();
         var (message, remedy) =
             service is not null && empty.Backend.EndsWith(ProxyNames.AuthSuffix, StringComparison.Ordinal)
                 ? (HealthAuthenticationDown(service), RemedyCheckServers(empty.Node))
-            : empty.FailsRequests ? (HealthRequestsFailing(whole ?? empty.Backend), RemedyCheckApplication())
-            : (HealthBackendEmpty(empty.Backend, whole, unresolved.Count > 0),
+            : empty.FailsRequests ? (HealthRequestsFailing(site ?? empty.Backend), RemedyCheckApplication())
+            : (HealthBackendEmpty(empty.Backend, site, unresolved.Count > 0),
                 takenOut is not null
                     ? RemedyEnableServer(takenOut.Backend, takenOut.Server, takenOut.Actor, takenOut.Reason)
                     : unresolved.Count > 0 ? RemedyCheckNames(empty.Node) : RemedyCheckServers(empty.Node));

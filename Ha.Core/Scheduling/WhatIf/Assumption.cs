@@ -1,5 +1,6 @@
 using Ha.Core.Configuration;
 using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Scheduling.WhatIf;
 
@@ -28,6 +29,27 @@ public sealed record Assumption(ClusterState? State, string Text)
             HaveQuorum = HaveQuorum(configuration, nodes),
         };
         return new Assumption(changed, $"{node} fails");
+    }
+
+    public static Assumption WitnessFails(ActiveConfiguration configuration, ClusterState state) =>
+        !configuration.Safety.HasArbiter ? Reject("the cluster uses no witness") : new(
+            state with { Nodes = [.. state.Nodes.Select(static node => node with { CannotGetGrant = true })] },
+            "the witness fails");
+
+    /// <summary>The serving node of a pair loses its peer, which clients and the witness still reach.</summary>
+    public static Assumption LinkFails(ActiveConfiguration configuration, ClusterState state)
+    {
+        if (state.Nodes is not [{ Presence: NodePresence.Member }, { Presence: NodePresence.Member }])
+            return Reject("a failure of the link can be simulated only for a pair whose nodes are both online");
+        var moving = configuration.Groups.Where(static group => !group.IsClone).ToList();
+        if (moving.SelectMany(group => SimulatedWalk.Serving(state, group)).Distinct().ToList() is not [var owner])
+            return Reject("a failure of the link can be simulated only while one node runs all groups");
+        // Without protection, only the probes of a virtual IP keep the standby from starting a group.
+        if (configuration.Protection is not (ProtectionMode.Arbiter or ProtectionMode.Fencing)
+            && moving.Find(group => !configuration.ObservedAddresses.Contains(group.Resources[0].Id)) is { } twice)
+            return Reject($"without the link, both nodes may run {twice.Id}; a witness or fencing prevents that");
+        var standby = state.Nodes.First(node => node.Name != owner).Name;
+        return NodeFails(configuration, state, standby) with { Text = $"the link from {owner} to {standby} fails" };
     }
 
     /// <summary>A monitor finds that a resource has stopped.</summary>

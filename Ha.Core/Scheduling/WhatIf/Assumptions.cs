@@ -5,7 +5,7 @@ namespace Ha.Core.Scheduling.WhatIf;
 /// <summary>Combines several simulated changes.</summary>
 public static class Assumptions
 {
-    /// <summary>Applies, in this order: node failures, standby, end of standby, resource failures.</summary>
+    /// <summary>Applies, in this order: failures of the witness, nodes and link, standby, its end, resources.</summary>
     /// <returns>The resulting state and a description of each change, or the reason for a rejection.</returns>
     public static (ClusterState? State, ImmutableArray<string> Descriptions, string? Refusal) Apply(
         ActiveConfiguration configuration, ClusterState state, SimulationRequest wanted)
@@ -25,8 +25,10 @@ public static class Assumptions
     private static IEnumerable<Func<ClusterState, Assumption>> Each(
         ActiveConfiguration configuration, SimulationRequest wanted)
     {
+        if (wanted.FailWitness == true) yield return state => Assumption.WitnessFails(configuration, state);
         foreach (var node in wanted.FailNodes ?? [])
             yield return state => Assumption.NodeFails(configuration, state, node);
+        if (wanted.FailLink == true) yield return state => Assumption.LinkFails(configuration, state);
         foreach (var node in wanted.Standby ?? []) yield return state => Assumption.NodeInStandby(state, node);
         foreach (var node in wanted.Online ?? [])
             yield return state => Assumption.NodeOnline(configuration, state, node);

@@ -6,13 +6,15 @@ namespace Ha.Core.Scheduling.WhatIf;
 public static class NodeVerdicts
 {
     /// <summary>A node that is ineligible for one member is ineligible for the whole group.</summary>
-    public static ImmutableArray<NodeVerdict> Of(ResourceGroup group, ClusterPlan plan)
+    public static ImmutableArray<NodeVerdict> Of(ResourceGroup group, SimulatedTransition transition)
     {
-        var members = plan.Placements.Where(placement => group.Resources.Any(resource =>
+        var members = transition.Decided.Plan.Placements.Where(placement => group.Resources.Any(resource =>
             placement.Group == resource.Id || HistoryReader.PlainName(placement.Group) == resource.Id)).ToList();
         if (members.Count == 0) return [];
         var nodes = members[0].Candidates.Select(candidate => candidate.Node);
-        return [.. nodes.Select(node => Evaluate(node, members))];
+        // The policy engine also picks a node for a group that may not start, for example without quorum.
+        var chosen = transition.Placements.First(placement => placement.Group == group.Id).Nodes;
+        return [.. nodes.Select(node => Evaluate(node, members) with { IsChosen = chosen.Contains(node) })];
     }
 
     private static NodeVerdict Evaluate(string node, List<Placement> members)

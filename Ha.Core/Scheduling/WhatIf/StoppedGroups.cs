@@ -27,8 +27,9 @@ public static class StoppedGroups
         if (returns && !all) return null;
         return new(RejectionCode.ServiceWouldStop,
             $"{(all ? "all running groups" : "running groups")} would stop because the new configuration omits them: "
-            + $"{string.Join(", ", stopped)}. Nothing was changed. A submitted configuration replaces the whole "
-            + "current one, so edit a copy of the current configuration, or force the change if this is intended");
+            + $"{string.Join(", ", stopped.Select(GroupName.Of))}. Nothing was changed. A submitted configuration "
+            + "replaces the whole current one, so edit a copy of that. If this is intended, remove them on the "
+            + "dashboard's Configuration page, or use --force");
     }
 
     private static bool Runs(ResourceGroup group, ClusterState state) => state.Nodes.Any(node =>

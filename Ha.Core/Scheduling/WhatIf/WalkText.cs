@@ -27,15 +27,14 @@ public static class WalkText
     private static void Write(
         StringBuilder text, ActiveConfiguration configuration, SimulatedWalk walk, SimulatedGroup group)
     {
-        text.AppendLf($"Group {group.Group}: {Effect(group)}");
+        text.AppendLf($"Group {GroupName.Of(group.Group)}: {Effect(group)}");
         var first = walk.Transitions[0];
         var placement = first.Placements.First(other => other.Group == group.Group);
         text.AppendLf($"  reason: {placement.Reason}");
         var unit = configuration.Groups.First(other => other.Id == group.Group);
-        foreach (var verdict in NodeVerdicts.Of(unit, first.Decided.Plan))
+        foreach (var verdict in NodeVerdicts.Of(unit, first))
         {
-            var status = placement.Nodes.Contains(verdict.Node) ? "chosen"
-                : verdict.CanRun ? "eligible" : "not eligible";
+            var status = verdict.IsChosen ? "chosen" : verdict.CanRun ? "eligible" : "not eligible";
             text.AppendLf($"    {verdict.Node}: {status}{Because(verdict.Reasons)}");
         }
 

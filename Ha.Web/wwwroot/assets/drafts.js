@@ -7,6 +7,8 @@
 //   data-public-value    the value that the server has found to be no secret, where that depends on the value
 //   data-step            a button that changes only the form, such as "Add server"
 //   data-row="KIND"      a row that is identified by its position
+//   data-opener="LABEL"  surrounds a form that replaces the button which has opened it
+//   data-renewed="TEXT"  a secret that the form generates, so that it is another one after a reload
 //   data-submits         a button that confirms the change that #submission describes
 (() => {
   const storageKey = "ha-drafts";
@@ -177,7 +179,7 @@
       const opener = openerOf(form);
       return {
         name: form.dataset.draft, basis: draft.basis ?? form.dataset.basis, rows: draft.rows,
-        opener: opener && labelOf(opener), isSubmitted: form === acting,
+        opener: opener ? labelOf(opener) : form.closest("[data-opener]")?.dataset.opener, isSubmitted: form === acting,
         steps: draft.isTooLarge ? [] : draft.steps.map(({ key, index, name, row, value, isBehind }) =>
           ({ key, index, name, row, value, isBehind })),
       };
@@ -277,6 +279,7 @@
     }
     const missing = [...form.querySelectorAll("[data-missing]")].filter(control => !control.closest("[hidden]"));
     result.secrets.push(...missing.map(nameOf));
+    result.skipped.push(...[...form.querySelectorAll("[data-renewed]")].map(secret => secret.dataset.renewed));
   }
 
   async function restoreForm(stored, server, result, deadline) {

@@ -168,6 +168,39 @@ public sealed class PlannedStepScenarios
         Assert.Equal(RejectionCode.WrongBelief, cluster["s2"].Submit(Ask(CommandKind.StartAlone)));
     }
 
+    [Theory]
+    [InlineData("s1", true, false, null)]
+    [InlineData("s1", true, false, "s2")]
+    [InlineData("s1", false, true, null)]
+    [InlineData("s2", false, true, null)]
+    [InlineData("s2", true, true, null)]
+    [InlineData(null, false, true, null)]
+    public void Simulation_PredictsTheOwnerAfterAFailureOfTheWitnessOrTheLink(
+        string? ownerWithWitness, bool witness, bool link, string? node)
+    {
+        var cluster = ownerWithWitness is null ? Warm() : Serving(2, ownerWithWitness);
+        cluster["s1"].ServesWithoutHeartbeats = ownerWithWitness is null;
+        var (active, state) = (cluster.Options("s1", 1).Configuration, cluster["s1"].PlannerState);
+        var assumed = Assumptions.Apply(
+            active, state, new() { FailWitness = witness, FailLink = link, FailNodes = node is null ? null : [node] });
+
+        if (witness) cluster.StopWitness();
+        if (link) cluster.CutBoth("s1", "s2");
+        if (node is not null) cluster[node].PowerOff();
+        cluster.RunSafely(10);
+
+        Assert.Equal(cluster.HoldersOf(Address),
+            SimulatedWalk.Run(active, state, assumed.State!).Groups.Single(static one => one.Group == Address).After);
+    }
+
+    [Fact]
+    public void Simulation_OfALinkFailure_IsRejected_IfBothNodesWouldRunAGroup()
+    {
+        var cluster = Cold();
+
+        Assert.Null(Assumption.LinkFails(cluster.Options("s1", 1).Configuration, cluster["s1"].PlannerState).State);
+    }
+
     [Fact]
     [Trait(Category.Name, Category.Ci)]
     public void Simulation_PredictsWhereTheEnginesRunEachGroupAfterAFailure()

@@ -73,6 +73,8 @@ public sealed class SimulatedWalkTests
         Assert.Equal(ServiceEffect.Lost, walk.Groups[0].Effect);
         Assert.Equal(
             PlacementMessages.PlacementNoQuorum(["s1"], 3, "stop").Text, walk.Transitions[0].Placements[0].Reason);
+        Assert.DoesNotContain(
+            NodeVerdicts.Of(three.Configuration.Groups[0], walk.Transitions[0]), static verdict => verdict.IsChosen);
     }
 
     [Fact]
@@ -154,7 +156,8 @@ public sealed class SimulatedWalkTests
         var walk = SimulatedWalk.Run(two.Configuration, away.End, back.State!);
         Assert.Equal("s1", string.Join(' ', walk.Groups[0].After));
         var plan = walk.Transitions[0].Decided.Plan;
-        var former = NodeVerdicts.Of(two.Configuration.Groups[0], plan).Single(verdict => verdict.Node == "s2");
+        var former = NodeVerdicts.Of(two.Configuration.Groups[0], walk.Transitions[0])
+            .Single(verdict => verdict.Node == "s2");
         Assert.Equal((false, true), (former.IsChosen, former.CanRun));
         Assert.Equal(NodeReasonKind.Running, Assert.Single(plan.Placements[0].Candidates[1].Favoring).Kind);
         Assert.Contains($"    s2: eligible: {former.Reasons[0]}", two.Text(walk, back.Text), StringComparison.Ordinal);
