@@ -21,7 +21,7 @@ _ha_agent() {
         return
     fi
     mapfile -t COMPREPLY < <(compgen -W "$(
-        ha-agent "[suggest:$((COMP_POINT - ${#COMP_WORDS[0]} + 8))]" "ha-agent$line" 2>/dev/null
+        ha-agent "[suggest:$((COMP_POINT - ${#COMP_WORDS[0]} + 8))]" "ha-agent$line" 2>/dev/null | grep -v '^[-/][h?]$'
     )" -- "${COMP_WORDS[COMP_CWORD]}")
 }
 complete -F _ha_agent ha-agent
