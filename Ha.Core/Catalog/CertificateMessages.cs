@@ -56,6 +56,13 @@ public static class CertificateMessages
         Message.Of($"clients reject service {service}, because the order for its certificate {certificate} has failed"
             + $"{OtherServices(others):text}");
 
+    public static Message CertificateAwaited(string service, string certificate, int others) =>
+        Message.Of($"clients reject service {service} until its certificate {certificate} has been issued"
+            + $"{OtherServices(others):text}");
+
+    public static Message CertificateAwaitedRemedy() =>
+        Message.Of($"wait for the order, which 'ha-agent certificate list' shows");
+
     public static Message CertificateMismatchInUse(string service, string certificate, string host, int others) =>
         Message.Of($"clients reject service {service}, because its certificate {certificate} does not cover {host}"
             + $"{OtherServices(others):text}");

@@ -92,6 +92,9 @@ public static class ClusterHealthMessages
     public static Message HealthRequestsFailing(string service) =>
         Message.Of($"every request to service {service} fails, although a server counts as up");
 
+    public static Message HealthCertificatePending(string service) =>
+        Message.Of($"service {service} waits for its first certificate");
+
     public static Message HealthCertificateRejected(string service) =>
         Message.Of($"clients reject the certificate of service {service}");
 

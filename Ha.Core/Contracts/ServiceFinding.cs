@@ -12,8 +12,8 @@ namespace Ha.Core.Contracts;
 /// <c>staleRoute</c>, <c>bgpSessionDown</c>, <c>bfdDown</c>, <c>birdNotConfigured</c>, <c>cloudApiFailed</c>,
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
 /// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>heartbeatInterface</c>, <c>blocksNotApplied</c>,
-/// <c>proxiesUnnamed</c>, <c>connectionLimit</c>, <c>storageUnfenced</c> or <c>roleUnchecked</c>.
-/// Later versions may add kinds.
+/// <c>proxiesUnnamed</c>, <c>connectionLimit</c>, <c>storageUnfenced</c>, <c>roleUnchecked</c> or
+/// <c>certificatePending</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -48,6 +48,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
 
     /// <summary>A certificate in use has expired, lacks a host name, or is the placeholder of a failed order.</summary>
     public const string CertificateRejected = "certificateRejected";
+
+    /// <summary>Services have only a placeholder, because their first ACME order is still running.</summary>
+    public const string CertificatePending = "certificatePending";
 
     /// <summary>Many requests of a service fail although its checks pass. The resource is the service.</summary>
     public const string RequestsFailing = "requestsFailing";

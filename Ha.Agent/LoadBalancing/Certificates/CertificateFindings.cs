@@ -52,6 +52,7 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
         }
 
         if (FindRejected(inventory, now) is { } rejected) yield return rejected;
+        if (FindPending(inventory) is { } pending) yield return pending;
 
         StoredCertificate[] ByExpiry(Func<StoredCertificate, bool> filter) =>
             [.. inventory.All.Where(filter).OrderBy(static stored => stored.Facts.NotAfter)];
@@ -90,6 +91,20 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
         (string, string?)? FindUnissued(ServiceDefinition service) => service.Certificates.All(name =>
             inventory.Find(name) is { Facts.IsPlaceholder: true } unissued && renewals.ProblemOf(unissued) is not null)
             ? (service.Certificates[0], null) : null;
+    }
+
+    private ServiceFinding? FindPending(CertificateInventory inventory)
+    {
+        var waiting = sources.Services().Where(service => service is { Maintenance: not true, Certificates: [_, ..] }
+            && service.Certificates.All(name => inventory.Find(name) is { Facts.IsPlaceholder: true } unissued
+                && renewals.ProblemOf(unissued) is null)).ToList();
+        return waiting is not [var first, ..] ? null : Finding(inventory.Content.Name,
+            ServiceFinding.CertificatePending,
+            CertificateMessages.CertificateAwaited(first.Id, first.Certificates[0], waiting.Count - 1),
+            CertificateMessages.CertificateAwaitedRemedy()) with
+        {
+            Services = [.. waiting.Select(static service => service.Id)],
+        };
     }
 
     private ServiceFinding Finding(string set, string kind, Message problem, Message remedy) =>

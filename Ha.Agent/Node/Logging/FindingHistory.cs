@@ -46,7 +46,7 @@ internal sealed class FindingHistory(Action<ClusterInput> post)
     // Each certificate has events of its own.
     private void Report(ServiceFinding finding, bool ends)
     {
-        if (finding.Kind == ServiceFinding.CertificateExpiry) return;
+        if (finding.Kind is ServiceFinding.CertificateExpiry or ServiceFinding.CertificatePending) return;
         var message = ends ? ServiceMessages.ServiceFindingCleared(finding.Resource, finding.Node, finding.Sentence)
             : ServiceMessages.ServiceFindingRaised(finding.Resource, finding.Node, finding.Sentence, finding.Remedy);
         post(Event(finding.Resource, $"{finding.Node} {finding.Kind}", message, ends));

@@ -33,7 +33,7 @@ internal static class FindingProblems
         problem = (finding.Kind == ServiceFinding.RequestsFailing ? problem : problem.On(finding.Node)) with
         {
             Node = finding.Node, Remedy = finding.Remedy, RemedyCode = finding.Kind, Title = finding.Title,
-            IsUrgent = finding.IsUrgent,
+            IsUrgent = finding.IsUrgent, IsPlanned = finding.Kind == ServiceFinding.CertificatePending,
             Topic = finding.Kind switch
             {
                 ServiceFinding.ConfigurationConflict => "configuration",

@@ -67,13 +67,16 @@ public sealed class ServiceStates
 
         if (backends[(node, service.Resource, service.Id)].FirstOrDefault() is { } empty)
             return new(problems.Describe(empty).Sentence) { Age = TimeSpan.FromSeconds(empty.DetectionSeconds) };
-        return findings[service.Id].FirstOrDefault() switch
+        return findings[service.Id].FirstOrDefault(static found => !IsPending(found)) switch
         {
             null => null,
             { Kind: ServiceFinding.NotForwarded or ServiceFinding.NoListener } found => new(found.Sentence),
             _ => new(HealthCertificateRejected(service.Id).Text),
         };
     }
+
+    // A service that has never had a certificate has no outage.
+    private static bool IsPending(ServiceFinding finding) => finding.Kind == ServiceFinding.CertificatePending;
 
     private ServiceHealth Of(ServiceSnapshot service)
     {
@@ -91,6 +94,7 @@ public sealed class ServiceStates
                 >= Math.Max(1, service.Servers)
                 ? (ServiceState.Down, HealthBackendEmpty(down[0].Backend, service.Id).Text)
             : failing[service.Id].FirstOrDefault() is { } share ? (ServiceState.Degraded, share.Sentence)
+            : findings[service.Id].Any(IsPending) ? (ServiceState.Degraded, HealthCertificatePending(service.Id).Text)
             : down.Count > 0 ? (ServiceState.Degraded, BackendProblems.Of(down).Sentence)
             : cluster.IncompleteReports.Contains(node) ? (ServiceState.Unknown, HealthTooManyFailures(node).Text)
             : unproven.Contains(service.Id) ? (ServiceState.Unknown, LoadBalancerMessages.ServiceUnproven().Text)

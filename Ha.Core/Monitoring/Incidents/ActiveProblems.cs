@@ -62,8 +62,9 @@ internal sealed class ActiveProblems
             : node is not null ? Subjects.Node(node) : Subjects.Topic(problem.Subject);
     }
 
-    // A move is progress. An outage is recorded as such, because a returning node may refute it.
+    // A move or a first order is progress. An outage is recorded as such, because a returning node may refute it.
     private static bool IsRecorded(VerdictProblem problem) => problem.Level is VerdictLevel.Warning or VerdictLevel.Down
         && !problem.Is(nameof(HealthGroupMoving)) && !problem.Is(nameof(HealthGroupStopping))
+        && problem.RemedyCode != ServiceFinding.CertificatePending
         && !problem.Is(nameof(IncidentMessages.HealthOutage));
 }

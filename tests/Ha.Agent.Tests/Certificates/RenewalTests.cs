@@ -56,10 +56,11 @@ public sealed class RenewalTests : IDisposable
     public void FirstOrderFails_TheServicesThatUseItsPlaceholderAreRejected()
     {
         cluster.Services.Add(new() { Id = "site", Listen = ["192.0.2.1:443"], Certificates = [S1.Only.Name] });
-        Assert.Empty(S1.Findings);
+        Assert.Equal([ServiceFinding.CertificatePending], S1.Findings);
 
         End(Failure);
 
+        Assert.Equal([ServiceFinding.CertificateOrder, ServiceFinding.CertificateRejected], S1.Findings);
         Assert.Equal(["site"], S1.Problems.SelectMany(static finding => finding.Services));
     }
 

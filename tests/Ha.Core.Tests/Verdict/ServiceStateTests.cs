@@ -88,6 +88,18 @@ public sealed class ServiceStateTests
         AssertStates([shop, Online, Online], Healthy with { UnprovenBackends = [EmptyShop with { Node = node }] });
 
     [Fact]
+    public void FirstCertificateIsAwaited_ItsServicesAreDegraded_AndHealthIsAPlannedWarning()
+    {
+        var cluster = Healthy with
+        {
+            ServiceFindings = [new("s1", "haproxy", ServiceFinding.CertificatePending, "", "") { Services = ["blog"] }],
+        };
+
+        AssertStates([Online, Degraded, Online], cluster);
+        Assert.True(Of(cluster).Problems is [{ Level: VerdictLevel.Warning, IsPlanned: true }]);
+    }
+
+    [Fact]
     public void CertificateIsRejected_ItsServicesAreDown() => AssertStates([Down, Down, Online], Healthy with
     {
         ServiceFindings =
