@@ -45,8 +45,8 @@ public static class VirtualIpMessages
             + $"If systemd-networkd was restarted, set KeepConfiguration=yes for this interface.{repeats}");
 
     public static Message VipsAnnouncedAfterAbsence(string node, TimeSpan absence) =>
-        Message.Of($"Node {node} has announced its virtual IPs again. It stalled or was isolated {absence} ago, "
-            + $"and another node may have drawn their clients.");
+        Message.Of($"Node {node} has announced its virtual IPs again. It lost contact with a peer {absence} ago, "
+            + $"and that peer may have drawn their clients.");
 
     public static Message VipRemoved(string address, string interfaceName) =>
         Message.Of($"another process removed {address} from {interfaceName}");

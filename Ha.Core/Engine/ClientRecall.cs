@@ -6,22 +6,29 @@ using Ha.Core.Engine.Transport;
 namespace Ha.Core.Engine;
 
 /// <summary>
-/// Announces the virtual IPs that this node has kept through a stall or an isolation, if the members have changed
-/// since. A peer may have taken them over and then failed, and clients follow the last announcement.
+/// Announces the virtual IPs that this node has kept while a peer may have taken them over and then failed, because
+/// clients follow the last announcement.
 /// </summary>
 internal sealed class ClientRecall(
     EngineStep step, EventLog events, LocalResourceSet local, ClusterMembership membership, ClusterFencing fencing)
 {
     private readonly NodeTable nodes = membership.Nodes;
     private (MonotonicTime From, ViewId View)? absence;
+    private MonotonicTime? unseenSince;
     private MonotonicTime returnedAt;
 
     public void Note(LoopStalled stall) => NoteAbsence(step.At - stall.Gap);
+
+    public void Note(ShellReported report)
+    {
+        if (report.Kind == EventKind.AddressConflict) unseenSince ??= step.At;
+    }
 
     /// <summary>Call in every step, after the plan.</summary>
     public void Advance()
     {
         if (membership.Network.IsolatedSince is { } since) NoteAbsence(since);
+        FindVanishedPeers();
         if (absence is not var (from, view)) return;
         if (!KeepsAny()) absence = null;
         if (absence is null || !KnowsPeers()) return;
@@ -34,6 +41,24 @@ internal sealed class ClientRecall(
     };
 
     private void NoteAbsence(MonotonicTime from) => (absence, returnedAt) = (absence ?? (from, nodes.ViewId), step.At);
+
+    // A lost peer may be an owner for as long as it answers ARP. An announcement before that would contest its clients.
+    private void FindVanishedPeers()
+    {
+        var hasVanished = false;
+        foreach (var peer in nodes.Peers)
+        {
+            if (peer.State == NodeState.Left || (nodes.IsMember(peer) && !(peer.Echo.SentAt < unseenSince))) continue;
+            hasVanished = membership.Sightings.IsUnresolved(peer.Name, resource: null);
+            if (hasVanished) continue;
+            unseenSince ??= step.At;
+            return;
+        }
+
+        if (hasVanished && unseenSince is { } from)
+            (absence, returnedAt) = ((MonotonicTime.Min(from, absence?.From ?? from), ViewId.None), step.At);
+        unseenSince = null;
+    }
 
     private bool KeepsAny()
     {

@@ -256,6 +256,7 @@ public sealed class ClusterEngine
                 break;
             case ShellReported report:
                 stepDown.NoteConflict(report);
+                recall.Note(report);
                 transport.Events.Emit(report.Kind, report.Severity, report.Subject, report.Message, data: report.Data);
                 break;
             case ConditionSeen condition:

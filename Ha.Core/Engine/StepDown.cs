@@ -65,7 +65,8 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
 
             if (!hasTakenOver) continue;
             // After a partition heals, the report can precede the echo. Only a later heartbeat without one is proof.
-            if (peer.Heartbeats.Last - peer.ReportedAt < options.Keepalive) continue;
+            if (peer.Heartbeats.Last - peer.ReportedAt < options.Keepalive && !membership.Sightings.IsReplacedBy(peer))
+                continue;
             // The view is left first, so that no plan relies on the resources that are stopping.
             LeaveView();
             controller.Release(MembershipMessages.MembershipOneWayTakeover(nodes.LocalName, peer.Name));

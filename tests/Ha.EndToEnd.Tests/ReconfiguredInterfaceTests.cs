@@ -69,9 +69,9 @@ public sealed class ReconfiguredInterfaceTests(ITestOutputHelper output) : Clust
             var (from, began) = (LabClock.Now, DateTimeOffset.UtcNow);
             var victim = Cluster.Nodes.Single(node => Owns(node) == isOwner);
             Run(victim, Changes[change].Make);
-            // An owner keeps serving through every change that leaves its link up.
+            // The other changes remove the virtual IP too, so its clients need the peer.
             var peer = victim == S1 ? S2 : S1;
-            var owner = isOwner && change != "restart" ? victim : peer;
+            var owner = isOwner && (change is "remove" or "renumber") ? victim : peer;
             Await(() => Cluster.Lab.Vip.IsOnlyOn(owner.Node), $"{owner.Node.Name} is not the only owner");
             var settled = isOwner ? LabClock.Now : from;
             var decisions = Decisions(victim);

@@ -25,6 +25,9 @@ internal sealed class NeighbourSearch(
     private int unanswered;
     private int searches;
 
+    /// <summary>Whether the ARP rate limit has dropped all requests of the last search.</summary>
+    public bool WasWithheld { get; private set; }
+
     /// <summary>Asks the host that responded last, and in turn with it the others while it does not.</summary>
     /// <param name="links">Where clients arrive. The search for other hosts takes them in turn.</param>
     /// <returns>The index of the link if the neighbours have stopped responding; otherwise null.</returns>
@@ -36,10 +39,12 @@ internal sealed class NeighbourSearch(
         int? isolated = responder is not null && IsWaiting(now) ? on.Index : null;
         var hosts = responder is null ? FindOthers(on).Take(MaxAsked)
             : unanswered % 2 == 0 ? [responder] : FindOthers(on).DefaultIfEmpty(responder).Take(MaxAsked - 1);
-        foreach (var host in hosts)
+        WasWithheld = false;
+        foreach (var (turn, host) in hosts.Index())
         {
             if (frames.Send(on.Index, routes.BuildNeighbourRequest(host, on), priority) == FrameSocket.OverBudget)
             {
+                WasWithheld = turn == 0;
                 // A request that was not sent begins no silence of the known host.
                 if (responder is not null && unanswered == 0) return null;
                 break;

@@ -88,6 +88,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
             if (there.Node != peer.Name || there.Address != Sight.Served || !Holds(there.Resource)) continue;
             // Without its own address, this node gets no replies from its servers once the peer has the virtual IP.
             if (IsUnreadyHere(there.Resource, peer) || LacksOwnAddress(there.Resource)
+                || Fails(Latest, there.Resource, nodes.LocalName)
                 || Fails(settled, there.Resource, nodes.LocalName)) return true;
         }
 
@@ -129,8 +130,8 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
         && report.MayServe(resource) && Has(seen, Sight.Served, resource, peer.Name)
         && !IsUnresolved(peer.Name, resource: null);
 
-    // Only the clients that know its MAC address already reach such a host.
-    private bool IsUnresolved(string node, string? resource)
+    /// <summary>Whether a host answers no ARP, so that only the clients that know its MAC address reach it.</summary>
+    public bool IsUnresolved(string node, string? resource)
     {
         foreach (var seen in Latest)
         {
