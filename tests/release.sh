@@ -11,6 +11,7 @@ release_parts="core Ha.Core.Tests extended core
 policy Ha.Policy.Tests extended policy
 simulation Ha.Simulation.Tests extended simulation
 seeds Ha.Simulation seeds 500 --from SEED
+outage-seeds Ha.Simulation seeds 5000 --profile outages
 guarantee-seeds Ha.Simulation seeds 2000 --profile guarantees --from SEED
 api Ha.Api.Tests extended api
 web Ha.Web.Tests extended web

@@ -25,6 +25,18 @@ public sealed class OutageSeedTests
     [InlineData(779, FaultKind.HostChanged, "the time between two slow probes is no success")]
     [InlineData(2947, FaultKind.CutPair, "an outage begins after the owner's last answered client")]
     [InlineData(4088, FaultKind.ArbiterDown, "an owner's log outweighs its outdated heartbeats")]
+    [InlineData(2722, FaultKind.OneWay, "handshakes whose answers were lost are no success")]
+    [InlineData(2188, FaultKind.CutPair, "an owner's last clients count although its link is in doubt")]
+    [InlineData(1616, FaultKind.Deaf, "an owner recalls the clients of a peer that claims and answers no ARP")]
+    [InlineData(2789, FaultKind.Isolate, "it also recalls those of a lost peer that vanishes")]
+    [InlineData(5307, FaultKind.OneWay, "a replaced owner does not hide its successor's outage")]
+    [InlineData(7211, FaultKind.HostChanged, "an ARP reply refutes no failed connection")]
+    [InlineData(5709, FaultKind.Deaf, "an owner without a view knows that it runs")]
+    [InlineData(5417, FaultKind.Pause, "a node's own log outweighs what a peer remembers of it")]
+    [InlineData(2846, FaultKind.Pause, "but not for the time of its stall")]
+    [InlineData(5539, FaultKind.CutPair, "a failure whose start no node saw is an upper bound")]
+    [InlineData(6786, FaultKind.GracefulStop, "an owner that stops keeps its last answered clients")]
+    [InlineData(4476, FaultKind.CutPair, "a node without a view shows no outage")]
     public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, new SeedOptions { Mix = ClusterMix.Outages });

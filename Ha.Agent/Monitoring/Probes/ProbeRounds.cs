@@ -150,14 +150,16 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
         foreach (var vip in map.Addresses)
         {
             if (vip.Link != link) continue;
+            vip.UplinkAnsweredAt = link.AnsweredAt;
             vip.Uplink = !link.NeedsEvidence ? Sight.Served
                 : link.AnsweredAt + HostInterval < link.NextEvidenceAt ? Sight.Failed : Sight.Blind;
         }
 
         link.NeedsEvidence = false;
         if (!seeksEvidence) return;
-        link.NextEvidenceAt = now + HostInterval;
         link.Neighbours.Send([link.Device], now);
+        // The requests for a lost peer can fill the rate limit.
+        if (!link.Neighbours.WasWithheld) link.NextEvidenceAt = now + HostInterval;
     }
 
     // Clients need only the virtual IP, so a holder that has lost its own address still serves them.

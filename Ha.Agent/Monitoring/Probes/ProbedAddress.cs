@@ -58,9 +58,6 @@ internal sealed class ProbedAddress(string resource, VirtualIpSettings settings,
     public ulong HardwareOf(AddressCopy copy) =>
         VirtualMac != 0 && copy.IsHolder && !IsHeld ? VirtualMac : copy.Peer.Hardware;
 
-    /// <summary>
-    /// Whether ARP is the best evidence: this node cannot send segments, or a firewall drops those to the unused port.
-    /// </summary>
-    public bool ReliesOnArp(AddressCopy copy) =>
+    public override bool ReliesOnArp(AddressCopy copy) =>
         link.Source == 0 || (!HasPorts && copy.Address.SegmentAt == MonotonicTime.LongAgo);
 }

@@ -70,7 +70,7 @@ internal sealed class SightReadings(TimeProvider clock)
         {
             // A reply is read in the round after that of its probe.
             (state.ServedAt, state.Port) = (served.Address.Series.AnsweredAt - ProbeSeries.Round, served.Address.Port);
-            Set(state, Sight.Served, served.Peer.Node, state.ServedAt);
+            Set(state, Sight.Served, served.Peer.Node, state.ServedAt, vip.ReliesOnArp(served));
         }
         else if (holder is { AddressSight: Sight.Failed } && isReached)
         {
@@ -89,17 +89,15 @@ internal sealed class SightReadings(TimeProvider clock)
 
     private void RecordClients(SightedAddress vip, State state, MonotonicTime now)
     {
-        // The last handshake before a release may still wait for the uplink.
-        if (vip.Own.HasServed || state.HandshakeAt == state.AnsweredAt) state.HandshakeAt = vip.Own.ServedAt;
+        var isNew = vip.Own.ServedAt > state.HandshakeAt;
+        if (isNew && vip.Own.ServedAt - state.HandshakeAt >= MaxPause) state.AnswersFrom = null;
+        if (isNew) (state.HandshakeAt, state.AnswersFrom) = (vip.Own.ServedAt, state.AnswersFrom ?? WallOf(now));
         var servedAt = state.HandshakeAt;
-        state.AnswersFrom = now - servedAt >= MaxPause ? null : state.AnswersFrom ?? WallOf(servedAt);
-        // A node whose frames are lost answers its clients too.
-        if (vip.Uplink == Sight.Failed && state.AnswersFrom < WallOf(now - Doubt))
-            state.AnswersFrom = WallOf(now - Doubt);
+        if (vip.Uplink == Sight.Failed) Retract(vip, state, isNew, now);
         var mayBeLast = servedAt > state.AnsweredAt && now - servedAt > ProbeSeries.Round / 2;
         if (vip.Uplink != Sight.Served || state.AnswersFrom is not { } from
             || (servedAt < state.AnsweredAt + Doubt && !mayBeLast)) return;
-        state.AnsweredAt = servedAt;
+        (state.AnsweredFrom, state.AnsweredAt) = (from, servedAt);
         var lostAt = MonotonicTime.LongAgo;
         foreach (var copy in vip.Copies)
         {
@@ -112,11 +110,25 @@ internal sealed class SightReadings(TimeProvider clock)
         });
     }
 
-    private void Set(State state, Sight sight, string? on, MonotonicTime from)
+    // A node whose frames are lost goes on answering its clients, but has served none since a host last answered it.
+    private void Retract(SightedAddress vip, State state, bool stillAnswers, MonotonicTime now)
+    {
+        if (state.AnswersFrom < WallOf(now - Doubt))
+            state.AnswersFrom = now - state.HandshakeAt > Doubt ? null : WallOf(now - Doubt);
+        if (!stillAnswers || state.AnsweredAt <= vip.UplinkAnsweredAt) return;
+        state.AnsweredAt = vip.UplinkAnsweredAt;
+        Enqueue(new(state.Resource, Sight.Served, On: null, state.AnsweredFrom)
+        {
+            AnsweredAt = WallOf(state.AnsweredAt),
+        });
+    }
+
+    private void Set(State state, Sight sight, string? on, MonotonicTime from, bool isByArp = false)
     {
         // After a full queue, the next round still finds a difference.
-        if ((state.Sight, state.On) != (sight, on) && Enqueue(new(state.Resource, sight, on, WallOf(from))))
-            (state.Sight, state.On) = (sight, on);
+        if ((state.Sight, state.On, state.IsByArp) != (sight, on, isByArp)
+            && Enqueue(new(state.Resource, sight, on, WallOf(from)) { IsByArp = isByArp }))
+            (state.Sight, state.On, state.IsByArp) = (sight, on, isByArp);
     }
 
     private bool Enqueue(Reading reading)
@@ -136,6 +148,8 @@ internal sealed class SightReadings(TimeProvider clock)
 
         public string? On { get; set; }
 
+        public bool IsByArp { get; set; }
+
         /// <summary>The port that has answered last.</summary>
         public ushort Port { get; set; }
 
@@ -147,6 +161,9 @@ internal sealed class SightReadings(TimeProvider clock)
         public DateTimeOffset? AnswersFrom { get; set; }
 
         public MonotonicTime HandshakeAt { get; set; } = MonotonicTime.LongAgo;
+
+        /// <summary>The start of the handshakes in the last reading.</summary>
+        public DateTimeOffset AnsweredFrom { get; set; }
 
         /// <summary>The last handshake that is in a reading.</summary>
         public MonotonicTime AnsweredAt { get; set; } = MonotonicTime.LongAgo;

@@ -4,7 +4,7 @@ using Ha.Core.Primitives;
 namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>The prober's results for a virtual IP, without its sockets. The simulator compiles this file too.</summary>
-internal class SightedAddress(string resource, ushort[] ports)
+internal abstract class SightedAddress(string resource, ushort[] ports)
 {
     public string Resource => resource;
 
@@ -21,6 +21,14 @@ internal class SightedAddress(string resource, ushort[] ports)
     /// search has found none.
     /// </summary>
     public Sight Uplink { get; set; }
+
+    /// <summary>When any host on the link last answered this node.</summary>
+    public MonotonicTime UplinkAnsweredAt { get; set; }
+
+    /// <summary>
+    /// Whether ARP is the best evidence: this node cannot send segments, or a firewall drops those to the unused port.
+    /// </summary>
+    public abstract bool ReliesOnArp(AddressCopy copy);
 }
 
 /// <summary>Another host on a link. Its addresses are remembered while it is lost; 0 means unknown.</summary>

@@ -182,7 +182,7 @@ public sealed class IncidentTracker
         (latest, hasInput) = (cluster, true);
         NoteAlive(now);
         if (cluster.View is { } view) Record(cluster, view, now);
-        else foreach (var track in log.Own) log.Doubt(track.Subject, RunKind.Running, now);
+        else addresses.ObserveAlone(cluster, now);
     }
 
     /// <summary>Updates the incidents from what was observed. Call it several times a second.</summary>
@@ -193,7 +193,12 @@ public sealed class IncidentTracker
         var mayRefute = hasInput || readings.Count > 0;
         while (latest is not null && readings.TryDequeue(out var reading)) addresses.Observe(latest, reading);
         hasInput |= mayRefute && clients.Refute(localNode);
-        if (latest is not { View: { } view } cluster) return [];
+        if (latest is not { View: { } view } cluster)
+        {
+            LastingOutages = [];
+            return [];
+        }
+
         if (hasInput) (activeUntil, hasInput) = (now + Activity, false);
         IsIdle = now > activeUntil && !isClosing;
         log.NoteContacts(cluster, now);

@@ -27,7 +27,8 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
     /// <summary>The virtual IPs that the prober finds served by a node that is no member.</summary>
     public IEnumerable<ServedAddress> ServedElsewhere(ClusterSnapshot cluster) =>
         from target in Subjects.Groups(cluster).SelectMany(Subjects.Of)
-        let node = (log.OpenRun(target.Subject, RunKind.Served) ?? log.OpenRun(target.Subject, RunKind.Claimed))?.On
+        let node = (log.OpenRun(target.Subject, RunKind.Served) ?? log.OpenRun(target.Subject, RunKind.Resolved)
+            ?? log.OpenRun(target.Subject, RunKind.Claimed))?.On
         where node is not null && !cluster.View!.Members.Contains(node)
         select new ServedAddress(target.Vip!.Vip!.Address, node);
 
@@ -39,14 +40,15 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         log.Begin(subject, reading.From);
         if (reading.AnsweredAt is not { } last)
         {
-            Set(Sight.Served, RunKind.Served);
-            Set(Sight.Failed, RunKind.Failed);
-            log.Set(subject, RunKind.Claimed, next: null, reading.From);
+            Set(RunKind.Served, reading is { Sight: Sight.Served, IsByArp: false });
+            Set(RunKind.Resolved, reading is { Sight: Sight.Served, IsByArp: true });
+            Set(RunKind.Failed, reading.Sight == Sight.Failed);
+            Set(RunKind.Claimed, holds: false);
         }
         else
         {
             last = Period.Later(reading.From, last);
-            clients.Note(subject, new(reading.From, last));
+            clients.Note(subject, cluster.Node, new(reading.From, last));
             // That peer finds this node failed too, but this node may crash before it learns that.
             if (reading.PeerLostAt is { } lostAt) clients.Refute(subject, cluster.Node, Period.Of(lostAt, to: null));
             // A node serves before it has a view, and before it notices the end of its isolation.
@@ -57,8 +59,8 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
                 log.Put(subject, new(RunKind.Served, cluster.Node, reading.From, last));
         }
 
-        void Set(Sight sight, RunKind kind) =>
-            log.Set(subject, kind, reading.Sight == sight ? new(kind, reading.On, reading.From) : null, reading.From);
+        void Set(RunKind kind, bool holds) =>
+            log.Set(subject, kind, holds ? new(kind, reading.On, reading.From) : null, reading.From);
     }
 
     /// <summary>The local node has reached no other host in a period that has ended.</summary>
@@ -87,6 +89,18 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
             foreach (var (from, to) in clients.Of(subject).Where(one => period.Contains(one.From)).TakeLast(1))
                 log.Put(subject, new(RunKind.Served, cluster.Node, from, to));
         }
+    }
+
+    /// <summary>A node without a view knows only what it runs itself.</summary>
+    public void ObserveAlone(ClusterSnapshot cluster, DateTimeOffset now)
+    {
+        var kept = from served in Subjects.Groups(cluster)
+                   from target in Subjects.Of(served)
+                   where log.OpenRun(target.Subject, RunKind.Running)?.On == cluster.Node
+                       && FindHolder(cluster, served, target.Vip, cluster.Node) == cluster.Node
+                   select target.Subject;
+        foreach (var subject in log.Own.Select(static track => track.Subject).Except(kept))
+            log.Doubt(subject, RunKind.Running, now);
     }
 
     public void Observe(ClusterSnapshot cluster, GroupCauses causes, DateTimeOffset now)
@@ -165,8 +179,11 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         }
 
         var before = last is { To: null } ? last.On : null;
-        var answeredAt = before == cluster.Node ? clients.Of(subject).LastOrDefault().To : default;
-        var endedAt = Period.Earlier(Period.Later(LostAt(cluster, before) ?? now, answeredAt), now);
+        var answered = before == cluster.Node ? clients.Of(subject).LastOrDefault() : default;
+        var endedAt = Period.Earlier(Period.Later(LostAt(cluster, before) ?? now, answered.To), now);
+        // The agent may end with its resources, before it learns of a failure that these clients refute.
+        if (holder != before && answered.To > last?.From)
+            log.Put(subject, new(RunKind.Served, before, answered.From, answered.To));
         log.Set(subject, RunKind.Running, holder is null ? null : new(RunKind.Running, holder, now), endedAt);
         if (vip?.Vip is { IsRouted: not true })
         {

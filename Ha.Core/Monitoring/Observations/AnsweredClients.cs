@@ -10,9 +10,12 @@ internal sealed class AnsweredClients(ObservationLog log)
 
     private readonly Dictionary<string, List<Period>> answered = [];
 
-    /// <param name="period">Extends the last one if it has the same start.</param>
-    public void Note(string subject, Period period)
+    /// <param name="period">Replaces the last one if it has the same start. A shorter one corrects the log.</param>
+    public void Note(string subject, string localNode, Period period)
     {
+        if (log.Find(subject)!.Periods(RunKind.Served, localNode)
+            .Any(known => known.From == period.From && known.To > period.To))
+            log.Put(subject, new(RunKind.Served, localNode, period.From, period.To));
         if (!answered.TryGetValue(subject, out var periods)) answered[subject] = periods = [];
         if (periods is [.., var last] && last.From == period.From) periods.RemoveAt(periods.Count - 1);
         // The one that follows its predecessor most closely adds the least.

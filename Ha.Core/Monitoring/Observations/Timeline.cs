@@ -38,9 +38,7 @@ internal sealed class Timeline
             // A node knows of its stop before its peers do. A short one is also more precise than the probes around it.
             var own = tracks.Where(track => track.Observer == node).ToList();
             var stopped = own.SelectMany(static track => track.Periods(RunKind.Stopped)).ToList();
-            List<Period> away = [.. stopped, .. Displacements(node)];
             List<Period> denied = [.. stopped, .. own.SelectMany(DeniedBy)];
-            var running = Of(RunKind.Running, node).SelectMany(period => period.Without(away));
             var (stops, broken) = (stopped.FindAll(static stop => stop.Length < Blip), Of(RunKind.Broken, node));
             var served = Of(RunKind.Served, node)
                 .SelectMany(period => period.From == period.To ? [period] : period.Without(stops))
@@ -48,11 +46,18 @@ internal sealed class Timeline
                 .OrderBy(static period => period.From).ToList();
             var (probed, inferred) = (Failures(node, isProbed: true, served), Failures(node, isProbed: false, served));
             var failed = failures[node] = Period.Union(probed.Concat(inferred));
+            List<Period> away = [.. stopped, .. Displacements(node, probed, served)];
+            var running = own.SelectMany(track => track.Periods(RunKind.Running, node))
+                .Concat(Of(RunKind.Running, node).Concat(Of(RunKind.Resolved, node))
+                    .SelectMany(period => period.Without(denied)))
+                .SelectMany(period => period.Without(away));
             serving.AddRange(Period.Union(served.Concat(running.SelectMany(period => period.Without(failed))))
                 .SelectMany(period => period.Without(broken)).Select(period => (node, period)));
             evidence.AddRange(failed.Concat(broken));
             measured.AddRange(probed.Concat(broken));
-            unattended.AddRange(Of(RunKind.Stalled, node).SelectMany(stall => stall.Without(probed)));
+            // An observer that has not seen the node fail may be cut off from it, and a stalled agent refutes nothing.
+            var witnessed = probed.FindAll(failure => served.Exists(success => success.Contains(failure.From)));
+            unattended.AddRange(Of(RunKind.Stalled, node).SelectMany(stall => stall.Without(witnessed)));
         }
     }
 
@@ -95,6 +100,7 @@ internal sealed class Timeline
     {
         var ran = Period.Union(track.Periods(RunKind.Running, track.Observer));
         return ran.Zip(ran.Skip(1), static (before, after) => new Period(before.To, after.From))
+            .SelectMany(pause => pause.Without(track.Periods(RunKind.Stalled)))
             .Concat(track.Periods(RunKind.Failed, track.Observer));
     }
 
@@ -118,13 +124,24 @@ internal sealed class Timeline
         select standing,
     ];
 
-    // Clients follow the last announcement, also after the node that has made it has failed.
-    private IEnumerable<Period> Displacements(string node) =>
-        from absence in Of(RunKind.Unannounced, node)
-        from track in tracks
-        from run in track.Runs
-        where run.Kind == RunKind.Running && run.On != node && absence.Contains(run.From)
-        select absence with { From = run.From };
+    // Clients follow the last announcement, also after the node that has made it has failed. A node that was replaced
+    // while it was absent or failing gets them back only by a start or an announcement, or is seen to serve them.
+    private IEnumerable<Period> Displacements(string node, List<Period> failed, List<Period> served)
+    {
+        var absences = Of(RunKind.Unannounced, node);
+        var starts = (from track in tracks
+                      from run in track.Runs
+                      where run.Kind == RunKind.Running
+                      select (run.On, run.From, IsOwn: run.On == track.Observer)).ToList();
+        List<DateTimeOffset> returns =
+        [
+            .. absences.Select(static absence => absence.To), .. served.Select(static success => success.From),
+            .. starts.Where(start => start.On == node && start.IsOwn).Select(static start => start.From), Period.Open,
+        ];
+        return from start in starts
+               where start.On != node && absences.Concat(failed).Any(period => period.Contains(start.From))
+               select new Period(start.From, returns.Where(at => at >= start.From).Min());
+    }
 
     private bool HasReported(string node, DateTimeOffset at) =>
         tracks.Any(track => track.Observer == node && track.Until >= at);

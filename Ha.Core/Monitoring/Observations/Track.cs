@@ -29,7 +29,7 @@ public sealed record Run(RunKind Kind, string? On, DateTimeOffset From, DateTime
 }
 
 /// <summary>
-/// The first six kinds and the last four measure, and <see cref="Timeline"/> reads only those. The others explain. A
+/// The first six kinds and the last five measure, and <see cref="Timeline"/> reads only those. The others explain. A
 /// blind node has no run. The numbers are stored.
 /// </summary>
 public enum RunKind
@@ -80,6 +80,9 @@ public enum RunKind
 
     /// <summary>The node's heartbeats say that it answers clients. Its own log says more, once that arrives.</summary>
     Claimed = 15,
+
+    /// <summary>The node answers ARP for the address, and the observer can ask no more than that.</summary>
+    Resolved = 16,
 }
 
 /// <summary>A result of the prober for a virtual IP, which holds from <paramref name="From"/> until the next one.
@@ -87,6 +90,9 @@ public enum RunKind
 /// <param name="On">The node that was probed; null if the result is blind.</param>
 public readonly record struct Reading(string Resource, Sight Sight, string? On, DateTimeOffset From)
 {
+    /// <summary>Whether a success is only an ARP reply.</summary>
+    public bool IsByArp { get; init; }
+
     /// <summary>Set instead for the handshakes of other hosts that the local node has answered: the last of them.
     /// </summary>
     public DateTimeOffset? AnsweredAt { get; init; }

@@ -98,11 +98,12 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     internal bool Listens(SimulatedNode node) =>
         node.Host[service] == ResourceTruth.Running && world.PathsOf(Now, node).AcceptsConnections;
 
+    internal SimulatedProber ProberOf(SimulatedNode node) => probers[node.Index];
+
     internal void Send()
     {
         foreach (var holder in holders) Advance(holder);
-        if (Record is null && Now % SimulatedProber.Interval == 0)
-            Array.ForEach(probers, static prober => prober.Round());
+        if (Record is null) foreach (var node in world.Nodes) Probe(node);
         if (holders.Any(one => one.IsOwner && Responds(one) && PathsOf(one).Serves))
         {
             var decoys = holders.Where(one => one.IsOwner && PathsOf(one) is { AnswersArp: true, Serves: false });
@@ -130,6 +131,11 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         }
     }
 
+    private void Probe(SimulatedNode node)
+    {
+        if (Now % SimulatedProber.Interval == 0) ProberOf(node).Round();
+    }
+
     private void Observe(RecordRule record)
     {
         // A restarted agent finds that the kernel has removed an address whose lease has ended.
@@ -141,14 +147,21 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
 
         if (routed is not null && !HasAddress(routed.Node)) routed = holders.FirstOrDefault(Offers) ?? routed;
         if (routed is not null && HasAddress(routed.Node) && world.Receives(Now, routed.Node))
-            routed.Node.Incidents!.Prober.NoteClient(Listens(routed.Node));
-        foreach (var node in world.Nodes) node.Incidents!.Advance();
+            ProberOf(routed.Node).NoteClient(Listens(routed.Node));
+        foreach (var node in world.Nodes)
+        {
+            Probe(node);
+            node.Incidents!.Advance();
+        }
+
         var isServed = routed is not null && Offers(routed) && !IsHung(routed);
         // No node knows where the router sends, and the prober takes a hung host for one that serves.
         var isHidden = !isServed && holders.Any(one => Offers(one) || (IsHung(one) && one.HasAddress && Accepts(one)));
         foreach (var holder in holders) Acquaint(holder);
         record.Note(Now, isServed, isHidden ? 0 : Bits(one => Sees(one, isServed)), Bits(IsConnected));
-        if (isHidden && routed is not null && !Responds(routed) && holders.Any(one => Offers(one) && IsConnected(one))
+        // A restarted agent announces nothing before it has joined.
+        if (isHidden && routed is not null && !Responds(routed)
+            && holders.Any(one => Offers(one) && IsConnected(one) && one.Node.Snapshot(Now)!.View is not null)
             && !world.Faults.Any(fault => fault.Kind == FaultKind.CutPair && fault.At <= Now)) record.NoteStranded(Now);
         if (isServed && holders.Any(one => one.Node.Incidents!.Tracker.LastingOutages is not [] && Sees(one, isServed)))
             record.NoteMisjudged(Now);
@@ -185,7 +198,9 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         if (!isServed && holders.Any(one => one.IsOwner && one != observer && !observer.KnownOwners.Contains(one)))
             return false;
         if (routed is null || routed == observer) return isServed || !Runs(observer);
-        return observer.Reached.Contains(routed) && (isServed ? Now - routed.GoneAt > SlowProbe : !observer.IsOwner);
+        // Without an address of its own, it can only use ARP.
+        return observer.Reached.Contains(routed) && PathsOf(observer).HasOwnAddress
+            && (isServed ? Now - routed.GoneAt > SlowProbe : !observer.IsOwner);
     }
 
     // A draining node answers no ARP request, so a new client does not find it.
@@ -230,7 +245,7 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     private void ReportConflicts(Holder claimant)
     {
         foreach (var rival in holders.Where(one => one != claimant && one.IsOwner
-            && world.Connects(claimant.Node, one.Node)))
+            && world.Reaches(claimant.Node, one.Node)))
         {
             world.Queue.Schedule(Now + Micros.Millisecond, WorldEventKind.HostResponds, rival.Node.Index,
                 (int)rival.Node.Generation, new ShellReported

@@ -28,8 +28,6 @@ internal sealed class SimulatedIncidents(SimulatedWorld world, SimulatedNode nod
 
     public IncidentTracker Tracker { get; private set; } = new(SimulationProfile.NodeName(node.Index));
 
-    public TrackedProber Prober { get; } = new(world, node, SimulatedClients.Address);
-
     /// <summary>A crash discards what the node has observed since then.</summary>
     public long StoredUntil { get; private set; }
 
@@ -74,7 +72,6 @@ internal sealed class SimulatedIncidents(SimulatedWorld world, SimulatedNode nod
     /// <summary>Runs the threads that are due.</summary>
     public void Advance()
     {
-        if (world.Now % SimulatedProber.Interval == 0) Prober.Round();
         if (node.State != AgentState.Running || world.Now < roundAt) return;
         roundAt = world.Now + Interval;
         if (world.Now >= writeAt) Write();

@@ -59,8 +59,12 @@ public sealed partial class SimulatedWorld
         || now - node.RanUntil < Micros.From(Profile.StallTolerance ?? TimeSpan.FromSeconds(SetupTimers.Lease));
 
     /// <summary>Whether frames pass between two hosts in both directions.</summary>
-    internal bool Connects(SimulatedNode from, SimulatedNode to) => !IsFrozen(now, to) && !poweredOff[to.Index]
-        && !Network.IsCut(from.Index, to.Index, 0) && !Network.IsCut(to.Index, from.Index, 0);
+    internal bool Connects(SimulatedNode from, SimulatedNode to) =>
+        Reaches(from, to) && !Network.IsCut(to.Index, from.Index, 0);
+
+    /// <summary>Whether a node's frames arrive at another, which may be unable to answer.</summary>
+    internal bool Reaches(SimulatedNode from, SimulatedNode to) =>
+        !IsFrozen(now, to) && !poweredOff[to.Index] && !Network.IsCut(from.Index, to.Index, 0);
 
     /// <summary>Whether a probe finds a virtual IP served. A node without an address can only use ARP.</summary>
     internal bool Accepts(SimulatedNode from, SimulatedNode to, string resource) =>
