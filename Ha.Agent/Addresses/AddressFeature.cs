@@ -41,6 +41,7 @@ internal sealed class AddressFeature : Feature
                 Peers = new(agent.View.Cluster), Changed = clients.Changed, Paths = paths, IsServedOn = IsServedOn,
                 FindObstacle = new DrainObstacles(agent.Node, agent.View.Configuration, agent.Publication).Find,
                 AbandonClients = clients.Abandon, Comes = clients.Expect, ReturnDelay = ReturnDelay,
+                EndKeptAlive = new KeptAliveConnections(haproxies, agent.Reports.Warn).End,
                 IsShared = resource => bridge?.Shares(resource) == true,
                 Configuration = agent.View.Configuration, IsRoutedHere = cloud.IsRoutedHere,
             }, PrepareKeeper);

@@ -1,6 +1,5 @@
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.State;
 using Ha.Core.Catalog;
@@ -13,21 +12,19 @@ namespace Ha.Agent.Administration;
 /// <param name="record">The file that names the last reboot, so that none runs twice.</param>
 /// <param name="execute">Submits a command.</param>
 /// <param name="reboot">Begins the shutdown, or throws <see cref="SetupException"/>.</param>
-/// <param name="reload">Reloads HAProxy.</param>
-internal sealed class RebootFeature(string record, Func<ClusterSnapshot?> cluster, Func<OperatorCommand, bool> execute,
-    Action reboot, Action reload) : Feature
+internal sealed class RebootFeature(
+    string record, Func<ClusterSnapshot?> cluster, Func<OperatorCommand, bool> execute, Action reboot) : Feature
 {
     private const int MaxRecordBytes = 64, MaxReasonLength = 512;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly PeriodicTimer timer = new(Timeout.InfiniteTimeSpan);
-    private DateTimeOffset? startedHere, reloadedFor;
+    private DateTimeOffset? startedHere;
     private (DateTimeOffset Until, Message Reason)? failure;
 
-    public static RebootFeature Of(AgentContext agent, HaproxyInstances haproxies) =>
-        new(Path.Join(agent.Paths.StateDirectory, "last-reboot"), () => agent.Cluster, agent.Execute, RebootHost,
-            () => haproxies.All.FindAll(static one => one.IsRunning).ForEach(static one => one.Operations.Reload()));
+    public static RebootFeature Of(AgentContext agent) =>
+        new(Path.Join(agent.Paths.StateDirectory, "last-reboot"), () => agent.Cluster, agent.Execute, RebootHost);
 
     public override void Start() => _ = Task.Run(async () =>
     {
@@ -45,15 +42,8 @@ internal sealed class RebootFeature(string record, Func<ClusterSnapshot?> cluste
 
     public void Advance()
     {
-        if (cluster() is not { } snapshot) return;
-        if (RebootRules.Draining(snapshot) is { } until && until != reloadedFor)
-        {
-            // A busy kept-alive connection would outlast the drain. An old worker ends it after its next response.
-            reloadedFor = until;
-            reload();
-        }
-
-        if (RebootRules.Next(snapshot, ReadRecord()) is not { } step || step.Until == startedHere) return;
+        if (cluster() is not { } snapshot || RebootRules.Next(snapshot, ReadRecord()) is not { } step
+            || step.Until == startedHere) return;
         try
         {
             if ((failure?.Until == step.Until ? failure?.Reason : step.ReturnReason) is { } reason)

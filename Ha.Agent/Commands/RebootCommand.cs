@@ -15,9 +15,6 @@ internal static class RebootCommand
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1), ShutdownLimit = TimeSpan.FromMinutes(4);
 
-    /// <summary>A peer that has just returned reports failing probes and servers within this time.</summary>
-    private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(10);
-
     public static Command Build()
     {
         var ifRequired = Flag("--if-required", $"Do nothing unless {RequiredFlag} exists");
@@ -55,22 +52,16 @@ internal static class RebootCommand
 
     private static void AwaitTurn(AgentPaths paths, string node, TimeSpan limit)
     {
-        var (reported, readyAt) = ("", TimeSpan.Zero);
+        var reported = "";
         for (var clock = Stopwatch.StartNew(); ; Thread.Sleep(Pause))
         {
             // An upgrade may restart the agent meanwhile.
             var obstacle = ControlClient.TryReadSnapshot(paths) is { } cluster
                 ? RebootRules.FindObstacle(cluster, node)?.Text : "the agent does not respond";
-            if (obstacle is null)
-            {
-                if (clock.Elapsed >= readyAt) return;
-                continue;
-            }
-
+            if (obstacle is null) return;
             if (clock.Elapsed >= limit)
                 throw new CommandException($"not rebooted: {obstacle}; see 'ha-agent status'", ExitCode.Refused);
             if (obstacle != reported) Console.Out.WriteLine($"Waiting, because {reported = obstacle}");
-            readyAt = clock.Elapsed + SettlingTime;
         }
     }
 

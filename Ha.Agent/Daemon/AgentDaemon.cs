@@ -72,7 +72,7 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(new MoveFeature(agent.View, addresses.Keeper));
         features.Add(BackupFeature.Of(agent));
         features.Add(new SettingsFeature(agent, features.Add(BackupSchedule.Of(agent)), haproxy.Instances));
-        features.Add(RebootFeature.Of(agent, haproxy.Instances));
+        features.Add(RebootFeature.Of(agent));
         features.Add(new SetupFileFeature(SetupFileCopies.Of(agent.Paths)));
         features.Add(RespawnedPrograms.Of(agent, () => stops.Take(PosixSignal.SIGTERM)));
         var safety = features.Add(new SafetyFeature(agent, watchdog.Open));

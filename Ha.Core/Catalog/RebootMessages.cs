@@ -11,6 +11,11 @@ public static class RebootMessages
 
     public static Message RebootDuringChange() => Message.Of($"the cluster is changing");
 
+    public static Message RebootPeerUntested(string node) => Message.Of($"{node} has not probed the services yet");
+
+    public static Message RebootUnderway(string node) =>
+        Message.Of($"{node} is rebooting, and returns to service by itself");
+
     public static Message RebootOutOfTurn() => Message.Of($"a node is absent or in standby");
 
     public static Message RebootRejected(string node, Message obstacle) =>

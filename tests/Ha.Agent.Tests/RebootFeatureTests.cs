@@ -61,7 +61,7 @@ public sealed class RebootFeatureTests : IDisposable
                 },
             ],
         };
-        using var feature = new RebootFeature(folder.File(record), () => cluster, Execute, Reboot, static () => { });
+        using var feature = new RebootFeature(folder.File(record), () => cluster, Execute, Reboot);
         for (var tick = 0; tick < 3; tick++) feature.Advance();
 
         void Reboot()

@@ -28,7 +28,10 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
     [Trait(Category.Name, Category.Ci)]
     public async Task TwoRebootsAtOnce_TakeTurns_AndFailNoRequest()
     {
-        BuildAndServe(Timers, haproxy: ReferenceHaproxy.Setup);
+        Build(Timers, haproxy: ReferenceHaproxy.Setup);
+        foreach (var node in Cluster.Lab.Nodes)
+            node.Run("sed", "-i", "/^defaults/a option idle-close-on-response", "/etc/haproxy/haproxy.cfg");
+        Cluster.StartAndServe();
         List<HaNode> waiting = [S1, S2];
         Assert.Equal(4, Cli(S1, "reboot").ExitCode);
         foreach (var node in waiting)

@@ -73,11 +73,9 @@ internal sealed class ConnectionDrains(
         events.PostDrainProgress(vip, vip.Left, now);
         if (count > 0)
         {
-            var isCutShort = callbacks.Peers.IsLeaving() && vip.Settings.Drain > MaxShutdownDrain;
             events.ReportDrain(vip, EventSeverity.Info, isUnplanned
                 ? DrainMessages.DrainStartedWithoutTimeout(vip.AddressText, to, count)
-                : DrainMessages.DrainStarted(vip.AddressText, to, count,
-                    isCutShort ? MaxShutdownDrain : vip.Settings.Drain));
+                : DrainMessages.DrainStarted(vip.AddressText, to, count, LimitOf(vip)));
         }
 
         return OperationResult.Succeeded();
@@ -167,6 +165,7 @@ internal sealed class ConnectionDrains(
         if (isNeeded && now < left.Until && !isOrphaned && (awaitsRenewal || resource.Find(vip) is not null))
         {
             filter.RedirectLocalClients(vip, left);
+            EndKeptAlive(vip, left, now);
             if (left.Count != left.Reported.Count
                 && (left.Reported.Count == 0 || now - left.Reported.At >= ProgressInterval))
                 events.PostDrainProgress(vip, left, now);
@@ -181,6 +180,17 @@ internal sealed class ConnectionDrains(
 
         callbacks.Changed();
         EndLeaving(vip, left, now);
+    }
+
+    private TimeSpan LimitOf(ManagedAddress vip) =>
+        callbacks.Peers.IsLeaving() && vip.Settings.Drain > MaxShutdownDrain ? MaxShutdownDrain : vip.Settings.Drain;
+
+    // An operator waits for a standby. Any other drain first gives its clients half of the time to leave by themselves.
+    private void EndKeptAlive(ManagedAddress vip, DrainingClients left, MonotonicTime now)
+    {
+        if (left is not { IsSilent: true, IsUnlimited: false, Count: > 0 }) return;
+        var isLate = left.Until - now <= LimitOf(vip) / 2;
+        if (isLate || callbacks.Peers.IsInStandby()) callbacks.EndKeptAlive?.Invoke(left.Since, isLate);
     }
 
     private Message? FindObstacle(ManagedAddress vip, DrainingClients left) => vip.IsDrainAbandoned

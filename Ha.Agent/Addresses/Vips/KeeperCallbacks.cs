@@ -2,6 +2,7 @@ using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Primitives;
 using Ha.Core.Scheduling;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -31,6 +32,9 @@ internal sealed record KeeperCallbacks(Func<bool> MayClaim, Action<ClusterInput>
 
     /// <summary>Called when packets cannot be forwarded to a node: its clients of the address must be reset.</summary>
     public required Action<string, IPAddress> AbandonClients { get; init; }
+
+    /// <summary>Ends the kept-alive connections of a drain: takes its start, and whether idle ones may close.</summary>
+    public Action<MonotonicTime, bool>? EndKeptAlive { get; init; }
 
     /// <summary>Called before an address arrives from another node, with the index of its interface.</summary>
     public required Action<IPAddress, int> Comes { get; init; }

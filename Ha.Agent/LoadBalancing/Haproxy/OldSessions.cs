@@ -85,7 +85,7 @@ internal sealed class OldSessions : IDisposable
 
     public void Dispose() => line.Dispose();
 
-    private static List<SessionCount> Parse(int worker, string statistics)
+    public static List<SessionCount> Parse(int worker, string statistics)
     {
         List<SessionCount> sessions = [];
         StatRow? row = null;

@@ -38,6 +38,8 @@ public static class FailoverCandidates
 
     private static FailoverCandidate Of(ClusterSnapshot cluster, GroupSnapshot group, NodeSnapshot node)
     {
+        if (RebootRules.IsUnderway(cluster, node))
+            return new(node.Name, RebootMessages.RebootUnderway(node.Name)) { IsPlanned = true };
         List<GroupSnapshot> clones = group.Needs.IsEmpty ? []
             : [.. cluster.Groups.Where(other => group.Needs.Contains(other.Id))];
         return Membership(node) ?? Resources(group, node.Name)

@@ -31,9 +31,9 @@ public static class RebootRules
             return RebootDuringChange();
 
         return Redundancy.Movable(cluster).Where(group => group.ActiveOn.Contains(node))
-            .Select(group => FailoverCandidates.Of(cluster, group))
-            .Where(static candidates => candidates.All(static candidate => candidate.Obstacle is not null))
-            .Select(static candidates => candidates[0].Obstacle).FirstOrDefault();
+            .Select(group => FailoverCandidates.Of(cluster, group)
+                .Select(peer => peer.Obstacle ?? AwaitedProbes(cluster, group, node, peer.Node)).ToList())
+            .FirstOrDefault(static obstacles => !obstacles.Contains(null))?[0];
     }
 
     /// <summary>The next step of the snapshot's node; null if it has none now.</summary>
@@ -57,14 +57,21 @@ public static class RebootRules
         return drain.State == CommandState.Succeeded ? new(until, null) : null;
     }
 
-    /// <summary>The end time of the standby for whose reboot this node still drains connections; else null.</summary>
-    public static DateTimeOffset? Draining(ClusterSnapshot cluster) => cluster.Groups
-        .SelectMany(static group => group.Resources).SelectMany(static resource => resource.Nodes)
-        .Any(on => on.Node == cluster.Node && on.Drain is not null)
-        ? cluster.Operations.FirstOrDefault(operation => IsPending(operation)
-            && operation.Command is { Kind: CommandKind.Standby, ForReboot: true } command
-            && command.Node == cluster.Node)?.Command?.Until
-        : null;
+    /// <summary>Whether a node is in standby for its reboot, from which it returns by itself.</summary>
+    internal static bool IsUnderway(ClusterSnapshot cluster, NodeSnapshot node) =>
+        node is { State: NodeState.Online, StandbyUntil: { } until } && cluster.Operations.Any(operation =>
+            operation.Command is { ForReboot: true } command && command.Node == node.Name && command.Until == until);
+
+    // A peer that has just returned shows no fault until its first probes have ended.
+    private static Message? AwaitedProbes(ClusterSnapshot cluster, GroupSnapshot group, string node, string peer)
+    {
+        var by = cluster.ServiceProbes.Where(probe => probe.Group == group.Id).ToLookup(static probe => probe.From);
+        var hasListeners = by[node].Any(probe => probe is { IsStandby: true, IsGenerated: true } && probe.On == peer)
+            && cluster.Groups.Any(clone => group.Needs.Contains(clone.Id)
+                && clone.Resources.Any(static resource => resource.Type == "builtin:haproxy"));
+        return !by.Contains(node) || by[peer].Any(probe => probe.IsStandby || !hasListeners) ? null
+            : RebootPeerUntested(peer);
+    }
 
     private static Message? FindAbsence(ClusterSnapshot cluster, IEnumerable<NodeSnapshot> nodes) =>
         cluster.Maintenance ? RebootInMaintenance() : nodes

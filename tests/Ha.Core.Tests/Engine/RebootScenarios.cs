@@ -94,6 +94,16 @@ public sealed class RebootScenarios
         Assert.NotNull(RebootRules.FindObstacle(cluster with { Maintenance = true }, "s2"));
     }
 
+    [Fact]
+    public void ReturnedPeer_IsReadyOnlyAfterItsProbes()
+    {
+        var cluster = Verdict.ExampleSnapshot.Cluster();
+        var own = new ServiceProbe("s1", cluster.Groups[0].Id, "s1", "192.168.1.100", 80, Problem: null);
+
+        Assert.NotNull(RebootRules.FindObstacle(cluster with { ServiceProbes = [own] }, "s1"));
+        Assert.Null(RebootRules.FindObstacle(cluster with { ServiceProbes = [own, own with { From = "s2" }] }, "s1"));
+    }
+
     private static bool IsReady(ScenarioCluster cluster, string node) =>
         RebootRules.FindObstacle(cluster[node].Snapshot, node) is null;
 

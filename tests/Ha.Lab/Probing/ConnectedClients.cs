@@ -8,12 +8,13 @@ namespace Ha.Lab.Probing;
 
 /// <summary>
 /// Clients that keep their connection to the virtual address, and ask through it again and again: each says which node
-/// answers, and whether its connection was ever cut.
+/// answers, and whether its connection was ever cut. A response that announces the end of its connection cuts nothing.
 /// </summary>
 public sealed class ConnectedClients : IDisposable
 {
     private readonly Client[] clients;
     private readonly TimeSpan pause;
+    private readonly Func<Socket> connect;
     private volatile bool closed;
 
     /// <summary>Connects them.</summary>
@@ -25,17 +26,22 @@ public sealed class ConnectedClients : IDisposable
         Laboratory lab, int count, TimeSpan? pause = null, string address = Laboratory.VirtualAddress)
     {
         this.pause = pause ?? TimeSpan.FromMilliseconds(100);
-        clients = NetworkNamespace.Run(lab.Client.Namespace, () => Enumerable.Range(0, count).Select(_ =>
-        {
-            var service = new IPEndPoint(IPAddress.Parse(address), 80);
-            var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            socket.Connect(service);
-            return new Client(socket);
-        }).ToArray());
+        connect = () => NetworkNamespace.Run(lab.Client.Namespace, Connect);
+        clients = NetworkNamespace.Run(
+            lab.Client.Namespace, () => Enumerable.Range(0, count).Select(_ => new Client(Connect())).ToArray());
         foreach (var client in clients)
         {
             client.Worker = new Thread(() => Ask(client)) { IsBackground = true, Name = "connected client" };
             client.Worker.Start();
+        }
+
+        Socket Connect()
+        {
+            var service = new IPEndPoint(IPAddress.Parse(address), 80);
+            var socket = new Socket(service.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            socket.ReceiveTimeout = 30_000;
+            socket.Connect(service);
+            return socket;
         }
     }
 
@@ -72,7 +78,6 @@ public sealed class ConnectedClients : IDisposable
     private void Ask(Client client)
     {
         var buffer = new byte[4096];
-        client.Socket.ReceiveTimeout = 30_000;
         // People do not ask in step: hundreds at once would be the longest wait of whoever comes behind them.
         Thread.Sleep(pause * Array.IndexOf(clients, client) / clients.Length);
         while (!closed)
@@ -94,6 +99,11 @@ public sealed class ConnectedClients : IDisposable
                 client.Node = at < 0 ? "" : response[(at + 11)..response.IndexOf('\r', at)];
                 client.Answers++;
                 client.LastAnsweredRequest = sent;
+                if (response.Contains("\r\nconnection: close\r\n", StringComparison.OrdinalIgnoreCase))
+                {
+                    client.Socket.Dispose();
+                    client.Socket = connect();
+                }
             }
             catch (Exception cut) when (cut is SocketException or IOException)
             {
@@ -111,7 +121,7 @@ public sealed class ConnectedClients : IDisposable
 
     private sealed class Client(Socket socket)
     {
-        public Socket Socket { get; } = socket;
+        public Socket Socket { get; set; } = socket;
 
         public Thread? Worker { get; set; }
 
