@@ -18,20 +18,30 @@ internal static class BlockRules
     private static readonly string Name = $"{Table.Family} {Table.Name}";
 
     /// <summary>Replaces the chains, and leaves the elements of the sets as they are.</summary>
-    public static string Chains(BlockedSet blocked, SparedNetworks spared, IEnumerable<ServedPort> ports)
+    public static string Chains(BlockedSet blocked, BlockScope scope)
     {
         // Before conntrack, so that a blocked client takes no entry and reaches no forwarded service.
         var script = new StringBuilder($$"""
             add table {{Name}}
             add chain {{Name}} arriving { type filter hook prerouting priority -310; }
+            add chain {{Name}} tracked { type filter hook prerouting priority -190; }
+            add chain {{Name}} ports
             add chain {{Name}} client
             add chain {{Name}} blocked
             flush table {{Name}}
 
             """);
         void Add(string chain, string rule) => script.Append($"add rule {Name} {chain} {rule}\n");
-        foreach (var family in spared.All.Keys.OrderBy(static one => one.Address).GroupBy(static one => one.IsIPv4))
-            Add("blocked", $"{Ip(family.Key)} saddr {{ {string.Join(", ", family)} }} accept");
+        // Only conntrack can tell a server's replies from its own connections.
+        foreach (var servers in Sources(scope.Servers))
+        {
+            Add("arriving", $"{servers} accept");
+            Add("tracked", $"{servers} ct direction reply accept");
+            Add("tracked", $"{servers} goto ports");
+        }
+
+        Add("arriving", "goto ports");
+        foreach (var spared in Sources(scope.Spared.All.Keys)) Add("blocked", $"{spared} accept");
         Add("blocked", "iif lo accept");
         Add("blocked", "meta l4proto tcp reject with tcp reset");
         Add("blocked", "drop");
@@ -44,12 +54,12 @@ internal static class BlockRules
             Add("client", $"{Ip(isFour)} saddr & {new IPAddress(bytes.AsSpan(isFour ? 12 : 0))} @{set} goto blocked");
         }
 
-        foreach (var group in ports.GroupBy(static port => (port.Address, port.Protocol), static port => port.Port))
+        foreach (var group in scope.Ports.GroupBy(static one => (one.Address, one.Protocol), static one => one.Port))
         {
             var (address, protocol) = group.Key;
             var isFour = address.AddressFamily == AddressFamily.InterNetwork;
             var numbers = $"{protocol} dport {{ {string.Join(", ", group.Distinct())} }}";
-            Add("arriving", !BindProbe.IsWildcard(address)
+            Add("ports", !BindProbe.IsWildcard(address)
                 ? $"{Ip(isFour)} daddr {BlockNetwork.Of(address)} {numbers} goto client"
                 : $"{(isFour ? "meta nfproto ipv4 " : "")}{numbers} fib daddr type local goto client");
         }
@@ -72,6 +82,10 @@ internal static class BlockRules
 
         return script;
     }
+
+    private static IEnumerable<string> Sources(IEnumerable<BlockNetwork> networks) =>
+        networks.OrderBy(static one => one.Address).GroupBy(static one => one.IsIPv4)
+            .Select(static family => $"{Ip(family.Key)} saddr {{ {string.Join(", ", family)} }}");
 
     private static string Ip(bool isFour) => isFour ? "ip" : "ip6";
 

@@ -14,8 +14,9 @@ namespace Ha.Agent.Blocking;
 /// </summary>
 /// <param name="NodeAddresses">The addresses of all nodes, and the virtual IPs.</param>
 /// <param name="HasProxies">Whether a service takes the address of a client from a proxy.</param>
-internal sealed record BlockScope(
-    List<ServedPort> Ports, SparedNetworks Spared, HashSet<UInt128> NodeAddresses, bool Forwards, bool HasProxies);
+/// <param name="Servers">The servers of forwarded services, whose replies go to any port of the virtual IP.</param>
+internal sealed record BlockScope(List<ServedPort> Ports, SparedNetworks Spared, HashSet<UInt128> NodeAddresses,
+    bool Forwards, bool HasProxies, List<BlockNetwork> Servers);
 
 /// <summary>Reads the scope from the configuration, the host and HAProxy's files.</summary>
 internal sealed class BlockScopeReader(AgentContext agent, HaproxyInstances haproxies)
@@ -48,15 +49,16 @@ internal sealed class BlockScopeReader(AgentContext agent, HaproxyInstances hapr
                select new ServedPort(IPAddress.Parse(server.Address!),
                    ValueText.Of(server.Protocol ?? TransportProtocol.Tcp), server.Port!.Value),
         ];
-        return new(ports, new(FindSpared(document, active.Forwarded)), nodes, !active.Forwarded.IsEmpty,
-            document.Services.Any(BlockLines.AreNeeded));
+        var servers = active.Forwarded.SelectMany(static service => service.Servers);
+        return new(ports, new(FindSpared(document)), nodes, !active.Forwarded.IsEmpty,
+            document.Services.Any(BlockLines.AreNeeded),
+            [.. Parse(servers.Select(static server => server.Address.Host)).Distinct()]);
     }
 
     private static IEnumerable<BlockNetwork> Parse(params IEnumerable<string> texts) =>
         texts.Select(BlockNetwork.TryParse).OfType<BlockNetwork>();
 
-    private IEnumerable<(BlockNetwork, string)> FindSpared(
-        ConfigurationDocument document, ImmutableArray<ForwardedService> forwarded) =>
+    private IEnumerable<(BlockNetwork, string)> FindSpared(ConfigurationDocument document) =>
     [
         .. Parse("127.0.0.0/8", "::1", WorkerBlocks.Marker).Select(static own => (own, "a local address")),
         .. nodes.Select(static node => (new BlockNetwork(node, BlockNetwork.HostLength), "an address of the cluster")),
@@ -65,10 +67,6 @@ internal sealed class BlockScopeReader(AgentContext agent, HaproxyInstances hapr
         .. from service in document.Services
            from proxy in Parse(service.TrustedProxies?.Networks ?? [])
            select (proxy, $"a trusted proxy of service {service.Id}"),
-        // Their replies go to the virtual IP, and to any of its ports.
-        .. from service in forwarded
-           from server in Parse(service.Servers.Select(static one => one.Address.Host))
-           select (server, $"a server of the forwarded service {service.Id}"),
     ];
 
     // The generated frontends and the user's own.

@@ -24,7 +24,7 @@ internal sealed class KernelBlocks : IDisposable
     public void Apply(BlockedSet blocked, BlockDelta delta, BlockScope scope)
     {
         var revision = listing.RevisionOf(BlockRules.Table.Id);
-        var chains = blocked.All.Count == 0 ? "" : BlockRules.Chains(blocked, scope.Spared, scope.Ports);
+        var chains = blocked.All.Count == 0 ? "" : BlockRules.Chains(blocked, scope);
         if (installed != (blocked.Digest, chains, revision))
         {
             var isKnown = revision != 0 && (installed.Digest, installed.Revision) == (delta.From, revision);

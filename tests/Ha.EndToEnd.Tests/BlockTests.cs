@@ -11,6 +11,7 @@ namespace Ha.EndToEnd.Tests;
 public sealed class BlockTests(ITestOutputHelper output) : ForwardingScenario(output)
 {
     private const string Visitor = "203.0.113.7", Served = "308", Denied = "403";
+    private const int CurlRefused = 7;
 
     // The gateway is the trusted proxy. A redirect needs no server.
     private ServiceDefinition Site => new()
@@ -44,6 +45,9 @@ public sealed class BlockTests(ITestOutputHelper output) : ForwardingScenario(ou
         Assert.Equal((2, 2), (ofOldWorker.FindLost().Count, forwarded.FindLost().Count));
         AssertBlocked();
         Assert.All(Lab.Nodes, node => Assert.Equal(Served, Request(node)));
+        // A server of a forwarded service is a client like any other.
+        Assert.Equal(CurlRefused, Lab.Gateway.Try("curl", "-s", "--noproxy", "*", "-m", "2",
+            "--interface", Servers[0].Split(':')[0], $"http://{Laboratory.VirtualAddress}:8081/").ExitCode);
         // The rehearsal of this change comes from the blocked network.
         balancer.Put(Site with { Timeouts = new() { Client = "20s" } });
         AssertBlocked();
@@ -56,6 +60,8 @@ public sealed class BlockTests(ITestOutputHelper output) : ForwardingScenario(ou
         AssertBlocked();
         Run(survivor, "unblock", "192.168.0.0/16");
         Assert.Equal(Served, Request(Lab.Client));
+        Run(survivor, ["block", .. Servers.Select(static server => server.Split(':')[0])]);
+        Assert.Empty(Open(2, kinds: Conversation.Idle).DescribeLost());
         Reboot(failed);
         Await(() => !Run(failed, "blocks").Contains("192.168.0.0/16", StringComparison.Ordinal),
             "the rebooted node keeps a lifted block");
