@@ -130,8 +130,9 @@ internal static class ConfigurationCommands
 
     /// <summary>Validates a file against this node's ha.cf, and reports what each node lacks to run it.</summary>
     public static int Check(
-        AgentPaths paths, string file, bool json, TextWriter output, TextWriter errors, bool force = false)
+        AgentPaths paths, string? path, bool json, TextWriter output, TextWriter errors, bool force = false)
     {
+        var file = path ?? "the configuration";
         var bootstrap = BootstrapFiles.Read(paths.ConfigDirectory, paths.Node);
         if (bootstrap.Configuration is not { } known)
         {
@@ -140,7 +141,7 @@ internal static class ConfigurationCommands
             return ExitCode.Configuration;
         }
 
-        if (ReadFile(paths, file, errors) is not { } text) return ExitCode.Failed;
+        if ((path is null ? Present(paths) : ReadFile(paths, path, errors)) is not { } text) return ExitCode.Failed;
         var reading = ConfigurationReader.Read(text, FactsOf(known));
         List<DocumentFinding> found =
             [.. reading.Findings, .. reading.Document is { } document ? Lacks(paths, bootstrap, document, errors) : []];

@@ -64,10 +64,11 @@ internal static class ConfigurationVerbs
     {
         var file = Required("FILE", "Cluster configuration in JSON");
         var force = Flag("--force", "Proceed even if an agent rejects a parameter or running groups would stop");
+        var proposed = Optional("FILE", "Cluster configuration in JSON. Default: the active one");
         yield return Verb("check", "Validate a file on all nodes; fails if 'config set' would be rejected",
-            (paths, line) => ConfigurationCommands.Check(paths, line.GetRequiredValue(file), line.GetValue(AsJson),
+            (paths, line) => ConfigurationCommands.Check(paths, line.GetValue(proposed), line.GetValue(AsJson),
                 Console.Out, Console.Error, line.GetValue(force)),
-            AsJson, force, file);
+            AsJson, force, proposed);
 
         var expected = Valued("--expect", "VERSION",
             "Require this to be the active version. Default: the file's version");

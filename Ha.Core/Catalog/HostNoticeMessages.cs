@@ -6,9 +6,8 @@ public static class HostNoticeMessages
     /// <summary>A validation finding, exactly as <c>ha-agent check-config</c> prints it.</summary>
     public static Message HostFinding(string finding) => Message.Of($"{finding:text}");
 
-    public static Message HostFindingsOmitted(int omitted) =>
-        Message.Of($"The configuration has {omitted} more {(omitted == 1 ? "warning" : "warnings")}. "
-            + $"Run 'ha-agent config check FILE' to list all of them.");
+    public static Message HostManyFindings(int count, string first) => Message.Of(
+        $"The configuration has {count} warnings, which 'ha-agent config check' lists. The first is: {first:text}");
 
     public static Message HostFindingCleared(string setting) =>
         Message.Of($"A change to the cluster configuration has cleared the warning about {setting}.");

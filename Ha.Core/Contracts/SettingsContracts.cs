@@ -109,6 +109,9 @@ public sealed record StoredBackups(
     /// <summary>When the last backup that the present command has copied was written; null without one.</summary>
     public DateTimeOffset? CopiedAt { get; init; }
 
+    /// <summary>Whether that command has put the backup on a disk of the same node.</summary>
+    public bool IsCopyLocal { get; init; }
+
     /// <summary>Whether the first attempt with the present settings has not ended yet.</summary>
     public bool IsPending { get; init; }
 }

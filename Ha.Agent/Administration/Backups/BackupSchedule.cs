@@ -59,6 +59,7 @@ internal sealed class BackupSchedule(string node, string directory, Func<Configu
             IntervalSeconds = (int?)options?.BackupInterval?.TotalSeconds,
             IsCopied = options?.BackupCopy?.Command is not null,
             CopiedAt = FileErrors.OrDefault(() => record.Read(options?.BackupCopy))?.CopiedAt,
+            IsCopyLocal = ended?.IsCopyLocal == true,
             IsPending = options?.BackupInterval is null ? ended is not null : ended?.Used(options) != true,
         };
     }
@@ -86,13 +87,21 @@ internal sealed class BackupSchedule(string node, string directory, Func<Configu
                 current = List().Find(IsCurrent);
             }
 
-            if (settings?.Command is { } command && current is not null && state?.CopiedAt != current.At)
+            var isLocal = false;
+            if (settings?.Command is { } command && current is not null)
             {
-                copy(command, current.Path);
-                record.Write(settings, current.At);
+                if (state?.CopiedAt != current.At)
+                {
+                    copy(command, current.Path);
+                    record.Write(settings, current.At);
+                }
+                // The destination may be a share, which is looked at only once for each archive.
+                else if (last is { Failure: null } known && known.Used(options)) return;
+
+                isLocal = CopyCommand.HasLocalCopy(command, current.Path);
             }
 
-            last = new(interval, settings, Failure: null);
+            last = new(interval, settings, Failure: null, isLocal);
         }
         catch (Exception e) when (e is BackupException or StateException or IOException or UnauthorizedAccessException)
         {
@@ -140,7 +149,7 @@ internal sealed class BackupSchedule(string node, string directory, Func<Configu
 
     private sealed record StoredArchive(string Path, DateTimeOffset At, long Bytes);
 
-    private sealed record Attempt(TimeSpan Interval, BackupCopy? Settings, string? Failure)
+    private sealed record Attempt(TimeSpan Interval, BackupCopy? Settings, string? Failure, bool IsCopyLocal = false)
     {
         public bool Used(ConfiguredOptions options) =>
             Interval == options.BackupInterval && Settings == options.BackupCopy;

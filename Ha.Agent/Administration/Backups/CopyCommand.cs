@@ -12,6 +12,13 @@ internal sealed class CopyCommand(ProgramRun programs, ImmutableArray<string> en
 
     private const int MaxOutput = 300;
 
+    /// <summary>Whether the command's arguments name a copy of the archive on one of this node's disks.</summary>
+    public static bool HasLocalCopy(string line, string archive) => CommandSyntax.Split(line).Skip(1)
+        .Where(Path.IsPathRooted).SelectMany(word => (string[])[word, Path.Join(word, Path.GetFileName(archive))])
+        .Any(path => File.Exists(path) && new FileInfo(path).Length == new FileInfo(archive).Length
+            && new DriveInfo(path) is { DriveType: not DriveType.Network } drive
+            && !drive.DriveFormat.StartsWith("fuse", StringComparison.Ordinal));
+
     /// <summary>Blocks until the command has ended.</summary>
     /// <exception cref="BackupException">It has failed.</exception>
     public void Run(string line, string archive)

@@ -9,7 +9,7 @@ namespace Ha.Agent.Node.Control;
 internal static class DocumentReplies
 {
     /// <summary>Warnings that are reported individually.</summary>
-    private const int MaxWarnings = 10;
+    private const int MaxWarnings = 5;
 
     /// <summary>Null unless a finding is severe enough to reject the configuration.</summary>
     public static CommandRejection? Refusal(ImmutableArray<DocumentFinding> findings)
@@ -35,8 +35,8 @@ internal static class DocumentReplies
 
     public static void Warn(ImmutableArray<DocumentFinding> findings, Action<Message> report)
     {
-        foreach (var finding in findings.Take(MaxWarnings)) report(HostNoticeMessages.HostFinding(finding.ToString()));
         if (findings.Length > MaxWarnings)
-            report(HostNoticeMessages.HostFindingsOmitted(findings.Length - MaxWarnings));
+            report(HostNoticeMessages.HostManyFindings(findings.Length, findings[0].ToString()));
+        else foreach (var finding in findings) report(HostNoticeMessages.HostFinding(finding.ToString()));
     }
 }

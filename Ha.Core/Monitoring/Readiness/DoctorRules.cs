@@ -61,7 +61,8 @@ public static class DoctorRules
     private static DoctorFinding Backup(ClusterSettings settings, DateTimeOffset now)
     {
         var copying = settings.Nodes
-            .Where(static node => node.Backups is { IsCopied: true, IntervalSeconds: not null }).ToList();
+            .Where(static node => node.Backups is { IsCopied: true, IsCopyLocal: false, IntervalSeconds: not null })
+            .ToList();
         if (copying.Find(node => (now - node.Backups.CopiedAt)?.TotalSeconds <= 2 * node.Backups.IntervalSeconds)
             is { } recent) return Done(DoctorCheck.Backup, DoctorBackupCopied(recent.Node));
         return copying.Count > 0 ? Open(DoctorCheck.Backup, DoctorBackupCopyOverdue(), "ha-agent backup-schedule")

@@ -46,9 +46,11 @@ public sealed class BackupCopyTests : TimeProvider, IDisposable
         var copy = Assert.Single(Directory.GetFiles(Remote));
         Assert.Equal(("backup-20270101T150000Z-s1.enc", "archive"), (Path.GetFileName(copy), File.ReadAllText(copy)));
         Assert.Empty(schedule.FindProblems());
+        Assert.True(schedule.Describe().IsCopyLocal);
 
         File.Delete(copy);
         Restart();
+        Assert.False(schedule.Describe().IsCopyLocal);
         Assert.Empty(Directory.GetFiles(Remote));
         Assert.Equal(schedule.Describe().NewestAt, schedule.Describe().CopiedAt);
         Assert.Equal([Rclone.Passphrase], passphrases);

@@ -24,6 +24,8 @@ public sealed class DoctorRulesTests
         Assert.Equal(["receiver", "backup", "witness", "administrator"], open.Select(static finding => finding.Id));
         Assert.All(open, static finding => Assert.NotNull(finding.Command));
         Assert.Empty(Open(Prepared));
+        var local = Settings(Sound, Sound, Copied with { IsCopyLocal = true });
+        Assert.Equal("backup", Assert.Single(Open(Prepared with { Settings = local })).Id);
     }
 
     [Fact]
