@@ -6,6 +6,7 @@ using Ha.Agent.Node.Control;
 using Ha.Core.Appliance;
 using Ha.Core.Compatibility.ProxyManager;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Contracts;
 using static Ha.Agent.Commands.Symbols;
 
 namespace Ha.Agent.Commands;
@@ -22,17 +23,24 @@ internal sealed class ImportNpm
     public Option<string[]> Servers { get; } = Many("--server", "OLD=NEW",
         "With --npm: replace a server, such as a container's name, by an address; each may have a port; repeatable");
 
-    public static NpmImport Convert(string folder, IEnumerable<string> addresses, params IEnumerable<string> servers) =>
-        new(NpmFolder.Read(folder), new([.. addresses.Select(AddressOf).Distinct()], ServicePasswords.Hash, NamesOf)
+    /// <summary>For the running agent: reads an archive in Base64 from standard input, and writes the report too.
+    /// </summary>
+    public Option<bool> Upload { get; } = new("--upload") { Hidden = true };
+
+    public static NpmImport Convert(NpmData data, IEnumerable<string> addresses, params IEnumerable<string> servers) =>
+        new(data, new([.. addresses.Select(AddressOf).Distinct()], ServicePasswords.Hash, NamesOf)
         {
             Servers = ImmutableDictionary<string, string>.Empty.SetItems(servers.Select(ReplacementOf)),
         });
 
     public int Run(AgentPaths paths, ParseResult line, string target, TextWriter output, TextWriter errors)
     {
-        var import = Convert(line.GetValue(Folder)!,
+        var isUpload = line.GetValue(Upload);
+        var import = Convert(
+            isUpload ? NpmArchive.Read(System.Convert.FromBase64String(Console.In.ReadToEnd()))
+                : NpmFolder.Read(line.GetValue(Folder)!),
             line.GetValue(Addresses) is [_, ..] given ? given : [OnlyVirtualIp(paths)], line.GetValue(Servers)!);
-        foreach (var (subject, outcome, message) in import.Lines)
+        foreach (var (subject, outcome, message) in import.Lines.Where(_ => !isUpload))
             output.WriteLine($"{ValueText.Of(outcome),-10}  {subject}: {message}");
         if (import.Document.Services is [])
         {
@@ -41,7 +49,10 @@ internal sealed class ImportNpm
         }
 
         var text = Encoding.UTF8.GetBytes(ApplianceText.Write(ApplianceText.ToTree(import.Document)));
-        if (!ImportCib.WriteFile(target, text, errors)) return ExitCode.Failed;
+        if (!ImportCib.WriteFile(target, !isUpload ? text : JsonSerializer.SerializeToUtf8Bytes(
+            new NpmConversion(Encoding.UTF8.GetString(text), [.. import.Lines]), HaJson.Default.NpmConversion), errors))
+            return ExitCode.Failed;
+        if (isUpload) return ExitCode.Done;
         output.WriteLine(Summary(import, target));
         var file = new ApplianceFile(text);
         if (file.Validate() is not null) return ExitCode.Done;

@@ -94,7 +94,7 @@ internal static class ReportVerbs
                 : ImportKeepalived.Run(line.GetValue(keepalived)!,
                     line.GetValue(nodes)?.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries) ?? [],
                     line.GetValue(target), Console.Out, Console.Error),
-            keepalived, nodes, cib, npm.Folder, npm.Addresses, npm.Servers, target, force);
+            keepalived, nodes, cib, npm.Folder, npm.Addresses, npm.Servers, npm.Upload, target, force);
         import.Validators.Add(result =>
         {
             if (!IsGiven(result, cib) && !IsGiven(result, keepalived) && !IsGiven(result, npm.Folder))

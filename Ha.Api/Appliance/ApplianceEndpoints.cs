@@ -1,6 +1,7 @@
 using Ha.Api.Access.Audit;
 using Ha.Api.Access.Users;
 using Ha.Api.Cluster.Configuration;
+using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Hosting;
 using Ha.Api.LoadBalancing.Services;
 using Ha.Api.Rest.Problems;
@@ -58,6 +59,30 @@ internal static class ApplianceEndpoints
             .WithMetadata(Query, new BodyLimit(ApplianceFile.MaxBytes))
             .WithProblems(ProblemType.InvalidChange, ProblemType.TooLarge, ProblemType.PreconditionFailed,
                 ProblemType.ConfirmationNeeded);
+        routes.MapPost("/npm-imports", ImportAsync).WithName("importNpm")
+            .WithSummary("Convert the data of Nginx Proxy Manager")
+            .WithDescription(
+                "Takes a tar archive of its folders 'data' and 'letsencrypt', with or without gzip, of at most 4 " +
+                "MiB. Returns the document and the report of 'ha-agent import --npm', and changes nothing.")
+            .Accepts<Stream>("application/octet-stream", "*/*").Produces<NpmConversion>()
+            .WithMetadata(new BodyLimit(NpmUpload.MaxBytes), new KnownQuery(
+            [
+                new("addresses", "The virtual IPs to listen on, separated by commas. Default: the only one."),
+                new("servers", "Replacements such as grafana=192.168.1.11, separated by commas."),
+            ])).WithProblems(ProblemType.InvalidChange, ProblemType.TooLarge);
+    }
+
+    private static async Task<IResult> ImportAsync(
+        string? addresses, string? servers, AgentClient agent, HttpContext context)
+    {
+        AuditNote.Of(context).IsDryRun = true;
+        var upload = new NpmUpload(await DocumentLimiter.ReadAsync(context.Request), Split(addresses), Split(servers));
+        var (result, failure) = await agent.OpenImportAsync(upload, context.RequestAborted);
+        return result is null ? new ProblemResult(ProblemType.InvalidChange, failure)
+            : Results.Stream(result, "application/json");
+
+        static ImmutableArray<string> Split(string? list) =>
+            [.. (list ?? "").Split([',', ' ', '\0'], StringSplitOptions.RemoveEmptyEntries)];
     }
 
     private static async ValueTask<object?> InTurnAsync(

@@ -145,4 +145,7 @@ public enum ControlMethod
 
     /// <summary>As <see cref="Services"/>, with a limit. An agent that does not know limits rejects it.</summary>
     LimitedServices = 35,
+
+    /// <summary><see cref="ControlRequest.Npm"/> → <see cref="ControlReply.Backup"/>, a file with the result.</summary>
+    ImportNpm = 36,
 }

@@ -90,6 +90,9 @@ public sealed record ControlRequest()
     /// <summary>For appliance.</summary>
     public ApplianceRequest? Appliance { get; init; }
 
+    /// <summary>For importNpm.</summary>
+    public NpmUpload? Npm { get; init; }
+
     /// <summary>For blocks.</summary>
     public BlockCall? Blocks { get; init; }
 
@@ -230,7 +233,7 @@ public sealed record ControlReply
     /// <summary>Why a request for files, services, certificates, agents or a test was rejected.</summary>
     public ChangeRejection? Rejection { get; init; }
 
-    /// <summary>Answer to backup and supportBundle.</summary>
+    /// <summary>Answer to backup, supportBundle and importNpm.</summary>
     public BackupResult? Backup { get; init; }
 
     /// <summary>The blocked clients.</summary>

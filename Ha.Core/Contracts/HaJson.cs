@@ -62,6 +62,7 @@ namespace Ha.Core.Contracts;
 [JsonSerializable(typeof(JitterReport))]
 [JsonSerializable(typeof(DrillMessage))]
 [JsonSerializable(typeof(Page<DrillReport>))]
+[JsonSerializable(typeof(NpmConversion))]
 [JsonSerializable(typeof(ControlRequest))]
 [JsonSerializable(typeof(ControlReply))]
 [JsonSerializable(typeof(ControlPush))]

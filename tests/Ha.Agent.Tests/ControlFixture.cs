@@ -151,7 +151,8 @@ internal sealed class ControlFixture : IAsyncDisposable
     private FeatureRoutes Route()
     {
         var routes = new FeatureRoutes();
-        using var backups = new BackupFeature(WriteBackup, () => WriteBackup("bundle"), static _ => { });
+        using var backups = new BackupFeature(
+            WriteBackup, () => WriteBackup("bundle"), static _ => { }, _ => WriteBackup("import"));
         backups.Register(routes);
         var requests = new CommandRequests(commands, new(Facts, static () => null),
             new(Publication, static () => ConfigurationHistory.Empty), (_, _) => Task.FromResult(DocumentFindings),

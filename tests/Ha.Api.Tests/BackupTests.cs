@@ -67,6 +67,28 @@ public sealed class BackupTests
         Assert.EndsWith(".tar.gz", download.Content.Headers.ContentDisposition?.FileNameStar, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task NpmImport_NeedsThePermissionToConfigure_AndIsBounded()
+    {
+        const string Route = "/api/v1/appliance/npm-imports?servers=app=192.168.1.11";
+        const string Result = """{"document":"{}","report":[]}""";
+        await using var api = await ApiApplication.StartAsync();
+        var user = await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""");
+        using var lesser = api.NewClient(user.Token);
+        using ByteArrayContent archive = new([1]), large = new(new byte[NpmUpload.MaxBytes + 1]);
+        api.Agent.SupportBundle = new(api.StateFile("result"));
+        await File.WriteAllTextAsync(api.StateFile("result"), Result);
+
+        using var refused = await lesser.PostAsync(Route, archive);
+        using var converted = await api.Client.PostAsync(Route, archive);
+        using var request = new HttpRequestMessage(HttpMethod.Post, Route) { Content = large };
+        request.Headers.ExpectContinue = true;
+        using var rejected = await api.Client.SendAsync(request);
+
+        Assert.Equal((HttpStatusCode.Forbidden, Result, HttpStatusCode.RequestEntityTooLarge),
+            (refused.StatusCode, await converted.Content.ReadAsStringAsync(), rejected.StatusCode));
+    }
+
     private static Task<HttpResponseMessage> PostAsync(HttpClient client, string passphrase = Passphrase) =>
         client.PostAsync("/api/v1/backups", CommandTests.Json($$"""{"passphrase":"{{passphrase}}"}"""));
 }

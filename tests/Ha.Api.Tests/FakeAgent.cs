@@ -333,7 +333,7 @@ internal sealed class FakeAgent : IAsyncDisposable
                 case ControlMethod.Settings:
                     return request.Settings is null ? new() { Id = request.Id, Settings = new([], [], [Invitation]) }
                         : new() { Id = request.Id, SettingsChange = Invitation };
-                case ControlMethod.SupportBundle:
+                case ControlMethod.SupportBundle or ControlMethod.ImportNpm:
                     return new ControlReply { Id = request.Id, Backup = SupportBundle };
                 case ControlMethod.Incidents:
                     return IncidentsRefusal is { } refusal ? new ControlReply { Id = request.Id, Error = refusal }

@@ -93,6 +93,10 @@ internal sealed partial class FakeApi
             return HttpResults.File(
                 System.Text.Encoding.UTF8.GetBytes($"{snapshot.Node} {backup!.Passphrase}"), null, "ha-backup-1.enc");
         });
+        app.MapPost("/api/v1/appliance/npm-imports", (string servers) => FakeLoadBalancer.Json(new NpmConversion(
+            "{}", [new("proxy host 1", NpmOutcome.Translated, servers), new("proxy host 2", NpmOutcome.Closed, "")])));
+        app.MapPut("/api/v1/appliance",
+            () => FakeLoadBalancer.Json(new ApplyResult([new("services/shop", ObjectAction.Create, [])], [], [])));
         app.MapPost("/api/v1/support-bundles", () => HttpResults.File("bundle"u8.ToArray(), null, "ha-support.tar.gz"));
         app.MapPost("/api/v1/nodes/{node}/{action}", (string node, string action, HttpRequest request) =>
             CommandAsync($"{action} {node}", request));

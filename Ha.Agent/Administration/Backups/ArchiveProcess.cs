@@ -25,6 +25,13 @@ internal sealed class ArchiveProcess(AgentPaths paths)
     /// <summary>Writes a support bundle that group <c>ha</c> may read. The caller deletes the file.</summary>
     public BackupResult SupportBundle() => ForDownload(["support-bundle"], "");
 
+    /// <summary>Writes an <see cref="NpmConversion"/> that group <c>ha</c> may read. The caller deletes it.</summary>
+    public BackupResult ImportNpm(NpmUpload upload) => ForDownload(
+    [
+        "import", "--npm=-", .. upload.Addresses.Select(static address => $"--address={address}"),
+        .. upload.Servers.Select(static server => $"--server={server}"), "--upload", "--output",
+    ], Convert.ToBase64String(upload.Archive.Span));
+
     /// <summary>Writes this node's part of another node's backup or support bundle, into an unnamed file.</summary>
     public Stream Part(string kind)
     {

@@ -78,7 +78,8 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                         : new ControlReply { Id = request.Id };
             default:
                 // An archive is large, so a connection keeps only its latest.
-                if (request.Method is ControlMethod.Backup or ControlMethod.SupportBundle) DeleteArchive();
+                if (request.Method is ControlMethod.Backup or ControlMethod.SupportBundle or ControlMethod.ImportNpm)
+                    DeleteArchive();
                 var reply = await sources.Routes.RespondAsync(new(request, peer.Name, cancellation));
                 archiveFile = reply.Backup?.Path ?? archiveFile;
                 return reply with { Id = request.Id };

@@ -61,6 +61,11 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         RequestAsync(new(ControlMethod.SupportBundle),
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
+    /// <summary>Has the agent convert Nginx Proxy Manager's data, and opens the result.</summary>
+    public Task<(Stream? Archive, string Failure)> OpenImportAsync(NpmUpload upload, CancellationToken cancel) =>
+        RequestAsync(new(ControlMethod.ImportNpm) { Npm = upload },
+            BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
+
     private static (Stream? Archive, string Failure) Open(BackupResult? backup)
     {
         if (backup?.Path is not { } file) return (null, backup?.Failure ?? "The agent returned no archive.");

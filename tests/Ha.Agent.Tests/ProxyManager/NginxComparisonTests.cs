@@ -10,6 +10,7 @@ using Ha.Core.Appliance;
 using Ha.Core.Compatibility.ProxyManager;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
+using Ha.Core.Contracts;
 using Ha.Tests;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 

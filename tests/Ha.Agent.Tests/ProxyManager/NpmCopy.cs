@@ -91,7 +91,7 @@ internal sealed class NpmCopy : IDisposable
     }
 
     public NpmImport Import(string path = "") =>
-        ImportNpm.Convert(Path.Join(Root, path), [ServiceCluster.Vip], "app=127.0.0.1");
+        ImportNpm.Convert(NpmFolder.Read(Path.Join(Root, path)), [ServiceCluster.Vip], "app=127.0.0.1");
 
     public void Dispose()
     {
