@@ -91,7 +91,7 @@ internal static class DoctorCommand
         if (new LocalApi(paths).Send(method, path, body) is { Length: > 0 } response)
         {
             var operation = JsonSerializer.Deserialize(response, HaJson.Default.CommandSnapshot)!;
-            return new FollowedOperation(operation.Id, newest, now)
+            return new FollowedOperation(operation.Id, newest, now) { HasEffects = false }
                 .Run(agent, TimeSpan.FromSeconds(line.GetValue(WaitTimeout)));
         }
 

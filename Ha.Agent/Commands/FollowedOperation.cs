@@ -21,6 +21,10 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
     /// <summary>The last state of the operation that was seen.</summary>
     public CommandSnapshot? Last { get; private set; }
 
+    /// <summary>False for a change that no resource or node can object to, which needs no wait for their reports.
+    /// </summary>
+    public bool HasEffects { get; init; } = true;
+
     public int Run(ControlClient agent, TimeSpan limit)
     {
         agent.Request(new(ControlMethod.Subscribe) { After = newest });
@@ -28,7 +32,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
         while (limit - clock.Elapsed is { Ticks: > 0 } left)
         {
             var push = agent.Next(left);
-            PrintWarning(push);
+            if (HasEffects) PrintWarning(push);
             var snapshot = push?.Snapshot;
             if (snapshot?.Operations.FirstOrDefault(operation => operation.Id == id) is not { } seen) continue;
             steps.Show((Last = seen).Steps);
@@ -38,7 +42,8 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
                 case CommandState.Running:
                     break;
                 case CommandState.Succeeded:
-                    if (seen.Kind is CommandKind.Configure or CommandKind.RollBack) PrintOutcome(agent, seen, snapshot);
+                    if (HasEffects && seen.Kind is CommandKind.Configure or CommandKind.RollBack)
+                        PrintOutcome(agent, seen, snapshot);
                     else Console.Out.WriteLine($"{seen.Title}: done in {ValueText.Duration(Duration(seen))}");
                     return ExitCode.Done;
                 case CommandState.Failed:
