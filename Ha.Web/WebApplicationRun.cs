@@ -140,7 +140,7 @@ internal static class WebApplicationRun
         builder.Services.AddSingleton(services =>
             ActivatorUtilities.CreateInstance<ClusterSignOuts>(services, apis, SignOutFolder(options)));
         builder.Services.AddHostedService(services => services.GetRequiredService<ClusterSignOuts>());
-        builder.Services.AddSingleton(options).AddSingleton(new OtherDashboards(options.Apis));
+        builder.Services.AddSingleton(new OtherDashboards(options.Apis));
         builder.Services.AddDataProtection().SetApplicationName("ha-web")
             .PersistKeysToFileSystem(new DirectoryInfo(KeyFolder(options)));
         builder.Services.AddAntiforgery();

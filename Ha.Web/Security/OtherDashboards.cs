@@ -23,6 +23,9 @@ internal sealed class OtherDashboards(ImmutableArray<Uri> apis)
                 .Select(host => $"{request.Scheme}://{host}{port}")];
     }
 
+    /// <summary>The API beside a dashboard. Every node runs it on the same port.</summary>
+    public Uri ApiOn(string host) => new UriBuilder(apis[0]) { Host = host }.Uri;
+
     private static bool IsSame(string one, string other) =>
         string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
 }
