@@ -33,12 +33,13 @@ internal static class ApplianceCommand
         var values = ReadValues(file, Path.GetDirectoryName(path)!, errors);
         var answer = errors.Count > 0 ? new(Rejection: ApplianceReview.Invalid(file.Locate(errors)))
             : new LocalApi(paths).Call(new(text, values, options));
+        var hasShownRisks = answer.Rejection?.Review is not null;
         while (answer.Rejection?.Review is { } review && RiskPrompt.Ask(review, Console.Error) is { } given)
             answer = new LocalApi(paths).Call(new(text, values, options with { Confirmation = given }));
         if (answer.Result is { } result)
         {
             Console.Out.WriteLine(asJson ? JsonSerializer.Serialize(result, HaJson.Default.ApplyResult)
-                : Describe(result, options.DryRun));
+                : Describe(hasShownRisks ? result with { Risks = [] } : result, options.DryRun));
             if (!options.DryRun) AwaitOrders(paths, file, values, asJson);
             return result.Changed ? ExitCode.Changed : ExitCode.Done;
         }

@@ -19,8 +19,9 @@ internal sealed class LocalApi(AgentPaths paths)
 
     /// <summary>Sends a REST request, and returns the body of its response.</summary>
     /// <param name="path">The path below <c>/api/v1/</c>, with its query.</param>
+    /// <param name="options">Those that have set a field, by its JSON pointer.</param>
     /// <exception cref="CommandException">The response is a problem.</exception>
-    public string Send(string method, string path, string? json = null)
+    public string Send(string method, string path, string? json = null, Dictionary<string, string>? options = null)
     {
         var response = Call(new() { Request = new(method, $"/api/v1/{path}", json) }).Response
             ?? throw new RequestFailedException("ha-api is older than this command; run 'systemctl restart ha-api'");
@@ -28,7 +29,7 @@ internal sealed class LocalApi(AgentPaths paths)
 
         var problem = JsonSerializer.Deserialize(response.Body, HaJson.Default.Problem)!;
         throw new CommandException(
-            string.Join('\n', problem.Errors.Select(Describe).DefaultIfEmpty(problem.Detail)),
+            string.Join('\n', problem.Errors.Select(error => Describe(error, options)).DefaultIfEmpty(problem.Detail)),
             response.Status < 500 ? ExitCode.Refused : ExitCode.Failed);
     }
 
@@ -50,8 +51,9 @@ internal sealed class LocalApi(AgentPaths paths)
         }
     }
 
-    private static string Describe(ProblemError error) =>
-        error.Pointer is ['/', .. var field] ? $"{field.Replace('/', ' ')}: {error.Detail}" : error.Detail;
+    private static string Describe(ProblemError error, Dictionary<string, string>? options) =>
+        options?.GetValueOrDefault(error.Pointer) is { } option ? $"{option}: {error.Detail}"
+        : error.Pointer is ['/', .. var field] ? $"{field.Replace('/', ' ')}: {error.Detail}" : error.Detail;
 
     // Without the package, ha-api shares the agent's state directory.
     private Socket Connect()

@@ -80,7 +80,8 @@ internal static class ReceiverVerbs
                 MinimumSeverity = Chosen<EventSeverity>(line, severity) ?? basis.MinimumSeverity,
                 Enabled = IsOn(line, enabled) ?? basis.Enabled,
             };
-            var response = api.Send(method, path, JsonSerializer.Serialize(next, HaJson.Default.WebhookSettings));
+            var response = api.Send(method, path, JsonSerializer.Serialize(next, HaJson.Default.WebhookSettings),
+                line.GetValue(to) is null ? null : new() { ["/url"] = to.Name });
             var saved = Masked(JsonSerializer.Deserialize(response, HaJson.Default.Webhook)!);
             return Print(line, saved, HaJson.Default.Webhook, Saved);
         }

@@ -19,7 +19,8 @@ internal static class ReportCommands
         var now = DateTimeOffset.UtcNow;
         TerminalText.Write(verbose
             ? StatusText.Of(snapshot, [.. open.TakeLast(WarningsShown)], now)
-            : StatusSummary.Of(snapshot, open, now, () => Acknowledged(agent)));
+            : StatusSummary.Of(snapshot, open, now, () => Acknowledged(agent), () =>
+                (agent.Request(new(ControlMethod.Haproxy)).Haproxy ?? []).SelectMany(static one => one.Backends)));
         return ExitCode.Done;
     }
 

@@ -102,11 +102,11 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     public static ControlReply Accepted(ControlReply reply) =>
         reply.Rejection is not { } rejection ? reply
         : rejection.IsActive == true ? throw new CommandException(rejection.Detail, ExitCode.Failed)
-        : throw new CommandException(
-            $"rejected ({ValueText.Of(rejection.Kind)}): {rejection.Detail}"
-                + string.Concat(rejection.Errors.Select(static error =>
-                    $"\nerror: {(error.Pointer.Length > 0 ? $"{error.Pointer}: " : "")}{error.Detail}")),
-            rejection.Kind == ChangeRejectionKind.Invalid ? ExitCode.Configuration : ExitCode.Refused);
+        : throw new CommandException(RejectionText.Of(rejection, []),
+            rejection.Kind == ChangeRejectionKind.Invalid ? ExitCode.Configuration : ExitCode.Refused)
+        {
+            Rejection = rejection,
+        };
 
     private ControlReply Send(ControlRequest request) => Accepted(Exchange(request));
 

@@ -44,7 +44,8 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
     private void AddRouting()
     {
         AddList("listen", "IP:PORT",
-            "Accept clients here, or with tcp and forward on IP:FIRST-LAST; a new address becomes a virtual IP",
+            "Accept clients here, or with tcp and forward on IP:FIRST-LAST; a new address becomes a virtual IP. "
+            + "Default for a new site: the only virtual IP, with port 443 for TLS or else 80",
             static (service, values) => service with { Listen = values });
         AddList("server", "SERVER", $"Use this backend server: {ServerSyntax}",
             static (service, values) => service with { Servers = [.. values.Select(ParseServer)] });
@@ -55,7 +56,7 @@ internal sealed class ServiceOptions : FieldOptions<ServiceDefinition>
         AddList("path", "PREFIX", "Serve only this path", static (service, values) => service with { Paths = values });
         AddList("certificate", "NAME", "Terminate TLS with this managed certificate",
             static (service, values) => service with { Certificates = values });
-        AddSwitch("redirect-to-https", "Redirect port 80 to the service",
+        AddSwitch("redirect-to-https", "Redirect port 80 to the service. Default: on with --acme or without --listen",
             static (service, value) =>
                 service with { RedirectToHttps = value, PlainHttp = value == true ? null : service.PlainHttp });
         AddSwitch("plain-http", "Also serve port 80, without TLS", static (service, value) =>

@@ -40,9 +40,17 @@ internal static class ServiceVerbs
                 _ => throw UsageError("--file cannot be combined with --template"),
             });
             var acme = order.ReadOrder(line);
-            // With a new certificate, the redirect is the default.
-            return services.Add(acme is not null && line.GetValue<string>("--redirect-to-https") == "off"
+            var declinesRedirect = line.GetValue<string>("--redirect-to-https") == "off";
+            // With a new certificate or the default port, the redirect is the default.
+            var code = services.Add(declinesRedirect && (acme is not null || service.Listen.IsEmpty)
                 ? service with { RedirectToHttps = false } : service, acme);
+            if (code == ExitCode.Done && acme is null && !declinesRedirect && LacksRedirect(service))
+            {
+                Console.Error.WriteLine($"note: {id} does not serve port 80; "
+                    + $"'ha-agent service set {id} --redirect-to-https on' redirects it");
+            }
+
+            return code;
         }, [.. fields.All, .. order.OfSite, template, file, WithSecrets, .. ServiceChangeOptions, name]);
         yield return ServiceVerb("set", "Change a service's settings; a repeatable option replaces its list",
             (services, line) => line.GetValue(file) is { } json
@@ -51,6 +59,11 @@ internal static class ServiceVerbs
                 : services.Update(line.GetRequiredValue(name), status => fields.Apply(line, status.Service)),
             [.. fields.All, fields.Unset, file, WithSecrets, .. ServiceChangeOptions, name]);
     }
+
+    private static bool LacksRedirect(ServiceDefinition service) =>
+        service is { Mode: null or ServiceMode.Http, RedirectToHttps: null, PlainHttp: not true }
+        && ServiceListener.Of(service)
+            .Any(static one => one is { IsTls: true, Address.Port: ServiceListener.HttpsPort });
 
     private static IEnumerable<Command> ChangingServices(Argument<string> name)
     {
@@ -101,8 +114,10 @@ internal static class ServiceVerbs
         var server = Required("SERVER", "Address or name of the server");
         var force = Flag("--force", "Drain the server even if no other one is up");
         var all = Flag("--all-services", "Include the other services that use this server");
-        yield return Verb("drain", "Stop new traffic to a server, wait until it is idle, and disable it",
+        var drain = Verb("drain", "Stop new traffic to a server, wait until it is idle, and disable it",
             (paths, line) => Set(paths, line, HaproxyServerAdmin.Drain), [force, all, .. ChangeOptions, name, server]);
+        drain.Aliases.Add("disable");
+        yield return drain;
         yield return Verb("enable", "Return a server to service once its health check passes",
             (paths, line) => Set(paths, line, HaproxyServerAdmin.Ready), [all, .. ChangeOptions, name, server]);
 

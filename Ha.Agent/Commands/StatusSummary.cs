@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Catalog;
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 using Ha.Core.Monitoring.Health;
 using Ha.Core.Monitoring.Readiness;
@@ -13,8 +14,9 @@ internal static class StatusSummary
 
     /// <param name="open">The warnings and errors that still apply, oldest first.</param>
     /// <param name="acknowledged">The ids of intended warnings. Read only if there is a warning.</param>
+    /// <param name="backends">Those of this node's HAProxy. Read only if a server has an override.</param>
     public static string Of(ClusterSnapshot cluster, IReadOnlyList<JournalEntry> open, DateTimeOffset now,
-        Func<IEnumerable<string>>? acknowledged = null)
+        Func<IEnumerable<string>>? acknowledged = null, Func<IEnumerable<HaproxyBackend>>? backends = null)
     {
         var verdict = VerdictRules.Of(cluster, now);
         var events = open.Select(static entry => entry.Event)
@@ -23,6 +25,7 @@ internal static class StatusSummary
         text.AppendTable(["NODE", "STATE", "DETAILS"], cluster.Nodes.Select(node => NodeRow(node, now)));
         AppendGroups(text, cluster.Groups, now);
         AppendServices(text, verdict.Services);
+        AppendDrained(text, cluster, backends);
         if (!cluster.VirtualServers.IsEmpty)
         {
             text.AppendTable(["VIRTUAL SERVER", "REAL SERVER", "STATE", "WEIGHT", "CONNECTIONS", "DETAILS"],
@@ -62,6 +65,21 @@ internal static class StatusSummary
             .Select(static same => new[] { ValueText.Some([.. same]), ValueText.Of(same.Key.State), same.Key.Details })
             .ToList();
         if (exceptions.Count > 0) text.AppendTable(["SERVICE", "STATE", "DETAILS"], exceptions);
+    }
+
+    // An override outlives its server, so only HAProxy knows which still count.
+    private static void AppendDrained(
+        StringBuilder text, ClusterSnapshot cluster, Func<IEnumerable<HaproxyBackend>>? backends)
+    {
+        var overridden = cluster.Groups.SelectMany(static group => group.Resources)
+            .SelectMany(static resource => resource.ServerIntents ?? [])
+            .Where(static intent => intent.State is HaproxyServerAdmin.Drain or HaproxyServerAdmin.Maintenance)
+            .Select(static intent => (intent.Backend, intent.Server)).ToHashSet();
+        if (overridden.Count == 0 || backends is null) return;
+        List<string> drained = [.. from backend in backends() from server in backend.Servers
+            where overridden.Contains((backend.Name, server.Name))
+            select $"{ProxyNames.WholeServiceOf(backend.Name) ?? backend.Name}/{server.Name}"];
+        if (drained.Count > 0) text.AppendLine().AppendLine($"Drained or disabled servers: {ValueText.Some(drained)}");
     }
 
     private static string Details(ServiceHealth service) =>

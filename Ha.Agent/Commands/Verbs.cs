@@ -86,13 +86,25 @@ internal static class Verbs
             }
             catch (Exception e) when (e is NotRunningException or CommandException or RequestFailedException)
             {
-                Console.Error.WriteLine($"ha-agent: {e.Message}");
+                var readsFile = command.Options.Any(option =>
+                    option.Name == "--file" && line.GetResult(option) is { Implicit: false });
+                Console.Error.WriteLine($"ha-agent: {Explain(e, Paths(line), readsFile ? [] : command.Options)}");
                 return e is NotRunningException ? ExitCode.NotRunning
                     : (e as CommandException)?.Code ?? ExitCode.Failed;
             }
         });
         return command;
     }
+
+    /// <summary>The message of a failure, in the terms of the command that was typed.</summary>
+    public static string Explain(Exception failure, AgentPaths paths, IList<Option> options) => failure switch
+    {
+        CommandException { Rejection: { } rejection } => RejectionText.Of(rejection, options),
+        NotRunningException when paths.RuntimeDirectory == AgentPaths.DefaultRuntimeDirectory
+            && Path.Join(paths.ConfigDirectory, "ha.cf") is var file && !File.Exists(file) =>
+            $"this host belongs to no cluster ({file} does not exist); run 'ha-agent setup'",
+        _ => failure.Message,
+    };
 
     public static Command Operation(string name, string description, CommandKind kind,
         Func<OperatorCommand, ParseResult, OperatorCommand> fill, params Symbol[] symbols) =>

@@ -1,6 +1,7 @@
 using Ha.Agent.Commands;
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.ManagedFiles.Rollouts;
+using Ha.Agent.Node.Control;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Contracts;
@@ -109,6 +110,54 @@ public sealed class ServiceCommandTests
         Assert.Equal(ExitCode.Configuration, code);
         Assert.True(Assert.Single(agent.Requests).Services!.Preview);
         Assert.All(["backend shop", "+backend shop"], line => Assert.Contains(line, output.Split('\n')));
+    }
+
+    [Theory]
+    [InlineData("/listen/0", "--listen: ")]
+    [InlineData("/servers/1/address", "--server: ")]
+    [InlineData("/check/path", "--check-path: ")]
+    [InlineData("/accessList", "--access-list: ")]
+    [InlineData("/acme/email", "--email: ")]
+    [InlineData("/requestHeaders/0/name", "requestHeaders[0].name: ")]
+    [InlineData("/id", "")]
+    public async Task InputError_IsPrintedOnce_WithItsOption(string pointer, string place)
+    {
+        await using var agent = new ScriptedAgent(new ControlReply
+        {
+            Id = 0,
+            Rejection = new() { Kind = ChangeRejectionKind.Invalid, Detail = "why", Errors = [new(pointer, "why")] },
+        });
+
+        var (code, _, error) = agent.Run("service add shop");
+
+        Assert.Equal((ExitCode.Configuration, $"ha-agent: rejected (invalid): {place}why"), (code, error.Trim()));
+    }
+
+    [Theory]
+    [InlineData("--listen 192.0.2.1:443", null, true)]
+    [InlineData("--listen 192.0.2.1:443 --redirect-to-https off", null, false)]
+    [InlineData("--redirect-to-https off", false, false)]
+    [InlineData("", null, false)]
+    public async Task SiteThatLeavesPort80Unasked_GetsANote(string options, bool? sent, bool isNoted)
+    {
+        await using var agent = new ScriptedAgent(Succeeded);
+
+        var error = agent.Run($"service add shop --certificate shop {options}").Error;
+
+        Assert.Equal((sent, isNoted), (agent.Requests.Last().Services!.Service!.RedirectToHttps,
+            error.Contains("--redirect-to-https", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void AbsentAgent_SuggestsSetup_OnlyWithoutAConfiguration()
+    {
+        using var folder = new TemporaryFolder();
+        string Explain() => Verbs.Explain(
+            new NotRunningException("absent"), AgentPaths.Default with { ConfigDirectory = folder.Path }, []);
+
+        Assert.Contains("ha-agent setup", Explain(), StringComparison.Ordinal);
+        File.WriteAllText(folder.File("ha.cf"), "");
+        Assert.Equal("absent", Explain());
     }
 
     [Fact]

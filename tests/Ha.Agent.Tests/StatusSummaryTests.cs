@@ -80,6 +80,24 @@ public sealed class StatusSummaryTests
     }
 
     [Fact]
+    public void DrainedServer_IsNamed_WhileHaproxyHasIt()
+    {
+        var backend = Service.HaproxySamples.WithServers("UP").Backends[0];
+        var kept = new ServerIntent
+        {
+            Backend = backend.Name, Server = backend.Servers[0].Name, State = HaproxyServerAdmin.Maintenance,
+            Actor = "anna", At = default, Reason = "",
+        };
+        var group = pair.Groups[0];
+        var resource = group.Resources[0] with { ServerIntents = [kept, kept with { Server = "removed" }] };
+        var cluster = pair with { Groups = pair.Groups.SetItem(0, group with { Resources = [resource] }) };
+
+        var text = StatusSummary.Of(cluster, [], pair.TakenAt, backends: () => [backend]);
+
+        Assert.Contains($": {kept.Backend}/{kept.Server}\n", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Problem_ShowsItsDurationAndIncident_IfTheyAreKnown()
     {
         var problem = new VerdictProblem(VerdictLevel.Warning, "s2", "problem", null);

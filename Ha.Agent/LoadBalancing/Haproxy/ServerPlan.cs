@@ -1,3 +1,4 @@
+using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
@@ -34,8 +35,9 @@ internal sealed record ServerPlan(ServerTable Table, List<ServerState> File, Lis
                 .. byKey.Values.GroupBy(static server => server.Key.Backend)
                     .Where(backend => generated.Contains(backend.Key) || overridden.Contains(backend.Key))
                     .SelectMany(backend => Adjust(table, [.. backend], [.. generated[backend.Key]])),
-                // HAProxy's rejection shows the operator that the server is gone.
-                .. table.Settings.Where(pair => !byKey.ContainsKey(pair.Key))
+                // HAProxy's rejection shows the operator that the server is gone from haproxy.cfg.
+                .. table.Settings.Where(pair => !byKey.ContainsKey(pair.Key)
+                        && !ProxyNames.IsGenerated(pair.Key.Backend))
                     .SelectMany(static pair => Set(pair.Key, pair.Value.State, pair.Value.Weight)),
             ]);
     }

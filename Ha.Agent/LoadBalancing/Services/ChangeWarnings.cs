@@ -29,7 +29,10 @@ internal sealed class ChangeWarnings(ServiceHost host, ServiceGenerator files)
                 ? [$"Clients that still use {closed} will be refused. Wait until its DNS records have expired."] : [])
             .Concat(request.Service is { } input ? ServiceWarnings.OfInput(input) : [])
             .Concat(changed.Take(1).SelectMany(service => OfCertificates(service, old, next)))
-            .Concat(changed.Take(1).SelectMany(service => OfServers(service, old, next)));
+            .Concat(changed.Take(1).SelectMany(service => OfServers(service, old, next)))
+            // A preview runs the real check, and the rehearsal protects an existing service.
+            .Concat(request is { Action: ServiceAction.Add, Preview: false }
+                ? changed.SelectMany(service => OfClosedPorts(service, next)) : []);
         return [.. warnings.Distinct().Take(MaxWarnings)];
     }
 
@@ -48,12 +51,31 @@ internal sealed class ChangeWarnings(ServiceHost host, ServiceGenerator files)
         return new(old.Services, next.Services, overrides, cluster?.DownServers ?? []);
     }
 
+    /// <summary>Only connects to the servers in use, and briefly, so that a slow one delays no response.</summary>
+    public static ServiceDefinition ConnectionCheck(ServiceDefinition service) => new()
+    {
+        Id = service.Id, Mode = ServiceMode.Tcp, Check = new() { Type = ServerCheckType.Tcp, Interval = "500ms" },
+        Servers = [.. service.Servers.Where(static server => server.Weight != 0)
+            .Select(static server => new ServiceServer { Address = server.Address }).DistinctBy(ProxyNames.Server)],
+    };
+
     private static IEnumerable<string> OfRenaming(ServiceDefinition service, ServiceDefinition? earlier) =>
         earlier is null || earlier.Id == service.Id ? [] :
         [
             $"Connections that are open under the name {earlier.Id} are not counted, so `service drain` can take a "
             + "busy server for idle until they close.",
         ];
+
+    private IEnumerable<string> OfClosedPorts(ServiceDefinition service, ServiceTopology next)
+    {
+        var (trial, resource) = (ConnectionCheck(service), next.HaproxyOf(service)!);
+        if (trial.Servers.IsEmpty || service.Mode == ServiceMode.Forward || host.Haproxy(resource) is not { } haproxy
+            || host.Committed(resource) is not { } content) return [];
+        return from server in host.CheckServers(haproxy, trial, files.ContextOf(next, haproxy, content))
+            where server.Check?.Result == "L4CON"
+            select $"Server {server.Name} refuses connections from {host.Node}, or has no route. Start it, or correct "
+                + "its address.";
+    }
 
     private IEnumerable<string> OfCertificates(ServiceDefinition service, ServiceTopology old, ServiceTopology next) =>
         service.Certificates.IsEmpty || old.Services.Any(known => known.Id == service.Id

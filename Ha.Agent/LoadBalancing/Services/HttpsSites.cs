@@ -8,8 +8,8 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.LoadBalancing.Services;
 
 /// <summary>
-/// Adds a service together with an ACME certificate for its host names. The service is first checked as if the
-/// certificate existed, so that a rejected one orders nothing.
+/// Adds a site with its default port, and on request with an ACME certificate for its host names. The service is first
+/// checked as if the certificate existed, so that a rejected one orders nothing.
 /// </summary>
 /// <param name="order">Plans the change that creates a certificate, for an actor.</param>
 /// <param name="requestsOf">Responds to requests on another view of this node.</param>
@@ -21,16 +21,19 @@ internal sealed class HttpsSites(ServiceHost host, ConfigurationEditor editor, S
     /// <summary>Responds like <see cref="ServiceRequests"/>, also to a request without ACME settings.</summary>
     public async Task<ControlReply> RespondAsync(ControlRequest control, string actor)
     {
-        if (control.Services is not { Action: ServiceAction.Add, Service: { } given, Acme: { } acme } request)
+        if (control.Services is not { Action: ServiceAction.Add, Service: { } given } request
+            || (request.Acme is null && !HasDefaultPort(given)))
             return await requests.RespondAsync(control, actor);
         var reply = new ControlReply { Id = control.Id };
         try
         {
-            if (request.Restricted)
+            if (request is { Restricted: true, Acme: not null })
                 throw Rejected(ChangeRejectionKind.Forbidden, RestrictedChanges.Denied("", "ordering a certificate"));
-            var service = Complete(given);
+            var service = Complete(request.Acme is null ? given
+                : given with { Certificates = [.. given.Certificates.Union([given.Id])] });
             request = request with { Service = service };
             control = control with { Services = request };
+            if (request.Acme is not { } acme) return await requests.RespondAsync(control, actor);
             var settings = new CertificateSettings
             {
                 Source = CertificateSource.Acme, Names = NamesOf(service), Acme = acme,
@@ -76,21 +79,27 @@ internal sealed class HttpsSites(ServiceHost host, ConfigurationEditor editor, S
     private static ChangeRejection Unavailable(string cause) =>
         new() { Kind = ChangeRejectionKind.Unavailable, Detail = $"{cause}; the service was not added, so retry" };
 
-    private ServiceDefinition Complete(ServiceDefinition service) => service with
-    {
-        Listen = service.Listen.IsEmpty ? [$"{new HostPort(OnlyVirtualIp(), ServiceListener.HttpsPort)}"]
-            : service.Listen,
-        Certificates = [.. service.Certificates.Union([service.Id])],
-        RedirectToHttps = service.RedirectToHttps
-            ?? (service is { Mode: null or ServiceMode.Http, PlainHttp: not true } ? true : null),
-    };
+    private static bool HasDefaultPort(ServiceDefinition service) =>
+        service is { Listen.IsEmpty: true, Mode: null or ServiceMode.Http or ServiceMode.Passthrough };
 
-    private string OnlyVirtualIp()
+    private ServiceDefinition Complete(ServiceDefinition service)
+    {
+        var port = service is { Certificates.IsEmpty: true, Mode: not ServiceMode.Passthrough }
+            ? ServiceListener.HttpPort : ServiceListener.HttpsPort;
+        var redirects = service is { Mode: null or ServiceMode.Http, Certificates.IsEmpty: false, PlainHttp: not true };
+        return service with
+        {
+            Listen = service.Listen.IsEmpty ? [$"{new HostPort(OnlyVirtualIp(port), port)}"] : service.Listen,
+            RedirectToHttps = service.RedirectToHttps ?? (redirects ? true : null),
+        };
+    }
+
+    private string OnlyVirtualIp(int port)
     {
         List<string> addresses = [.. new ServiceTopology(editor.Current).VirtualIps.Keys];
         return addresses is [var only] ? only : throw Rejected(ChangeRejectionKind.Invalid, new("/listen",
             $"the cluster has {addresses.Count} virtual IPs; name the one to listen on, such as "
-            + new HostPort(addresses.FirstOrDefault("192.168.1.100"), ServiceListener.HttpsPort)));
+            + new HostPort(addresses.FirstOrDefault("192.168.1.100"), port)));
     }
 
     // The order itself follows the rollout of the placeholder.

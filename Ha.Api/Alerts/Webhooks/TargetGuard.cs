@@ -43,7 +43,8 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
             return !System.Net.Mail.MailAddress.TryCreate(url[MailRequest.Scheme.Length..], out _)
                 ? "A mailto: URL must contain exactly one e-mail address."
                 : HasClusterMailServer() || options.MailServer is not null ? null
-                : "E-mail requires a mail server. Set one in the alert settings, or Webhooks:MailServer on every node.";
+                : "E-mail requires a mail server. Set one on the dashboard's Alerts page, or give 'ha-agent apply' a "
+                    + "file with alerts.mailServer.";
         }
 
         if (url.Length > MaxUrl || !Uri.TryCreate(url, UriKind.Absolute, out var target)

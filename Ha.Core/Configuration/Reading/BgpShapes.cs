@@ -23,7 +23,7 @@ internal static class BgpShapes
 
     public static ObjectShape Bgp { get; } = new("bgp", "The BGP sessions that announce the virtual IPs on `lo`",
     [
-        new("localAs", AsNumber, "AS number of the nodes", Required: true),
+        new("localAs", AsNumber, "The AS number of the nodes", Required: true),
         new("neighbors", new ListShape(Neighbor, 1, 64), "Routers", Required: true),
         new("bfd", Flag, "Offer BFD. A router without it still gets a session", "`true`"),
         new("bfdInterval", Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10)),

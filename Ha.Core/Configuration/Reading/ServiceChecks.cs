@@ -142,6 +142,8 @@ internal sealed class ServiceChecks(ServiceTopology topology, DocumentFindings f
             findings.Error(at, $"service {Quote(first.Service.Id)} uses {port} {use}",
                 listener.IsTls && port.Port == ServiceListener.HttpPort
                     ? "for HTTP beside HTTPS, remove this port and turn on `plainHttp` (--plain-http on)"
+                    : first.IsTls && !listener.IsTls && listener.Service.Certificates.IsEmpty
+                    ? "give this service a certificate (--certificate or --acme), or choose another port or virtual IP"
                     : "choose another port or virtual IP, or give the services the same settings");
             return false;
         }

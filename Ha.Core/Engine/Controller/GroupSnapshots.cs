@@ -33,7 +33,8 @@ internal sealed class GroupSnapshots(NodeTable nodes, RunningConfiguration runni
         ImmutableArray<string> active = [.. nodes.Names.Where(node =>
             resources.Any(resource => resource.Nodes.Any(on => on.Node == node && IsRunning(on.State))))];
         var state = StateOf(group, resources, active, placement);
-        var since = times.OfGroup(group.Id, state, active, now.Wall);
+        var runsForMs = active is [var owner] ? cluster.ReportOf(owner, group.Resources[^1].Id)?.ActiveForMs ?? 0 : 0;
+        var since = times.OfGroup(group.Id, state, active, TimeSpan.FromMilliseconds(runsForMs), now.Wall);
         var instanceStart = group.IsClone ? times.OfClone(group.Id, nodes.Names, resources, now.Wall) : null;
         return new GroupSnapshot
         {

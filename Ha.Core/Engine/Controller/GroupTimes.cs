@@ -5,13 +5,17 @@ internal sealed class GroupTimes
 {
     private readonly Dictionary<string, (GroupState State, string Active, DateTimeOffset Since)> groups = [];
     private readonly Dictionary<(string Clone, string Node), DateTimeOffset> instances = [];
+    private readonly HashSet<string> seenActive = [];
 
     /// <summary>When the group's state or its nodes last changed.</summary>
-    public DateTimeOffset OfGroup(string group, GroupState state, ImmutableArray<string> active, DateTimeOffset now)
+    /// <param name="runsFor">By its owner's report. A group may have started before this agent did.</param>
+    public DateTimeOffset OfGroup(
+        string group, GroupState state, ImmutableArray<string> active, TimeSpan runsFor, DateTimeOffset now)
     {
         var key = string.Join(',', active);
         if (!groups.TryGetValue(group, out var last) || last.State != state || last.Active != key)
-            groups[group] = last = (state, key, now);
+            groups[group] = last = (state, key,
+                state == GroupState.Active && seenActive.Add(group) ? now - runsFor : now);
         return last.Since;
     }
 

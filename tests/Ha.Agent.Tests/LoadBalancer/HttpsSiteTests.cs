@@ -51,6 +51,29 @@ public sealed class HttpsSiteTests : IDisposable
     }
 
     [Fact]
+    public async Task SiteWithoutAnOrder_HasTheSameDefaults_UnlessItNamesItsPort()
+    {
+        cluster.AddCertificate("own");
+        ServiceDefinition[] given =
+        [
+            Site("plain") with { Listen = [], Hosts = ["plain.test"] },
+            Site("secure") with { Listen = [], Hosts = ["secure.test"], Certificates = ["own"] },
+            Site("named", 443) with { Hosts = ["named.test"], Certificates = ["own"] },
+        ];
+        foreach (var site in given)
+            Assert.Null((await SendAsync(new() { Action = ServiceAction.Add, Service = site })).Rejection);
+        var tcp = await SendAsync(
+            new() { Action = ServiceAction.Add, Service = Site("db") with { Listen = [], Mode = ServiceMode.Tcp } });
+
+        Assert.True(cluster.Document.Services is
+        [
+            { Listen: [$"{Vip}:80"], RedirectToHttps: null }, { Listen: [$"{Vip}:443"], RedirectToHttps: true },
+            { RedirectToHttps: null },
+        ]);
+        Assert.Equal("/listen", tcp.Rejection!.Errors.Single().Pointer);
+    }
+
+    [Fact]
     public async Task DnsChallenge_IsRepeatedOnlyWithinItsDomain()
     {
         var dns = First with { Challenge = AcmeChallenge.Dns, DnsProvider = "exec", DnsCredentials = ["A=b"] };

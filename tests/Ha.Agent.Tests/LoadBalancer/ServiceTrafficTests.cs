@@ -329,6 +329,7 @@ public sealed class ServiceTrafficTests : IDisposable
             Servers = [.. site.Servers, new() { Address = "127.0.0.1:9442", Tls = ServerTls.Unverified },
                 new() { Address = "app.example.test:80" }],
         }));
+        Assert.Equal(["Up L4OK", "Up L4OK", "Down L4CON"], Try(ChangeWarnings.ConnectionCheck(site)));
         Assert.Empty(Try(site with { BackendLines = ["http-request auth unless { http_auth(elsewhere) }"] }));
     }
 
