@@ -132,11 +132,14 @@ internal sealed class Timeline
         var starts = (from track in tracks
                       from run in track.Runs
                       where run.Kind == RunKind.Running
-                      select (run.On, run.From, IsOwn: run.On == track.Observer)).ToList();
+                      select (run.On, run.From, track.Observer)).ToList();
         List<DateTimeOffset> returns =
         [
             .. absences.Select(static absence => absence.To), .. served.Select(static success => success.From),
-            .. starts.Where(start => start.On == node && start.IsOwn).Select(static start => start.From), Period.Open,
+            .. from start in starts
+               where start.On == node && start.Observer == node && !absences.Exists(one => one.Contains(start.From))
+               select start.From,
+            Period.Open,
         ];
         return from start in starts
                where start.On != node && absences.Concat(failed).Any(period => period.Contains(start.From))
