@@ -73,6 +73,11 @@ public static class ConfigurationDiff
             case (JsonArray before, JsonArray after) when Keys(before) is { } first && Keys(after) is { } second:
                 CompareItems(pointer, (before, first), (after, second), changes, withSecrets);
                 break;
+            // Shortening a new list as a whole would hide its later items.
+            case (null, JsonArray after) when Keys(after) is { Count: > 1 } keys
+                && after.ToJsonString(ConfigurationText.TypeInfo.Options).Length > MaxValueLength:
+                CompareItems(pointer, (new JsonArray(), []), (after, keys), changes, withSecrets);
+                break;
             default:
                 changes.Add(new(pointer, Show(pointer, old, withSecrets), Show(pointer, @new, withSecrets)));
                 break;
