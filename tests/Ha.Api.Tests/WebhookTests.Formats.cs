@@ -124,7 +124,7 @@ public sealed partial class WebhookTests
         using var refused = await shared.Api.Client.PostAsync(
             Path, CommandTests.Json("""{"url":"mailto:night@example.com","format":"mail"}"""));
         var problem = await ApiApplication.ProblemAsync(refused, HttpStatusCode.BadRequest, "malformed-request");
-        Assert.Contains("Webhooks:MailServer", problem.Detail, StringComparison.Ordinal);
+        Assert.Equal("/url", Assert.Single(problem.Errors).Pointer);
     }
 
     private static ClusterEvent Of(int number, EventKind kind, string subject, EventSeverity severity) =>

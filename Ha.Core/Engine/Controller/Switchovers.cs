@@ -5,7 +5,7 @@ namespace Ha.Core.Engine.Controller;
 
 /// <summary>
 /// Compares the groups that ran before a standby, takeover or move with those that run after it, and rolls the command
-/// back when it stops a group because the other nodes fail to run that group.
+/// back when it stops a group because the other nodes fail to run that group, or are lost.
 /// </summary>
 /// <remarks>
 /// Only the coordinator that began a command knows the state before it. A successor reports an outage, but rolls
@@ -22,12 +22,12 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
     public void Begin(string id, Command command)
     {
         // It stops nothing, but the failback that it causes can fail.
-        if (command is Command.Online) begun[id] = new Switchover(command, intents.Current, []);
+        if (command is Command.Online) begun[id] = new Switchover(command, intents.Current, [], []);
         if (!IsSwitchover(command)) return;
         begun[id] = new Switchover(command, intents.Current, [.. running.Active.Groups
             .Where(group => command is Command.Standby standby
                 ? cluster.IsComplete(group.Id, standby.Node) : RunsOn(group).Any())
-            .Select(static group => group.Id)]);
+            .Select(static group => group.Id)], [.. nodes.Peers.Where(nodes.IsMember).Select(static one => one.Name)]);
     }
 
     /// <summary>Forgets the commands that have ended, here or on another coordinator.</summary>
@@ -96,7 +96,7 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
             {
                 if (placement.Blocked || !switchover.Ran.Contains(placement.Group)
                     || running.Active.GroupNamed(placement.Group) is not { } group || !isLost(group, placement)
-                    || FindCause(group) is not { } cause) continue;
+                    || (FindCause(group) ?? FindLost(switchover)) is not { } cause) continue;
                 var undone =
                     FailedIntents.RollBack(switchover.Command, wanted, switchover.Before, running.Active.Groups);
                 if (!undone.SameAs(wanted)) (switchover.Failure, wanted) = ((group.Id, cause), undone);
@@ -122,6 +122,11 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
             .FirstOrDefault();
     }
 
+    // A node that has failed just before the command counts as its target until the deadtime has passed.
+    private Message? FindLost(Switchover switchover) => nodes.Peers
+        .Where(peer => !nodes.IsMember(peer) && switchover.Peers.Contains(peer.Name))
+        .Select(static peer => IncidentMessages.OutageNodeUnreachable(peer.Name)).FirstOrDefault();
+
     private bool IsBanned(List<ResourceGroup> groups, string node) => running.Active.Model.Locations.Any(location =>
         location.Score <= -Score.Infinity && location.Node == node
         && running.Active.GroupNamed(location.Resource) is { } group && groups.Contains(group));
@@ -134,7 +139,9 @@ internal sealed class Switchovers(NodeTable nodes, RunningConfiguration running,
             ? report.Detail : null;
     }
 
-    private sealed record Switchover(Command Command, ClusterIntents Before, ImmutableHashSet<string> Ran)
+    /// <param name="Peers">The other members when it began.</param>
+    private sealed record Switchover(
+        Command Command, ClusterIntents Before, ImmutableHashSet<string> Ran, ImmutableArray<string> Peers)
     {
         /// <summary>The group for which it was rolled back, and why; null while it was not.</summary>
         public (string Group, Message Cause)? Failure { get; set; }

@@ -54,7 +54,9 @@ internal sealed class Timeline
             serving.AddRange(Period.Union(served.Concat(running.SelectMany(period => period.Without(failed))))
                 .SelectMany(period => period.Without(broken)).Select(period => (node, period)));
             evidence.AddRange(failed.Concat(broken));
-            measured.AddRange(probed.Concat(broken));
+            // An observer that failed while clients were still served cannot say when they ceased to be.
+            measured.AddRange(broken.Concat(
+                probed.Where(failure => !served.Exists(success => success.Contains(failure.From + (Blip / 2))))));
             // An observer that has not seen the node fail may be cut off from it, and a stalled agent refutes nothing.
             var witnessed = probed.FindAll(failure => served.Exists(success => success.Contains(failure.From)));
             unattended.AddRange(Of(RunKind.Stalled, node).SelectMany(stall => stall.Without(witnessed)));

@@ -85,6 +85,18 @@ public sealed class WhyScenarios
     }
 
     [Fact]
+    public void StandbyWhosePeerHasJustFailed_IsRolledBack()
+    {
+        var cluster = Started();
+        cluster["s2"].PowerOff();
+        cluster["s1"].Ask(Command(CommandKind.Standby, "s1"));
+        cluster.Run(5 * Second);
+
+        Assert.True(Serves(cluster, "s1"));
+        Assert.Equal(CommandState.Failed, Assert.Single(cluster["s1"].Snapshot.Operations).State);
+    }
+
+    [Fact]
     public void StandbyOfTheLastNode_IsRejectedWithARemedy()
     {
         var cluster = Started();
