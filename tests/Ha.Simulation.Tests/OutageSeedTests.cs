@@ -38,6 +38,7 @@ public sealed class OutageSeedTests
     [InlineData(6786, FaultKind.GracefulStop, "an owner that stops keeps its last answered clients")]
     [InlineData(4476, FaultKind.CutPair, "a node without a view shows no outage")]
     [InlineData(4730, FaultKind.CutPair, "a failure that began while clients were served is an upper bound")]
+    [InlineData(11542, FaultKind.GracefulStop, "an isolated node that shuts down releases when its authority ends")]
     public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, new SeedOptions { Mix = ClusterMix.Outages });

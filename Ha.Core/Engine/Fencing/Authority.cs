@@ -69,9 +69,11 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     public Message? FindLoss()
     {
         NextDeadline = MonotonicTime.Never;
-        if (local.Releasing || nodes.IsLeaving) return null;
+        // A node that shuts down stops by itself, but its handover must not outlast its authority.
+        if (local.Releasing || (nodes.IsLeaving && nodes.View is null)) return null;
         if (nodes.View is null) return FindLossWithoutView();
-        if (nodes.IsPair && pair.Row is { Action: AuthorityAction.ReleaseNow or AuthorityAction.WaitForAll } row)
+        if (nodes is { IsPair: true, IsLeaving: false }
+            && pair.Row is { Action: AuthorityAction.ReleaseNow or AuthorityAction.WaitForAll } row)
             return Holdings.AnyToRelease ? row.Reason : null;
         if (!NeedsProof || !quorum.Current.SeenFullView) return null;
 

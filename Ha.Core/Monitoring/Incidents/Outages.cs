@@ -137,7 +137,8 @@ internal sealed class Outages(ClusterSnapshot cluster, IEnumerable<Track> all, D
         return Split(down.Period,
             [.. Work, .. causes.Where(static one => one.Run.Kind == RunKind.Ordered).Select(static one => one.Period)],
             [.. causes.Where(static one => one.Run.Kind is RunKind.Fault or RunKind.Failover)
-                .Select(static one => one.Period.From).Where(at => !Work.Exists(work => work.Contains(at)))],
+                .Select(static one => one.Period.From).Concat(down.Stalls)
+                .Where(at => !Work.Exists(work => work.Contains(at)))],
             First(RunKind.Ordered)?.Cause, outage);
     }
 

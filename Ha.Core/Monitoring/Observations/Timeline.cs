@@ -10,6 +10,9 @@ internal sealed record Downtime(Period Period, string? Before, string? After)
 
     /// <summary>A node that ran the resources meanwhile, but that clients could not reach.</summary>
     public string? Unreachable { get; init; }
+
+    /// <summary>When the agents of the nodes that ran the resources began to stall.</summary>
+    public List<DateTimeOffset> Stalls { get; init; } = [];
 }
 
 /// <summary>
@@ -90,6 +93,7 @@ internal sealed class Timeline
             {
                 IsUpperBound = down.Without(measured).Concat(down.Within(unattended))
                     .Any(static unseen => unseen.Length > Blip / 2),
+                Stalls = [.. Of(RunKind.Stalled).Where(down.Meets).Select(static stall => stall.From)],
                 Unreachable = failures.Keys.FirstOrDefault(node => down.Within(failures[node])
                     .SelectMany(part => part.Within(Of(RunKind.Running, node)))
                     .Any(part => part.Length >= down.Length / 2)),

@@ -1,3 +1,4 @@
+using Ha.Core.Contracts;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.Incidents;
@@ -52,6 +53,24 @@ public sealed class RecallIncidentTests
         tracked.Run(5);
 
         Assert.Equal(0, Announcements);
+    }
+
+    [Fact]
+    public void OwnerPausesJustAfterASwitchover_ThatOutageIsNotPlanned()
+    {
+        tracked.Cluster["s1"].Ask(HaproxyCluster.Ask(CommandKind.Standby) with { Node = "s1" });
+        tracked.Run(0.5);
+        tracked.Freeze("s2");
+        tracked.Cluster["s2"].AnswersProbes = false;
+        tracked.Cluster.CutBoth("s1", "s2");
+        tracked.Run(3.5);
+        tracked.Cluster.HealAll();
+        tracked.Cluster["s2"].AnswersProbes = true;
+        tracked.Thaw("s2");
+        tracked.Run(15);
+
+        var outages = tracked.IncidentsOf("s1").SelectMany(static incident => incident.Outages);
+        Assert.False(outages.MaxBy(static outage => outage.To - outage.From)!.IsPlanned, $"{tracked}");
     }
 
     [Fact]
