@@ -105,8 +105,10 @@ public sealed class UpkeepTests(ITestOutputHelper output) : ClusterScenario(outp
         WaitUntil(() => Open().TrueForAll(static found => found.Kind != DoctorCheck.Firewall), "a port stays blocked");
 
         Assert.Equal(4, Cli(S1, "doctor", "acknowledge", "witless").ExitCode);
-        Assert.Equal(0,
-            Cli(S2, "doctor", "acknowledge", "receiver", "witness", "administrator", "--reason", "a lab").ExitCode);
+        // The copy is on the node itself.
+        Assert.Equal(["receiver", "backup", "witness", "administrator"], Open().Select(static found => found.Id));
+        Assert.Equal(0, Cli(S2, "doctor", "acknowledge", "receiver", "backup", "witness", "administrator",
+            "--reason", "a lab").ExitCode);
         Assert.Equal(0, Cli(S1, "doctor").ExitCode);
         var export = Cli(S1, "export").Output;
         Assert.Contains("a lab", export, StringComparison.Ordinal);
