@@ -12,9 +12,13 @@ namespace Ha.Core.Engine;
 internal sealed class ClientRecall(
     EngineStep step, EventLog events, LocalResourceSet local, ClusterMembership membership, ClusterFencing fencing)
 {
+    /// <summary>On a busy link, the prober can lose sight of a peer that is gone again and again.</summary>
+    private const int MaxVanishingsInView = 2;
+
     private readonly NodeTable nodes = membership.Nodes;
     private (MonotonicTime From, ViewId View)? absence;
     private MonotonicTime? unseenSince;
+    private (ViewId View, int Count) vanishings = (ViewId.None, 0);
     private MonotonicTime returnedAt;
 
     public void Note(LoopStalled stall) => NoteAbsence(step.At - stall.Gap);
@@ -45,18 +49,23 @@ internal sealed class ClientRecall(
     // A lost peer may be an owner for as long as it answers ARP. An announcement before that would contest its clients.
     private void FindVanishedPeers()
     {
+        if (vanishings.View != nodes.ViewId) vanishings = (nodes.ViewId, 0);
         var hasVanished = false;
         foreach (var peer in nodes.Peers)
         {
             if (peer.State == NodeState.Left || (nodes.IsMember(peer) && !(peer.Echo.SentAt < unseenSince))) continue;
             hasVanished = membership.Sightings.IsUnresolved(peer.Name, resource: null);
             if (hasVanished) continue;
-            unseenSince ??= step.At;
+            if (vanishings.Count < MaxVanishingsInView) unseenSince ??= step.At;
             return;
         }
 
         if (hasVanished && unseenSince is { } from)
+        {
             (absence, returnedAt) = ((MonotonicTime.Min(from, absence?.From ?? from), ViewId.None), step.At);
+            vanishings.Count++;
+        }
+
         unseenSince = null;
     }
 

@@ -56,6 +56,24 @@ public sealed class RecallIncidentTests
     }
 
     [Fact]
+    public void ProberKeepsLosingSightOfALostPeer_TheAnnouncementsAreBounded()
+    {
+        var gone = new NodeSighting(ScenarioCluster.Group, "s2", Sight.Blind, Sight.Failed) { IsUnresolved = true };
+        tracked.PowerOff("s2");
+        tracked.Run(8);
+
+        for (var time = 0; time < 5; time++)
+        {
+            tracked.Cluster["s1"].Observes(gone);
+            tracked.Run(1);
+            tracked.Cluster["s1"].Observes();
+            tracked.Run(1);
+        }
+
+        Assert.Equal(2, Announcements);
+    }
+
+    [Fact]
     public void OwnerPausesJustAfterASwitchover_ThatOutageIsNotPlanned()
     {
         tracked.Cluster["s1"].Ask(HaproxyCluster.Ask(CommandKind.Standby) with { Node = "s1" });
