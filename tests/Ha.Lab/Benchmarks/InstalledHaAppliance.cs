@@ -25,7 +25,13 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
     {
         LabClock.WaitUntil(() => IsSettled(lab), WaitTimeout, () => On(lab.S1).Try("ha-agent", "status").Output);
         if (lab.Vip.IsOnlyOn(lab.S1)) return;
-        foreach (var node in lab.Nodes.Skip(1)) On(node).Run("ha-agent", "standby", "--wait");
+        // A node that has just booted is no target until its peers have reached its ports.
+        foreach (var node in lab.Nodes.Skip(1))
+        {
+            LabClock.WaitUntil(() => On(node).Try("ha-agent", "standby", "--wait").ExitCode == 0, WaitTimeout,
+                () => On(node).Try("ha-agent", "status").Output);
+        }
+
         foreach (var node in lab.Nodes.Skip(1)) Return(node);
     }
 
