@@ -6,7 +6,8 @@
 #                                       failures, false failovers under load, idle cost, failback; takes half an hour
 #   installed   --runs 11 --minutes 1   the package with setup's defaults against Debian's keepalived, on systemd
 #                                       hosts: power loss, pause, stall, HAProxy killed, switchover, memory, CPU, starts
-#   majority    --runs 5                only its last part: the package with a witness, and on three nodes
+#   majority    --runs 5                the package with a witness and on three nodes, against keepalived: power loss,
+#                                       pause, stall
 #   load        --runs 5                a node's CPU for a request over HTTP, HTTPS, HTTP/2 and a new TLS connection:
 #                                       the package, a hand-written HAProxy, nginx, Caddy and Traefik; needs micromamba
 #   clients     --runs 5                the package against keepalived: CPU and resets with many open connections

@@ -14,6 +14,7 @@
 #                                  together: all), packages (systemd hosts), machines (virtual machines)
 #   ./test.sh faults [--seed N] [--minutes 15] [--only KIND] [--topology NAME] [--labs N] [--list]
 #   ./test.sh faults --guarantees all [--seed N] [--minutes 15]
+#   ./test.sh faults --majority witness,three [--seed N] [--minutes 15]
 #                                  random faults on a real cluster (docs/internals/fault-injection.md)
 #   ./test.sh seeds [100000] [--from N]
 #                                  the simulator with that many seeds (docs/internals/simulation-testing.md)

@@ -17,6 +17,7 @@ internal sealed class SafetyFeature : Feature
     private readonly AgentContext agent;
     private readonly AgentReports reports;
     private readonly ArbiterCalls arbiter;
+    private readonly WitnessVotes votes;
     private readonly CessionFile cession;
     private readonly Watchdog? watchdog;
 
@@ -28,9 +29,11 @@ internal sealed class SafetyFeature : Feature
         Fences = new(
             agent.Node, agent.Paths.ConfigDirectory, agent.Groups, agent.Inputs.TryPost, watchdog?.Defect?.Text);
         arbiter = new(Identity, ArbiterProgram.Own, agent.Inputs.TryPost);
+        votes = new(agent.Inputs.TryPost, text => reports.Log(LogLevel.Warning, text));
         cession = new(agent.Paths.StateDirectory, agent.Inputs.TryPost, text => reports.Log(LogLevel.Warning, text));
         Fences.Configure(agent.Configuration.Safety);
         arbiter.Configure(agent.Configuration.Safety);
+        votes.Configure(agent.Configuration);
         if (watchdog is null) return;
         reports.Log(LogLevel.Info, watchdog.Description);
         watchdog.RequireAuthority(() => agent.Authority.IsValid(LoopClocks.Monotonic),
@@ -45,6 +48,7 @@ internal sealed class SafetyFeature : Feature
     {
         routes.OnEffect<FenceNode>(Fences.Run);
         routes.OnEffect<QueryArbiter>(arbiter.Submit);
+        routes.OnEffect<AskWitness>(votes.Send);
         routes.OnEffect<StoreCession>(cession.Store);
         routes.OnBlockingRequest(ControlMethod.Power, call => call.Request.Node is { } node
             ? call.Reply with { Power = Fences.QueryStatus(node) } : call.Fail("method power needs the field node"));
@@ -54,6 +58,7 @@ internal sealed class SafetyFeature : Feature
     {
         Fences.Configure(configuration.Safety);
         arbiter.Configure(configuration.Safety);
+        votes.Configure(configuration);
         watchdog?.Configure(configuration.Safety);
     }
 
@@ -72,6 +77,7 @@ internal sealed class SafetyFeature : Feature
     {
         watchdog?.Dispose();
         arbiter.Dispose();
+        votes.Dispose();
         Fences.Dispose();
     }
 }

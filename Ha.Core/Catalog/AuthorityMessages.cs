@@ -65,6 +65,9 @@ public static class AuthorityMessages
         Message.Of($"Node {node} reaches neither {peer} nor the arbiter and releases its resources when its authority "
             + $"expires. Its watchdog, if any, enforces this.");
 
+    public static Message AuthorityServesUnderLease(string node, string peer) =>
+        Message.Of($"Node {node} serves the virtual IPs of {peer} with the witness's vote, and waits for the grant.");
+
     public static Message AuthorityPassiveWithoutArbiter(string node, string peer) =>
         Message.Of($"Node {node} reaches neither {peer} nor the arbiter and stays passive.");
 
@@ -112,6 +115,8 @@ public static class AuthorityMessages
     public static Message AuthorityNoPingNode() => Message.Of($"the node reaches neither its peer nor a ping node");
 
     public static Message AuthorityUnreached() => Message.Of($"clients reach the peer, and not this node");
+
+    public static Message AuthorityAwaitsGrant() => Message.Of($"the node waits for the arbiter's grant");
 
     public static Message AuthorityNoArbiter() => Message.Of($"the node reaches neither its peer nor the arbiter");
 

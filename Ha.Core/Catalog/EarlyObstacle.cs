@@ -5,9 +5,9 @@ public enum EarlyObstacle
 {
     None = 0,
     Off = 1,
-    NotAPair = 2,
+    SingleNode = 2,
 
-    /// <summary>Fencing, a watchdog, an arbiter, votes or the veto mode decide who may take over.</summary>
+    /// <summary>Fencing, a watchdog, etcd, votes, the veto mode or the quorum policy decide who takes over.</summary>
     Protection = 3,
     VrrpBridge = 4,
 
@@ -36,4 +36,17 @@ public enum EarlyObstacle
 
     /// <summary>The node has backed off after repeated false alarms.</summary>
     Suspended = 25,
+
+    /// <summary>The owner's kernel has no gate for the lease by majority.</summary>
+    NoGate = 26,
+
+    /// <summary>Too few voters respond to the owner in time.</summary>
+    SlowVoter = 27,
+    NoSuccessor = 28,
+
+    /// <summary>The node does not know the lease by majority.</summary>
+    PreviousRelease = 29,
+
+    /// <summary>The node's vote still opens the gate of a former member. Nothing may start.</summary>
+    VoteOutstanding = 30,
 }

@@ -11,6 +11,10 @@ public static class EarlyTakeoverMessages
         Message.Of($"Node {node} could not take over {resource} early, so a failover waits for the deadtime; output: "
             + $"{output:text}");
 
+    public static Message EarlyTakeoverGateFailed(string output) =>
+        Message.Of($"The nftables table ha_gate could not be installed, so a failover waits for the deadtime; output: "
+            + $"{output:text}");
+
     public static Message EarlyTakeoverOwnerReturned(string owner, TimeSpan silence) =>
         Message.Of($"Node {owner} responds again after {silence}. The early takeover ends as a switchover.");
 
@@ -30,6 +34,9 @@ public static class EarlyTakeoverMessages
     public static Message EarlyTakeoverApplies(TimeSpan delay, IReadOnlyList<string> groups) =>
         Message.Of($"after {delay:exact} of silence for {groups}");
 
+    public static Message EarlyTakeoverByMajority(TimeSpan delay, IReadOnlyList<string> groups) =>
+        Message.Of($"after {delay:exact} of silence for {groups}, with the votes of a majority");
+
     public static Message EarlyTakeoverExcludes(string group, Message reason) =>
         Message.Of($"not for {group}, because {reason}");
 
@@ -43,9 +50,9 @@ public static class EarlyTakeoverMessages
         {
             EarlyObstacle.None => Message.None,
             EarlyObstacle.Off => Message.Of($"it is off; run 'ha-agent early-takeover on' to enable it"),
-            EarlyObstacle.NotAPair => Message.Of($"the cluster does not have two nodes"),
+            EarlyObstacle.SingleNode => Message.Of($"the cluster has only one node"),
             EarlyObstacle.Protection =>
-                Message.Of($"fencing, a watchdog, an arbiter, votes or the veto mode decide who may take over"),
+                Message.Of($"fencing, a watchdog, etcd, votes, the veto mode or `noQuorumPolicy` decide the takeover"),
             EarlyObstacle.VrrpBridge => Message.Of($"the VRRP bridge is on"),
             EarlyObstacle.VirtualServers => Message.Of($"the connections of virtual servers cannot drain"),
             EarlyObstacle.TooManyAddresses => Message.Of($"the cluster has more than {maxAddresses} virtual IPs"),
@@ -61,5 +68,11 @@ public static class EarlyTakeoverMessages
             EarlyObstacle.NoNeighbour =>
                 Message.Of($"no gateway or other neighbour responds to {node}, which cannot verify its own network"),
             EarlyObstacle.Suspended => Message.Of($"{node} has suspended it after repeated false alarms"),
+            EarlyObstacle.NoGate => Message.Of($"{node} has not installed the nftables table ha_gate"),
+            EarlyObstacle.SlowVoter => Message.Of(
+                $"the witness or a peer does not respond to {node} in time; it may be down, slow or not upgraded"),
+            EarlyObstacle.NoSuccessor => Message.Of($"no node is ready to take over from {node}"),
+            EarlyObstacle.PreviousRelease => Message.Of($"{node} runs the previous release; upgrade it"),
+            EarlyObstacle.VoteOutstanding => Message.Of($"the vote of {node} for an unreachable node has not expired"),
         };
 }

@@ -18,11 +18,38 @@ public sealed record EarlyTakeoverScope(TimeSpan Delay, EarlyObstacle Obstacle,
 
     public static EarlyTakeoverScope Off { get; } = new(TimeSpan.Zero, EarlyObstacle.Off, [], []);
 
+    /// <summary>The timers of the lease by majority; null in an unprotected pair, and without addresses.</summary>
+    public LeaseTimes? Lease { get; private init; }
+
+    /// <summary>What nodes must agree on to share a lease: the voters, the timers and the addresses.</summary>
+    public string Terms { get; private init; } = "";
+
+    /// <param name="bits">One for each of <see cref="Addresses"/>.</param>
+    public IEnumerable<string> Select(ushort bits) => Addresses.Where((_, index) => ((bits >> index) & 1) != 0);
+
     public static EarlyTakeoverScope Of(TimeSpan? configured, ActiveConfiguration active)
     {
         if (configured is not { } delay) return Off;
-        var obstacle = active.Protection is ProtectionMode.SingleNode or ProtectionMode.Quorum ? EarlyObstacle.NotAPair
-            : active.Protection != ProtectionMode.Unprotected ? EarlyObstacle.Protection
+        if (!HasVoters(active)) return Of(delay, active, active.Protection == ProtectionMode.Unprotected);
+        var scope = Of(delay > LeaseTimes.MinDelay ? delay : LeaseTimes.MinDelay, active, isPermitted: true);
+        return scope.Addresses.IsEmpty ? scope : scope with
+        {
+            Lease = new(scope.Delay),
+            Terms = $"{active.Model.Nodes.Length} {scope.Delay} "
+                + string.Join(' ', scope.Addresses.Select(id => active.Find(id)!.Vip!.Address)),
+        };
+    }
+
+    // Where a node without a majority may serve, or is fenced, the lease would contradict that.
+    private static bool HasVoters(ActiveConfiguration active) =>
+        active is { Safety.Watchdog: null, Votes.IsEmpty: true, Model.Options.FencingEnabled: false }
+        && active is { Protection: ProtectionMode.Arbiter, Safety.Witness: not null }
+            or { Protection: ProtectionMode.Quorum, Model.Options.NoQuorumPolicy: NoQuorumPolicy.Stop };
+
+    private static EarlyTakeoverScope Of(TimeSpan delay, ActiveConfiguration active, bool isPermitted)
+    {
+        var obstacle = active.Protection == ProtectionMode.SingleNode ? EarlyObstacle.SingleNode
+            : !isPermitted ? EarlyObstacle.Protection
             : !active.Vrrp.IsEmpty ? EarlyObstacle.VrrpBridge
             : !active.VirtualServers.IsEmpty ? EarlyObstacle.VirtualServers : EarlyObstacle.None;
         if (obstacle != EarlyObstacle.None) return new(delay, obstacle, [], []);

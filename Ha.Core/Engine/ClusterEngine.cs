@@ -216,6 +216,13 @@ public sealed class ClusterEngine
                 break;
             case StallExpected pause:
                 membership.Stalls.Expect(pause);
+                if (pause == StallExpected.Restart) controller.Lease.ExpectRestart();
+                break;
+            case WitnessVoted vote:
+                controller.Lease.Note(vote);
+                break;
+            case GateChanged gate:
+                controller.Lease.Note(gate);
                 break;
             case LoopStalled stall:
                 membership.Note(stall);
@@ -275,6 +282,12 @@ public sealed class ClusterEngine
         {
             membership.BeginGeneration(arrival, message);
             controller.NoteRestart(peer);
+        }
+
+        if (message.Type.SequenceEqual(MessageTypes.Lease))
+        {
+            controller.Lease.Receive(peer, message);
+            return;
         }
 
         if (!transport.TryDeliver(arrival, ref message)) return;

@@ -134,6 +134,7 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
 
     private bool HasReplacedUs(NodeReport report) =>
         report.View != nodes.ViewId.ToString() && report.View != ViewId.None.ToString()
-        && local.All.Any(resource => resource is { State: ResourceState.Started, IsUnmanaged: false }
+        && local.All.Any(resource =>
+            resource is { State: ResourceState.Started, IsUnmanaged: false, IsGatedClaim: false }
             && running.BelongsToOne(resource.Definition.Id) && report.Runs(resource.Definition.Id));
 }

@@ -76,6 +76,9 @@ internal static class ClusterFields
     /// <summary>The silence, in ms and hex, after which the peer may take the sender's virtual IPs early.</summary>
     public static ReadOnlySpan<byte> EarlyTakeover => "et"u8;
 
+    /// <summary>A <see cref="LeaseMessage"/>.</summary>
+    public static ReadOnlySpan<byte> Lease => "ls"u8;
+
     /// <summary>In a leave message: the sender will not serve before it has rejoined its peer.</summary>
     public static ReadOnlySpan<byte> CedesGrant => "cg"u8;
 

@@ -17,8 +17,8 @@ public sealed class EngineArchitectureTests() : ArchitectureRules(typeof(Cluster
     [InlineData("Membership", "ClusterMembership", "LocalStalls OwnNetwork ServedAddresses Sightings SilentOwner ViewChange")]
     [InlineData("Fencing", "ClusterFencing", "Fencer ManualFencing QuorumTracker Reachability SplitEvidence")]
     [InlineData("Controller", "ClusterController",
-        "AwaitedDocument ChangeWatch CommandTracker ForwardedCommand HeartbeatSharing KnownCluster PlacementCommands "
-        + "ServerCommands")]
+        "AwaitedDocument ChangeWatch CommandTracker ForwardedCommand HeartbeatSharing KnownCluster MajorityLease "
+        + "PlacementCommands ServerCommands")]
     [InlineData("Configuration", "ConfigurationStore", "ConfigurationChanges Submissions")]
     public void Component_IsUsedOnlyThroughItsEntryTypeAndItsExports(string component, string entry, string exports)
     {

@@ -9,13 +9,16 @@ namespace Ha.EndToEnd.Tests;
 /// <summary>The pair of setup with a real witness, and clients that keep their connections.</summary>
 public sealed class WitnessFaultTests(ITestOutputHelper output) : ClusterScenario(output)
 {
-    [Fact]
-    public void ShutdownWithoutTheWitnessAndInterruptionsCutNothing_AndAnIsolatedOwnerYields()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void ShutdownWithoutTheWitnessAndInterruptionsCutNothing_AndAnIsolatedOwnerYields(bool takesOverEarly)
     {
         BuildAndServe(TimerProfile.Setup, haproxy: ReferenceHaproxy.Setup);
         var (lab, from) = (Cluster.Lab, LabClock.Now);
         foreach (var node in Cluster.Nodes)
             node.Node.Run("ip", "route", "replace", "default", "via", lab.Gateway.Address);
+        if (!takesOverEarly) S1.Node.Run("ha-agent", "early-takeover", "off", "--wait");
         using var witness = new LabWitness(lab);
         witness.AddTo(arguments => S1.Node.Start(["/run/lab/ha-agent/ha-agent", .. arguments]));
         AwaitGrant();
@@ -23,6 +26,8 @@ public sealed class WitnessFaultTests(ITestOutputHelper output) : ClusterScenari
         {
             StopStandbyWithout(witness);
             Interrupt();
+            // With early takeover, a stall moves the address: see MajorityLeaseTests.
+            if (!takesOverEarly) Stall();
             var ended = LabClock.Now;
             WaitUntil(() => clients.HaveEndedWaiting(ended), "the clients still wait");
             Assert.True(clients.Cut == 0, $"{clients.Problem}\n{S1.Transcript}");
@@ -59,6 +64,10 @@ public sealed class WitnessFaultTests(ITestOutputHelper output) : ClusterScenari
         Last(3);
         end();
         AwaitGrant();
+    }
+
+    private void Stall()
+    {
         S1.Node.Freeze(HaNode.AgentProcess);
         Last(1.6);
         S1.Node.Thaw(HaNode.AgentProcess);

@@ -11,7 +11,7 @@ namespace Ha.Machines.Tests;
 /// </summary>
 public sealed class PauseTests(ITestOutputHelper output) : MachineScenario(output)
 {
-    private const int Port = 8080;
+    internal const int Port = 8080;
 
     // An emulated machine needs seconds to respond at times.
     private const string Document = $$"""
@@ -46,7 +46,7 @@ public sealed class PauseTests(ITestOutputHelper output) : MachineScenario(outpu
     }
 
     // A server that keeps its connections open, a gateway, and the kernel's modules, which load slowly here.
-    private static void Serve(Machine machine)
+    internal static void Serve(Machine machine)
     {
         machine.Write("/run/serve", $"""
             while read -r method _; do [ "$method" != GET ] || echo "fine {machine.Name}"; done

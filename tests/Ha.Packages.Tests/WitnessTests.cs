@@ -33,7 +33,7 @@ public sealed class WitnessTests : PackageScenario
         });
         WaitUntilReadyForFailover(S2);
         Follow("Add a witness");
-        AwaitHolder("s1");
+        RelyOnTheGrantAlone();
         var began = LabClock.Now;
 
         Lab.Switch.Cut(S1.Host);
@@ -90,6 +90,7 @@ public sealed class WitnessTests : PackageScenario
         }
 
         Assert.DoesNotContain(Lab.Vip.Ownership.Changes, change => change.At >= began);
+        RelyOnTheGrantAlone();
         Lab.Switch.Cut(S1.Host);
         WaitUntilServedBy(S2);
         Assert.Equal(4, S2.Try("ha-agent", "witness", "remove").ExitCode);
@@ -164,6 +165,15 @@ public sealed class WitnessTests : PackageScenario
         (node, line) => Both.Append(s3).Single(server => server.Host.Name == node).Start("bash", "-c", line),
         static _ => Assert.Fail("no reboot is needed"), output.WriteLine).Run(Recipe.Read(
             File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "docs/operating", page)), title));
+
+    // With early takeover, an isolated owner keeps the address behind its closed gate.
+    private void RelyOnTheGrantAlone()
+    {
+        AwaitHolder("s1");
+        S1.Run("ha-agent", "early-takeover", "off", "--wait");
+        foreach (var server in Both)
+            Eventually(() => server.Try("nft", "list", "table", "netdev", "ha_gate").ExitCode != 0, server.Diagnostics);
+    }
 
     private void AwaitHolder(string node)
     {

@@ -21,7 +21,7 @@ public sealed class ReachMatrixTests
     {
         const Blocked AllButSsh = Blocked.Heartbeats | Blocked.ServicePorts | Blocked.Icmp | Blocked.OtherPorts;
         var (profile, plan) = Enumerable.Range(0, ReachMatrix.Size).Select(static seed => ReachMatrix.Draw((ulong)seed))
-            .First(static cell => cell.Profile.EarlyTakeover is not null && cell.Plan.Faults
+            .First(static cell => cell.Profile.StallTolerance is not null && cell.Plan.Faults
                 is [{ Node: 1, Amount: (int)(AllButSsh | Blocked.Inbound | Blocked.WithTracking) }]);
 
         var result = SimulationRun.Of(profile with { HidesClients = true }, plan, seed: 1);

@@ -46,6 +46,9 @@ public enum ClusterMix
 
     /// <summary>The same clusters with their records of outages, and faults that overlap.</summary>
     Outages = 11,
+
+    /// <summary>Those with a lease by majority, and faults that overlap within its timers.</summary>
+    Leases = 12,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

@@ -55,6 +55,7 @@ public static class SimulationRun
         options = options.Of(seed);
         if (options.Mix == ClusterMix.Guarantees) return GuaranteeDraw.Draw(new SplitMix64(seed ^ 0x6A7E));
         if (options.Mix == ClusterMix.Outages) return OverlapDraw.Draw(new SplitMix64(seed ^ 0x0A7A));
+        if (options.Mix == ClusterMix.Leases) return LeaseDraw.Draw(new SplitMix64(seed ^ 0x1EA5));
         if (options.Mix == ClusterMix.Reach) return ReachMatrix.Draw(seed);
         if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
         if (options.Mix == ClusterMix.Witness) options = options with { Nodes = 2, Mode = SafetyMode.Arbiter };

@@ -11,10 +11,11 @@ using Ha.Core.Primitives;
 namespace Ha.Agent.Addresses.Vips;
 
 /// <summary>
-/// Renews the leases of virtual IPs while this node has authority, restores lost addresses, and removes stray ones.
+/// Renews the leases of virtual IPs while this node has authority or a gate guards them, restores lost addresses, and
+/// removes stray ones.
 /// </summary>
 internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks callbacks, RouteSocket routes,
-    VirtualIpResource resource, EventRateLimit rateLimit)
+    VirtualIpResource resource, EventRateLimit rateLimit, AddressGate gate)
 {
     public static readonly TimeSpan NoAuthorityPause = TimeSpan.FromMilliseconds(50);
 
@@ -38,7 +39,7 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
         int errno;
         lock (vip.Gate)
         {
-            if (!callbacks.MayClaim())
+            if (!callbacks.MayClaim() && !gate.IsArmed(vip))
             {
                 vip.NextRenewal = now + NoAuthorityPause;
                 return;

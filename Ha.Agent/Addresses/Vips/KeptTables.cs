@@ -14,14 +14,14 @@ internal sealed class KeptTables
     private static readonly string[] Prefixes =
         [DrainRules.SilentPrefix, DrainRules.ForwardingPrefix, DrainRules.LocalPrefix, DrainRules.ReturningPrefix];
 
-    // The table of the previous agent keeps forwarding until this one has decided about it.
+    // The previous agent's tables keep forwarding, or keep a gate closed, until this one has decided about them.
     private ImmutableDictionary<TableName, long?> all =
-        ImmutableDictionary<TableName, long?>.Empty.Add(Forwarded, null);
+        ImmutableDictionary<TableName, long?>.Empty.Add(Forwarded, null).Add(GateRules.Table.Id, null);
 
     /// <summary>The revision is null while the table is being installed.</summary>
     public ImmutableDictionary<TableName, long?> All => Volatile.Read(ref all);
 
-    public static bool IsOwn(TableName table) => table == Forwarded || table == Probes
+    public static bool IsOwn(TableName table) => table == Forwarded || table == Probes || table == GateRules.Table.Id
         || (table.Family is "arp" or "netdev" or "ip6"
             && Array.Exists(Prefixes, prefix => table.Name.StartsWith(prefix, StringComparison.Ordinal)
                 && table.Name[prefix.Length..].All(char.IsAsciiHexDigit)));

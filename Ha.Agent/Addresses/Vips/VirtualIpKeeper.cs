@@ -4,6 +4,7 @@ using Ha.Agent.Linux.Programs;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Driver;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
@@ -33,6 +34,7 @@ internal sealed class VirtualIpKeeper : IDisposable
     private readonly DroppedRoutes droppedRoutes;
     private readonly EventRateLimit rateLimit = new();
     private readonly ManagedAddresses addresses = new();
+    private readonly AddressGate gate;
     private readonly AddressLeases leases;
     private readonly AddressLinks links;
     private readonly OwnerDiscovery owners;
@@ -67,7 +69,8 @@ internal sealed class VirtualIpKeeper : IDisposable
         frames = new("address probes", announcer.Budget);
         resource = CreateResource(routes);
         probes = new ConflictProbes(resource, frames, callbacks.Peers.NodeOf);
-        leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit);
+        gate = new AddressGate(callbacks, new("the gate"));
+        leases = new AddressLeases(addresses, callbacks, routes, resource, rateLimit, gate);
         links = new AddressLinks(addresses, callbacks, resource, rateLimit);
         owners = new OwnerDiscovery(addresses, callbacks, routes, frames, resource);
         routers = new RouterUpdates(callbacks, routes, frames);
@@ -124,6 +127,13 @@ internal sealed class VirtualIpKeeper : IDisposable
         Changed();
     }
 
+    /// <summary>Loop: operates the gate. Its table may be replaced once it is free.</summary>
+    public void Obey(SetGate order)
+    {
+        gate.Obey(order);
+        if (order.Order == GateOrder.Free) LoopCalls.Signal(wake);
+    }
+
     /// <summary>Loop: a virtual IP was claimed, given back or reconfigured.</summary>
     public void Changed()
     {
@@ -161,6 +171,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         neighbours.Dispose();
         reader.Dispose();
         callbacks.Paths.Dispose();
+        gate.Dispose();
         frames.Dispose();
         routes.Dispose();
         wake.Dispose();
@@ -311,7 +322,9 @@ internal sealed class VirtualIpKeeper : IDisposable
         returning.End();
         callbacks.Paths.Return(callbacks.Paths.Borrowed);
         while (moves.TryDequeue(out var move)) move();
-        if (leaving) leases.MakePermanent();
+        if (!leaving) return;
+        leases.MakePermanent();
+        gate.End();
     }
 
     private void Turn()
@@ -348,6 +361,7 @@ internal sealed class VirtualIpKeeper : IDisposable
         }
 
         returning.Advance(addresses.All, now);
+        gate.Advance(addresses.All, observed, now);
         owners.ReportOwners();
         interfaces.Advance(observed, addresses.All, now);
         awaited.Advance(now);

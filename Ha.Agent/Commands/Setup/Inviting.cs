@@ -5,7 +5,9 @@ using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Node.Configuration;
 using Ha.Agent.Node.State;
 using Ha.Core.Compatibility.HeartbeatFiles;
+using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Agent.Commands.Setup;
 
@@ -31,8 +33,8 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
             + $"(the code works once and expires in {ValueText.Duration(Invitation.Lifetime)}):");
         Console.Out.WriteLine();
         var otherPort = port == Invitation.Port ? "" : $" --port {port}";
-        var isBridged = ConfigurationFiles.Read(paths.StateDirectory, configuration, TimeProvider.System).Active
-            is { Vrrp.IsEmpty: false };
+        var active = ConfigurationFiles.Read(paths.StateDirectory, configuration, TimeProvider.System).Active;
+        var isBridged = active is { Vrrp.IsEmpty: false };
         Console.Out.WriteLine(
             $"    ha-agent setup --join {host}{otherPort} --code {code}{(isBridged ? " --from-keepalived" : "")}");
         Console.Out.WriteLine();
@@ -48,6 +50,7 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
 
         Console.Out.WriteLine($"{joined} has joined.");
         if (access.Dashboard is { } dashboard) ShowDashboard(dashboard, host);
+        if (active is { Protection: ProtectionMode.Unprotected } && !isBridged) OfferWitness(active.EarlyTakeover);
         return ExitCode.Done;
     }
 
@@ -146,6 +149,12 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         Console.Out.WriteLine("By default, the dashboard and the API admit only private networks and the nodes' own. "
             + "To admit another, run `ha-api network add NETWORK` on any node");
     }
+
+    private static void OfferWitness(EarlyTakeoverScope early) => Console.Out.WriteLine(
+        "\nRecommended: add a witness, or both nodes serve in a network partition. Any third Linux machine can be one"
+        + (early.Addresses.IsEmpty || early.Delay > LeaseTimes.MinDelay ? ""
+            : $", and a failover then takes about {ValueText.Duration(LeaseTimes.MinDelay)}")
+        + ":\n\n    ha-agent witness add HOST\n");
 
     private static IPAddress? Address(string text) =>
         IPAddress.TryParse(text, out var address) ? address : HostNetwork.Resolve(text);

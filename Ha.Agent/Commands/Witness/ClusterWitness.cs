@@ -5,7 +5,6 @@ using Ha.Agent.Safety.Arbiter;
 using Ha.Agent.Safety.Witness;
 using Ha.Core.Configuration;
 using Ha.Core.Configuration.Documents;
-using Ha.Core.Configuration.Setup;
 using Ha.Core.Contracts;
 
 namespace Ha.Agent.Commands.Witness;
@@ -36,8 +35,10 @@ internal sealed class ClusterWitness(AgentPaths paths, string reason)
         var code = Submit(WitnessSetup.With(present, witness with { Lease = present.Fencing?.Witness?.Lease }));
         if (code != ExitCode.Done) return code;
         Console.Out.WriteLine($"{host} is the witness. In a network partition, only one node serves.");
-        if (EarlyTakeoverDefaults.AreUsed(present))
-            Console.Out.WriteLine("Early takeover and the stall tolerance do not apply while there is a witness.");
+        if (present.Options?.EarlyTakeover is not null)
+            Console.Out.WriteLine("Early takeover now needs the witness's vote; see 'ha-agent status --verbose'.");
+        if (present.Options?.StallTolerance is not null)
+            Console.Out.WriteLine("The stall tolerance does not apply while there is a witness.");
         AdviseRemoval(present.Fencing?.Witness);
         return ExitCode.Done;
     }

@@ -13,6 +13,9 @@ internal enum WitnessVerb : byte
     Activate = 3,
 
     Response = 4,
+
+    /// <summary>The value is a request of the lease by majority, and that of the response is the vote.</summary>
+    Vote = 5,
 }
 
 /// <summary>
@@ -57,7 +60,7 @@ internal readonly ref struct WitnessPacket(Span<byte> datagram)
     }
 
     /// <summary>Writes all fields but the cluster and the nonce, and signs the datagram.</summary>
-    public void Seal(WitnessVerb verb, Guid revision, ReadOnlySpan<byte> value, ReadOnlySpan<byte> key)
+    public void Seal(WitnessVerb verb, Guid revision, scoped ReadOnlySpan<byte> value, ReadOnlySpan<byte> key)
     {
         bytes[RevisionAt..].Clear();
         _ = revision.TryWriteBytes(bytes[RevisionAt..]);

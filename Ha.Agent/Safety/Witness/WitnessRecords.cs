@@ -1,11 +1,13 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Core.Primitives;
+using Ha.Core.Protocol;
 
 namespace Ha.Agent.Safety.Witness;
 
 /// <summary>
-/// The witness: one record for each cluster, in memory, with a compare-and-swap. It neither reads a record nor times a
-/// lease. The nodes do that, and wait a whole lease when they find their record lost.
+/// The witness: one record for each cluster, in memory, with a compare-and-swap. It neither reads a record nor times
+/// its grant. The nodes do that, and wait a whole lease when they find their record lost. It also votes in the lease by
+/// majority.
 /// </summary>
 internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> log)
 {
@@ -26,8 +28,9 @@ internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> 
         if (now >= nextScan) Scan(now);
         var packet = new WitnessPacket(datagram);
         if (datagram.Length != WitnessPacket.Length || clusters.GetValueOrDefault(packet.Cluster) is not { } cluster
-            || !packet.IsSignedWith(cluster.SigningKey)
-            || !cluster.Budget.Admits(packet.Nonce, packet.Revision == cluster.Revision, now)) return Ignore(now);
+            || !packet.IsSignedWith(cluster.SigningKey)) return Ignore(now);
+        if (packet.Verb == WitnessVerb.Vote && cluster.Code is null) return Vote(cluster, packet, now);
+        if (!cluster.Budget.Admits(packet.Nonce, packet.Revision == cluster.Revision, now)) return Ignore(now);
         if (cluster.Code is { } code)
         {
             if (packet.Verb == WitnessVerb.Activate) Activate(code, cluster.Credential, packet.Value.ToArray());
@@ -47,6 +50,18 @@ internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> 
         nextScan = now + Second;
         if (FileErrors.OrDefault(directory.Clusters) is not { } present) return;
         clusters = present.ToDictionary(static id => id, id => clusters.GetValueOrDefault(id) ?? Load(id));
+    }
+
+    // The voter ignores replays by their serial numbers, so votes need no budget, and use none of the grant's.
+    private static bool Vote(ServedCluster cluster, WitnessPacket packet, MonotonicTime now)
+    {
+        cluster.Voter ??= new(now);
+        if (LeaseMessage.Read(packet.Value) is not { } request
+            || cluster.Voter.Vote(request, cluster.Context, now) is not { } vote) return false;
+        Span<byte> value = stackalloc byte[LeaseMessage.Length];
+        vote.Write(value);
+        packet.Seal(WitnessVerb.Response, Guid.Empty, value, cluster.SigningKey);
+        return true;
     }
 
     private ServedCluster? Load(Guid id)
@@ -101,5 +116,10 @@ internal sealed class WitnessRecords(WitnessDirectory directory, Action<string> 
         public Guid Revision { get; set; } = Guid.NewGuid();
 
         public byte[] Value { get; set; } = [];
+
+        public LeaseVoter? Voter { get; set; }
+
+        /// <inheritdoc cref="LeaseMessage.Context"/>
+        public ulong Context { get; } = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
     }
 }

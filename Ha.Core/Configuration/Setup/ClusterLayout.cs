@@ -62,7 +62,11 @@ public sealed record ClusterLayout
         var document = ApplyTo(EmptyDocument(preferredNode, nodes)) with { Bgp = Bgp };
         var movesAlone = OnAllNodes || Services.IsEmpty;
         var isRouted = Addresses.Any(static vip => vip.Parameters.GetValueOrDefault("interface") == VirtualIp.Loopback);
-        return nodes != 2 || isRouted ? document : EarlyTakeoverDefaults.Enable(
+        if (nodes < 2 || isRouted) return document;
+        // Only a pair tolerates stalls, and votes cannot be faster.
+        if (nodes > 2)
+            return document with { Options = document.Options! with { EarlyTakeover = EarlyTakeoverDefaults.Delay } };
+        return EarlyTakeoverDefaults.Enable(
             document, isFast && movesAlone ? EarlyTakeoverDefaults.FastDelay : EarlyTakeoverDefaults.Delay);
     }
 

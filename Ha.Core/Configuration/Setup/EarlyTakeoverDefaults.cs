@@ -20,7 +20,4 @@ public static class EarlyTakeoverDefaults
     {
         Options = document.Options is { } options ? options with { EarlyTakeover = null, StallTolerance = null } : null,
     };
-
-    public static bool AreUsed(ConfigurationDocument document) =>
-        document.Options is { EarlyTakeover: not null } or { StallTolerance: not null };
 }

@@ -83,8 +83,14 @@ internal sealed class ClusterController
         fenceActions = new FenceActions(step, nodes, running, fencing, transition, Commands, receiver);
         causes = new TransitionCauses(step, nodes, running);
         groups = new GroupSnapshots(nodes, running, membership, intents, files, Cluster, scheduler);
-        early = new EarlyTakeover(options, step, running, events, local, membership, fencing, Cluster);
+        early = new EarlyTakeover(options, step, running, events, local, membership, fencing, Cluster)
+        {
+            IsInTransition = () => IsInTransition,
+        };
+        Lease = new MajorityLease(options, step, running, sender, local, membership, fencing, early);
     }
+
+    public MajorityLease Lease { get; }
 
     public KnownCluster Cluster { get; }
 
@@ -100,7 +106,8 @@ internal sealed class ClusterController
     public bool HasSentActions => transition.HasSentOrder;
 
     public MonotonicTime NextDeadline => MonotonicTime.Min(transition.NextOrder, step.Plans.NextDeadline,
-        intents.NextDeadline, early.NextDeadline, Sharing.Agreement?.NextDeadline ?? MonotonicTime.Never);
+        intents.NextDeadline, early.NextDeadline, Lease.NextDeadline,
+        Sharing.Agreement?.NextDeadline ?? MonotonicTime.Never);
 
     public void AdvanceTime()
     {
@@ -110,10 +117,7 @@ internal sealed class ClusterController
         step.RequestPlan();
     }
 
-    public void TakeOverEarly(Peer silent)
-    {
-        if (!IsInTransition) early.Begin(silent);
-    }
+    public void TakeOverEarly(Peer silent) => early.Begin(silent);
 
     public void ExpireIntents() => intents.EndTimed();
 
@@ -145,6 +149,7 @@ internal sealed class ClusterController
     /// <returns>True if a member was fenced, so that the view must change.</returns>
     public bool Advance()
     {
+        Lease.Advance();
         early.Settle();
         if (step.Plans.IsDue) files.DetectDrift();
         Coordinate();
@@ -222,7 +227,7 @@ internal sealed class ClusterController
         transition.Abort(why);
     }
 
-    public NodeReport AddTo(NodeReport report) => early.AddTo(report) with
+    public NodeReport AddTo(NodeReport report) => early.AddTo(report, Lease.Obstacle) with
     {
         NewestTransition = receiver.Newest.View == nodes.ViewId ? receiver.Newest.Transition : 0,
         Placements = nodes.IsCoordinator ? scheduler.Placements : null,
@@ -233,7 +238,7 @@ internal sealed class ClusterController
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => Cluster.Vrrp.AddTo(snapshot) with
     {
         Groups = groups.Read(now),
-        EarlyTakeover = early.Read(),
+        EarlyTakeover = early.Read(Lease.Obstacle),
         Operations = [.. Commands.All.Take(ClusterSnapshot.MaxOperations)],
         Transition = nodes.IsCoordinator ? transition.Current?.Snapshot() : nodes.CoordinatorReport?.Transition,
         Maintenance = intents.Current.Maintenance,
@@ -289,7 +294,8 @@ internal sealed class ClusterController
 
     private string? WhyNothingIsDecided() =>
         Cluster.FindUndecided() is { } undecided ? Cluster.WhyUndecided(undecided).Text
-        : stalls.FindUnconfirmed() is { } silent ? stalls.WhyUnconfirmed(silent) : fencing.WhyNothingMayStart();
+        : stalls.FindUnconfirmed() is { } silent ? stalls.WhyUnconfirmed(silent)
+        : fencing.WhyNothingMayStart() ?? Lease.WhyNothingMayStart();
 
     // While the state of some nodes is unknown, only the services on the others are kept running.
     private void KeepRunning(ImmutableArray<OpenNode> open)

@@ -8,7 +8,7 @@ using static Ha.Core.Catalog.EarlyTakeoverMessages;
 namespace Ha.Core.Engine.Controller;
 
 /// <summary>
-/// Takes a silent peer's virtual IPs before its deadtime, on either node of a pair
+/// Takes a silent peer's virtual IPs before its deadtime, in an unprotected pair or under a lease
 /// (docs/internals/engine.md#early-takeover).
 /// </summary>
 /// <remarks>
@@ -27,11 +27,29 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
 
     private (MonotonicTime Since, uint Generation) silence;
     private MonotonicTime confirmBy = MonotonicTime.Never;
-    private TransitionCause? cause;
+    private Peer? former;
+    private (Peer Other, TransitionCause Noted)? cause;
     private long checkedVersion;
 
     public MonotonicTime NextDeadline =>
         MonotonicTime.Min(confirmBy > step.At ? confirmBy : MonotonicTime.Never, alarms.NextDeadline);
+
+    public required Func<bool> IsInTransition { private get; init; }
+
+    public bool IsAllowed => !Scope.Addresses.IsEmpty && LocalObstacle == EarlyObstacle.None && !nodes.IsLeaving;
+
+    public bool HasOlderPeer
+    {
+        get
+        {
+            foreach (var peer in nodes.Peers)
+            {
+                if (IsOlder(peer)) return true;
+            }
+
+            return false;
+        }
+    }
 
     /// <summary>What on this node prevents a takeover in either direction.</summary>
     private EarlyObstacle LocalObstacle => Scope.Addresses.IsEmpty ? EarlyObstacle.None
@@ -40,37 +58,49 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
         : !options.CanDrain ? EarlyObstacle.NoPacketFilter
         : alarms.IsSuspended ? EarlyObstacle.Suspended : EarlyObstacle.None;
 
-    private EarlyObstacle ReportedObstacle => LocalObstacle == EarlyObstacle.None ? owner.Obstacle : LocalObstacle;
-
     private EarlyTakeoverScope Scope => running.Active.EarlyTakeover;
 
-    private bool IsPossible => !Scope.Addresses.IsEmpty && LocalObstacle == EarlyObstacle.None && !nodes.IsLeaving
-        && nodes.Peers[0] is { State: NodeState.Online, Report: { } report } && running.Matches(report);
+    private bool HasAuthority => fencing.WhyNothingMayStart() is null;
 
+    private bool IsLeased => Scope.Lease is not null;
+
+    /// <summary>Follows the silence of an unprotected peer.</summary>
     public void Begin(Peer silent)
     {
-        // The plan of a transition in progress would not know of the claim.
-        if (!IsPossible || claims.Count > 0 || local.Releasing || silent.Report?.Transition is not null
-            || membership.Stalls.FindUnconfirmed() is not null || fencing.WhyNothingMayStart() is not null) return;
-        var groups = FindGroups(silent);
-        if (groups.Count == 0) return;
+        if (!IsLeased) Begin(silent, owner.Silence, [.. Scope.Addresses]);
+    }
+
+    /// <returns>The claims, of groups that consist of the offered addresses.</returns>
+    public IEnumerable<LocalResource> Begin(Peer silent, TimeSpan length, HashSet<string> offered)
+    {
+        // A majority has just voted, so this node needs no proof from the owner, which may have expired.
+        var groups = IsFreeFor(silent) && (IsLeased || HasAuthority) ? FindGroups(silent) : [];
+        groups.RemoveAll(group => !group.Resources.All(vip => offered.Contains(vip.Id)));
+        if (groups.Count == 0) return [];
         claims.AddRange(groups.SelectMany(static group => group.Resources).Select(vip => local.Find(vip.Id)!));
         foreach (var claim in claims) local.ClaimEarly(claim, silent.Name, step.Effects);
-        silence = (step.At - owner.Silence, silent.Generation);
-        events.Warn(EventKind.EarlyTakeover, silent.Name, EarlyTakeoverStarted(silent.Name, owner.Silence,
+        (former, silence) = (silent, (step.At - length, silent.Generation));
+        events.Warn(EventKind.EarlyTakeover, silent.Name, EarlyTakeoverStarted(silent.Name, length,
             nodes.LocalName, [.. groups.Select(static group => group.Id)], silent.Deadtime));
-        owner.NoteTakeover();
+        owner.NoteTakeover(silent, length);
+        return claims;
     }
+
+    /// <summary>The groups that this node would claim if a peer fell silent now.</summary>
+    public List<ResourceGroup> FindTakeable(Peer peer) =>
+        IsFreeFor(peer) && HasAuthority && !fencing.MissesArbiter ? FindGroups(peer) : [];
 
     /// <summary>Offers this node's addresses to the peer, and follows its own claims until they end.</summary>
     public void Settle()
     {
         alarms.AdvanceTime();
-        membership.OfferEarlyTakeover(IsPossible && HoldsAddress() ? Scope.Delay : TimeSpan.Zero);
-        if (claims.Count > 0) FollowClaims(nodes.Peers[0]);
-        if (cause is null) return;
+        membership.OfferEarlyTakeover(
+            IsAllowed && !IsLeased && IsPossibleWith(nodes.Peers[0]) && HoldsAddress() ? Scope.Delay : TimeSpan.Zero);
+        if (claims.Count > 0) FollowClaims(former!);
+        if (cause is not var (other, noted)) return;
         // What else the returning node reports must not be taken for the cause of the switchover.
-        if (nodes.Peers[0].IsAlive && claims.Count + CountClaims(nodes.Peers[0].Report) > 0) step.NoteCause(cause);
+        if (other.IsAlive && claims.Count + nodes.Peers.Sum(static peer => CountClaims(peer.Report)) > 0)
+            step.NoteCause(noted);
         else cause = null;
     }
 
@@ -78,17 +108,46 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
     public void Compare(Peer peer, NodeReport report)
     {
         var (had, has) = (CountClaims(peer.Report), CountClaims(report));
-        if (had != has) step.RequestPlan();
+        if (had != has || peer.Report?.EarlyObstacle == EarlyObstacle.VoteOutstanding) step.RequestPlan();
         if (had > 0 || has == 0) return;
+        var claimed = report.Resources.First(static resource => resource.Phase().ServesEarly()).Id;
+        if (nodes.Peers.FirstOrDefault(third => third != peer && third.Report?.Runs(claimed) == true) is { } silent)
+        {
+            owner.NoteTakeover(silent, Scope.Delay);
+            cause = (silent, EarlyTakeoverCause(silent.Name, peer.Name));
+            return;
+        }
+
+        // A machine whose clock has stopped does not know that its heartbeat is overdue.
+        membership.Greet();
         alarms.Count(isOwn: false);
-        cause = EarlyTakeoverCause(nodes.LocalName, peer.Name);
+        cause = (peer, EarlyTakeoverCause(nodes.LocalName, peer.Name));
     }
 
-    public NodeReport AddTo(NodeReport report) => report with { EarlyObstacle = ReportedObstacle };
+    // The previous release does not know the obstacles of the lease.
+    public NodeReport AddTo(NodeReport report, EarlyObstacle ofLease) =>
+        report with { EarlyObstacle = ObstacleWith(HasOlderPeer ? EarlyObstacle.None : ofLease) };
 
-    public EarlyTakeoverSnapshot Read() => EarlyTakeoverStatus.Of(Scope, nodes.Peers
-        .Select(static peer => (peer.Name, peer.Report?.EarlyObstacle ?? EarlyObstacle.None))
-        .Prepend((nodes.LocalName, ReportedObstacle)));
+    public EarlyTakeoverSnapshot Read(EarlyObstacle ofLease) => EarlyTakeoverStatus.Of(Scope, nodes.Peers
+        .Where(peer => IsLeased && IsOlder(peer))
+        .Select(static peer => (peer.Name, EarlyObstacle.PreviousRelease))
+        .Append((nodes.LocalName, ObstacleWith(ofLease)))
+        .Concat(nodes.Peers.Where(peer => peer.IsAlive || !IsLeased)
+            .Select(static peer => (peer.Name, peer.Report?.EarlyObstacle ?? EarlyObstacle.None))));
+
+    private static bool IsOlder(Peer peer) =>
+        peer.Product == NodeProduct.HaAppliance && peer.Heartbeats.Protocol < ClusterProtocol.Present;
+
+    private EarlyObstacle ObstacleWith(EarlyObstacle ofLease) =>
+        ofLease != EarlyObstacle.None ? ofLease : LocalObstacle != EarlyObstacle.None ? LocalObstacle : owner.Obstacle;
+
+    // The plan of a transition in progress would not know of the claim.
+    private bool IsFreeFor(Peer peer) => IsPossibleWith(peer) && claims.Count == 0 && !local.Releasing
+        && !IsInTransition() && (nodes.CoordinatorReport ?? peer.Report)?.Transition is null
+        && membership.Stalls.FindUnconfirmed() is null;
+
+    private bool IsPossibleWith(Peer peer) =>
+        IsAllowed && peer is { State: NodeState.Online, Report: { } report } && running.Matches(report);
 
     private static int CountClaims(NodeReport? report) =>
         report?.Resources.Count(static resource => resource.Phase().ServesEarly()) ?? 0;
@@ -125,7 +184,7 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
     {
         if (confirmBy == MonotonicTime.Never)
         {
-            if (owner.Since is not null && peer.IsAlive) return;
+            if (owner.Taken == peer && peer.IsAlive) return;
             EndSilence(peer);
         }
 
@@ -138,11 +197,12 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
     private void EndSilence(Peer peer)
     {
         confirmBy = step.At + (peer.Deadtime * 2);
+        if (running.Safety.HasArbiter) confirmBy += running.Safety.ArbiterLease * 2;
         step.RequestPlan();
         if (!peer.IsAlive || peer.Generation != silence.Generation) return;
         // The first report has probably been lost.
         step.RequestFullReport();
-        cause = EarlyTakeoverCause(peer.Name, nodes.LocalName);
+        cause = (peer, EarlyTakeoverCause(peer.Name, nodes.LocalName));
         events.Emit(EventKind.EarlyTakeoverEnded, EventSeverity.Info, peer.Name,
             EarlyTakeoverOwnerReturned(peer.Name, step.At - silence.Since));
         alarms.Count(isOwn: true);
@@ -155,12 +215,15 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
         var held = claims.FindAll(static claim => claim is { Phase: ResourcePhase.Claimed, IsIdle: true });
         // An owner that was cut off may have formed a view of its own, which the next one replaces.
         if (held.Count == 0 || (nodes.View is null && step.At < confirmBy)) return;
+        // Between two views, the majority that has elected this node is not yet that of the planner.
+        if (IsLeased && step.At < confirmBy && !(fencing.HasQuorum && nodes.HaveAllReports())) return;
         var actions = step.At >= confirmBy ? []
             : TransitionPlanner.Plan(running.Active, cluster.State(step.Now)).Graph.Actions;
         foreach (var claim in held.Where(claim => !actions.Any(action => action.Kind == OperationKind.Start
             && action.Node == nodes.LocalName && action.Resource == claim.Definition.Id)))
         {
-            local.RevealClaim(claim, step.At);
+            if (claim.IsGated) local.GiveUpClaim(claim, step.Effects);
+            else local.RevealClaim(claim, step.At);
             step.RequestPlan();
         }
     }

@@ -17,8 +17,10 @@ internal static class EarlyTakeoverStatus
         var groups = scope.Groups.ToLookup(static group => group.Obstacle == EarlyObstacle.None);
         ImmutableArray<string> taken = [.. groups[true].Select(static group => group.Id)];
         var parts = groups[false].Select(static group => EarlyTakeoverExcludes(group.Id, Describe(group.Obstacle, "")));
-        return new(taken, string.Join("; ", (taken.IsEmpty ? parts : parts.Prepend(
-            EarlyTakeoverApplies(scope.Delay, taken))).Select(static part => part.Text)));
+        var applies = scope.Lease is null ? EarlyTakeoverApplies(scope.Delay, taken)
+            : EarlyTakeoverByMajority(scope.Delay, taken);
+        return new(taken,
+            string.Join("; ", (taken.IsEmpty ? parts : parts.Prepend(applies)).Select(static part => part.Text)));
     }
 
     private static Message Describe(EarlyObstacle obstacle, string node) =>

@@ -229,7 +229,7 @@ internal sealed class KnownCluster(EngineStep step, NodeTable nodes, RunningConf
             },
             WhyAbsent = WhyNot(index),
             Leaving = IsLeaving(index) || (!member && HasKeptResources(peer)),
-            IsSilent = membership.SilentOwner.Since is not null,
+            IsSilent = membership.SilentOwner.Taken == peer,
             IsCoordinator = nodes.View?.Coordinator == index,
             Resources = ResourcesOf(peer),
             Checks = peer.Report?.Checks ?? [],

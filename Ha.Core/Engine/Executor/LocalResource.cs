@@ -39,6 +39,12 @@ internal sealed class LocalResource(string group, ResourceDefinition definition)
 
     public ResourceState State => Phase.OnHost();
 
+    /// <summary>Whether the kernel's gate lets it accept clients only with a majority, so it needs no authority.
+    /// </summary>
+    public bool IsGated { get; set; }
+
+    public bool IsGatedClaim => IsGated && Phase.IsClaim();
+
     public LocalOperation? Busy { get; private set; }
 
     /// <summary>The action that waits for the current operation. A newer one replaces it.</summary>

@@ -21,6 +21,15 @@ internal sealed partial class LocalResourceSet
         Changed = true;
     }
 
+    /// <summary>Ends a claim that has lost its majority or its purpose. The owner then serves again.</summary>
+    public void GiveUpClaim(LocalResource resource, EffectList effects)
+    {
+        if (resource is not { Phase: ResourcePhase.Claimed, IsIdle: true }) return;
+        Begin(resource, new LocalOperation(0, OperationKind.Stop, 0, Token: null, Attempt: 1), urgent: true, effects);
+    }
+
+    public static void NoteGate(LocalResource resource, bool isGated) => resource.IsGated = isGated;
+
     // A failure does not count: the ordinary start at the deadtime needs no forwarding.
     private EndedOperation CompleteClaim(LocalResource resource, LocalOperation operation, OperationCompleted done,
         MonotonicTime now, EffectList effects)

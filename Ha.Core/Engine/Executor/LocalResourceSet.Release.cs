@@ -74,7 +74,7 @@ internal sealed partial class LocalResourceSet
         releasing.Clear();
         releasing.AddRange(resources.Where(other => other.Definition.IsVip));
         releasing.AddRange(resources.Where(other => !other.Definition.IsVip).Reverse());
-        if (only is not null) releasing.RemoveAll(other => !only(other.Definition));
+        if (only is not null) releasing.RemoveAll(other => !only(other.Definition) || other.IsGatedClaim);
         foreach (var resource in resources)
         {
             resource.Next = null;

@@ -12,7 +12,7 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
 {
     private static readonly Message Expired = AuthorityMessages.AuthorityExpired();
 
-    private readonly RenewAuthority renewal = new();
+    private readonly RenewAuthority renewal = new(), byLease = new();
 
     // Nothing was started for want of a proof: the next one is a reason to decide again.
     private bool lacksProof;
@@ -100,6 +100,14 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
         if (renewal.Until <= step.At) step.RequestPlan();
         renewal.Until = until;
         step.Effects.Add(renewal);
+    }
+
+    /// <summary>Lets the driver announce and renew the claims of a lease. It changes no decision.</summary>
+    public void ExtendForLease(MonotonicTime until)
+    {
+        if (until <= MonotonicTime.Max(renewal.Until, byLease.Until)) return;
+        byLease.Until = until;
+        step.Effects.Add(byLease);
     }
 
     /// <summary>

@@ -154,4 +154,8 @@ public readonly record struct AuthorityInputs
     public required YesNo SeenFullView { get; init; }
 
     public required UnprotectedMode Mode { get; init; }
+
+    /// <summary>Whether it serves its peer's virtual IPs under the lease by majority. They do not count as held.
+    /// </summary>
+    public bool HasLease { get; init; }
 }

@@ -28,6 +28,8 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
 
     public HeldResources Holds { get; init; } = HeldResources.Nothing | HeldResources.Clones | HeldResources.Exclusive;
 
+    public bool NeedsLease { get; init; }
+
     public YesNo SeenFullView { get; init; } = YesNo.No | YesNo.Yes;
 
     public UnprotectedMode Mode { get; init; } = UnprotectedMode.Classic | UnprotectedMode.Veto;
@@ -86,6 +88,7 @@ public sealed record AuthorityRow(string Id, AuthorityAction Action, Func<string
         && (Ping & inputs.Ping) != PingEvidence.None
         && (Served & inputs.Served) != AddressEvidence.None
         && (Holds & inputs.Holds) != HeldResources.None
+        && (inputs.HasLease || !NeedsLease)
         && (SeenFullView & inputs.SeenFullView) != YesNo.None
         && (Mode & inputs.Mode) != UnprotectedMode.None;
 

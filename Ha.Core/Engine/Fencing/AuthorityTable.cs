@@ -34,6 +34,10 @@ public static class AuthorityTable
         new("4", WaitForAll, AuthorityWaitsForPeer)
         { Peer = Gone, SeenFullView = YesNo.No, Reason = AuthorityPeerNotSeen() },
 
+        new("lease", StayPassive, AuthorityServesUnderLease)
+        { Peer = Gone, Fencing = FencingEvidence.NotConfigured, Arbiter = Others | ArbiterEvidence.Unknown,
+            Holds = Nothing, NeedsLease = true, Reason = AuthorityAwaitsGrant() },
+
         new("5", ReleaseNow, AuthorityReleasesToGrantHolder)
         { Peer = Gone, Arbiter = Others, Holds = Anything, Reason = AuthorityPeerHoldsGrant() },
         new("6", StayPassive, AuthorityYieldsToGrantHolder)

@@ -75,6 +75,8 @@ internal sealed class ClusterFencing
 
     public bool HasAuthorityExpired => authority.HasExpired;
 
+    public bool MissesArbiter => running.Safety.HasArbiter && arbiter.IsSilent;
+
     public bool CedesGrant => arbiter.Cession.IsStored;
 
     /// <summary>What this configuration keeps and what it does not (docs/concepts/split-brain-protection.md).</summary>
@@ -83,7 +85,7 @@ internal sealed class ClusterFencing
             options.Deadtime, Connectivity.HasPingNodes, fencer.Isolates)
             .WithStalls(running.Active.StallTolerance,
                 LeaseRule.Overlap(running.Active.Groups, options.Deadtime, running.Active.StallTolerance))
-            .WithEarlyTakeover(!running.Active.EarlyTakeover.Addresses.IsEmpty).ToString();
+            .WithEarlyTakeover(running.Active.EarlyTakeover is { Addresses.IsEmpty: false, Lease: null }).ToString();
 
     public MonotonicTime NextDeadline =>
         MonotonicTime.Min(authority.NextDeadline, gate.NextDeadline, arbiter.NextDeadline, fencer.NextDeadline);
@@ -222,6 +224,8 @@ internal sealed class ClusterFencing
         Connectivity.Uplink);
 
     public void RenewAuthority() => authority.RenewWhileAllowed();
+
+    public void ExtendForLease(MonotonicTime until) => authority.ExtendForLease(until);
 
     public string? WhyNothingMayStart() =>
         gate.WhyNothingMayStart(pair.Row, MonotonicTime.Max(arbiter.BackSince, Quorum.LackedAt));

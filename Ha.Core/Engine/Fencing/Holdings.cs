@@ -21,13 +21,15 @@ internal sealed class Holdings(NodeTable nodes, RunningConfiguration running, Lo
         {
             foreach (var resource in local.All)
             {
-                if (resource.State == ResourceState.Started && running.BelongsToOne(resource.Definition.Id))
-                    return true;
+                if (resource is { State: ResourceState.Started, IsGatedClaim: false }
+                    && running.BelongsToOne(resource.Definition.Id)) return true;
             }
 
             return false;
         }
     }
+
+    public bool HasLease => local.All.Exists(static resource => resource.IsGatedClaim);
 
     /// <summary>Whether a loss of authority leaves anything to stop.</summary>
     public bool AnyToRelease
@@ -36,7 +38,7 @@ internal sealed class Holdings(NodeTable nodes, RunningConfiguration running, Lo
         {
             foreach (var resource in local.All)
             {
-                if (resource is { MayRun: true, IsUnmanaged: false, StopFailure: null }
+                if (resource is { MayRun: true, IsUnmanaged: false, StopFailure: null, IsGated: false }
                     && running.Active.NeedsAuthority(resource.Definition)) return true;
             }
 
@@ -70,7 +72,8 @@ internal sealed class Holdings(NodeTable nodes, RunningConfiguration running, Lo
     {
         foreach (var resource in local.All)
         {
-            if (resource.IsActive && running.Active.NeedsAuthority(resource.Definition)) return true;
+            if (resource is { IsActive: true, IsGatedClaim: false }
+                && running.Active.NeedsAuthority(resource.Definition)) return true;
         }
 
         return false;

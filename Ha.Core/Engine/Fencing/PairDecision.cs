@@ -37,6 +37,7 @@ internal sealed class PairDecision(EngineStep step, NodeTable nodes, EventLog ev
             Ping = reach.Evidence(),
             Served = reach.Addresses(peer),
             Holds = holdings.Current,
+            HasLease = holdings.HasLease,
             SeenFullView = hasSeenAll ? YesNo.Yes : YesNo.No,
             Mode = running.Safety.Unprotected == UnprotectedTakeover.Veto ? UnprotectedMode.Veto
                 : UnprotectedMode.Classic,

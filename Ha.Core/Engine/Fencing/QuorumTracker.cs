@@ -34,6 +34,25 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
             && lastQuorate?.Contains(peer.Index) != false)
         .Sum(peer => Current.VotesOf(peer.Index)) >= Current.Needed;
 
+    /// <summary>When enough peers for a quorum may have declared this node dead, however long it has stalled.</summary>
+    public MonotonicTime FindOutvotedAt()
+    {
+        // A peer that has just started waits for this node.
+        static MonotonicTime GivesUpAt(Peer peer) => peer is { Echo.Exists: false, IsAlive: true }
+            ? MonotonicTime.Never : peer.Echo.SentAt - peer.Echo.Forgiven + peer.Deadtime;
+        var first = MonotonicTime.Never;
+        if (nodes.IsPair || Current.IsOverridden) return first;
+        foreach (var last in nodes.Peers)
+        {
+            var votes = 0;
+            foreach (var peer in nodes.Peers)
+                votes += GivesUpAt(peer) <= GivesUpAt(last) ? Current.VotesOf(peer.Index) : 0;
+            if (votes >= Current.Needed) first = MonotonicTime.Min(first, GivesUpAt(last));
+        }
+
+        return first;
+    }
+
     public void Configure()
     {
         var active = running.Active;

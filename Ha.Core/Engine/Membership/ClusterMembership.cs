@@ -42,7 +42,7 @@ internal sealed class ClusterMembership
         joining = new JoinRules(options, step, nodes, running, work, isFenced);
         views = new ViewAgreement(options, step, nodes, sender, local, joining);
         heartbeats = new HeartbeatSender(options, step, nodes, sender, reception, views, work);
-        var margin = new PauseMargin(options, running, local);
+        var margin = new PauseMargin(options, nodes, running, local);
         oneWay = new OneWayPeers(options, step, nodes, events, running, local, work, margin);
         var prober = new HostProber(step, running);
         stalled = new StalledPeer(options, step, running, events, prober, margin);
@@ -128,6 +128,8 @@ internal sealed class ClusterMembership
         Served.Advance();
     }
 
+    public void Greet() => heartbeats.Greet();
+
     /// <summary>This machine is the node. No peer was reachable before, so initdead starts again.</summary>
     public void NoteOwnAddress()
     {
@@ -185,14 +187,16 @@ internal sealed class ClusterMembership
         if (peer.State == NodeState.Left) return false;
         detector.NoteHeartbeat(peer, arrival.EndsPartition);
         Stalls.NoteHeartbeat(peer);
-        if (SilentOwner.Since is not null)
+        if (SilentOwner.Taken == peer)
         {
             // The returning owner's echo predates its pause, and it hands over only when its own heartbeat is echoed.
-            peer.Echo.DiscountStall(step.At - peer.Heartbeats.Last, step.At);
+            // Under a lease the echo also proves authority, and must keep its date.
+            if (peer.Heartbeats.EarlyDelay > TimeSpan.Zero)
+                peer.Echo.DiscountStall(step.At - peer.Heartbeats.Last, step.At);
             heartbeats.Greet();
         }
 
-        SilentOwner.NoteHeartbeat();
+        SilentOwner.NoteHeartbeat(peer);
         reception.RecordHeartbeat();
         peer.Heartbeats.Last = step.At;
         peer.Heartbeats.LastUnixMs = step.Now.UnixMilliseconds;
@@ -290,7 +294,7 @@ internal sealed class ClusterMembership
                     .Select(static peer => peer.Name)],
             },
         Nodes = [.. nodeSnapshots.Read().Select(node =>
-            node.IsLocal || SilentOwner.Since is null ? node : node with { SilentSince = SilentOwner.Since })],
+            node.Name != SilentOwner.Taken?.Name ? node : node with { SilentSince = SilentOwner.Since })],
     };
 
     private ViewChange? Install(MembershipView? agreed)

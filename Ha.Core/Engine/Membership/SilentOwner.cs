@@ -35,6 +35,9 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
     /// <summary>When the peer last responded; null unless its addresses were taken, and it is still silent.</summary>
     public DateTimeOffset? Since { get; private set; }
 
+    /// <summary>The peer that <see cref="Since"/> refers to; under a lease, any node of the cluster.</summary>
+    public Peer? Taken { get; private set; }
+
     /// <summary>For how long the peer is not known to have served.</summary>
     public TimeSpan Silence => step.At - MonotonicTime.Max(nodes.Peers[0].Heartbeats.Last, servedAt);
 
@@ -75,16 +78,21 @@ internal sealed class SilentOwner(EngineStep step, NodeTable nodes, HostProber p
         return isSilent ? peer : null;
     }
 
-    public void NoteTakeover()
+    public void NoteTakeover(Peer peer, TimeSpan silence)
     {
-        Since = step.Now.Wall - Silence;
+        (Taken, Since) = (peer, step.Now.Wall - silence);
         step.RequestSnapshot();
     }
 
-    public void NoteHeartbeat()
+    public void NoteHeartbeat(Peer peer)
     {
-        if (Since is not null) step.RequestSnapshot();
-        Since = null;
+        if (Taken == peer)
+        {
+            (Taken, Since) = (null, null);
+            step.RequestSnapshot();
+            if (!nodes.IsPair) step.RequestPlan();
+        }
+
         Restart();
     }
 

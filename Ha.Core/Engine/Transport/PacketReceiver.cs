@@ -44,6 +44,9 @@ internal sealed class PacketReceiver(EngineStep step, NodeTable nodes, EventLog 
             return null;
         keys.RecordKey(peer);
         if (!MessageTypes.IsUnsequenced(message.Type)) return ReceiveSequenced(peer, packet, message, (uint)generation);
+        // The lease has serial numbers of its own, and proves nothing about the links or the heartbeats.
+        if (message.Type.SequenceEqual(MessageTypes.Lease))
+            return generation == peer.Generation ? new(peer, peer.Generation, 0, 0, EndsPartition: false) : null;
         ReceiveUnsequenced(peer, packet, message, (uint)generation);
         return null;
     }

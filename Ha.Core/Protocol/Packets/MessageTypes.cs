@@ -15,6 +15,9 @@ public static class MessageTypes
     /// <summary>Replaces the heartbeat of a machine that lacks its node's address. HaAppliance only.</summary>
     public static ReadOnlySpan<byte> WithoutAddress => "NS_ha_noaddr"u8;
 
+    /// <summary>A request or a vote of the lease by majority. HaAppliance only.</summary>
+    public static ReadOnlySpan<byte> Lease => "NS_ha_lease"u8;
+
     /// <summary>Echo of a ping node.</summary>
     public static ReadOnlySpan<byte> PingStatus => "NS_st"u8;
 

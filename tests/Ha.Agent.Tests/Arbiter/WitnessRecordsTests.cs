@@ -2,7 +2,9 @@ using System.Security.Cryptography;
 using Ha.Agent.Safety.Witness;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Configuration;
+using Ha.Core.Model.Safety;
 using Ha.Core.Primitives;
+using Ha.Core.Protocol;
 
 namespace Ha.Agent.Tests.Arbiter;
 
@@ -36,6 +38,21 @@ public sealed class WitnessRecordsTests : IDisposable
         records = new(directory, log.Add);
 
         Assert.Empty(Send(first, key)!.Value.Value);
+    }
+
+    [Fact]
+    public void Votes_GetOneResponseEach_AndUseNoneOfTheClustersRate()
+    {
+        var (key, value) = (Join(), new byte[LeaseMessage.Length]);
+        for (var serial = 1UL; serial <= 2 * WitnessRecords.MaxPerSecond; serial++)
+        {
+            new LeaseMessage { Verb = LeaseVerb.Poll, Serial = serial, Times = new(LeaseTimes.MinDelay) }.Write(value);
+            var request = Request(key, WitnessVerb.Vote, Guid.Empty, value);
+            Assert.Equal(serial, LeaseMessage.Read(Send(request, key)!.Value.Value)?.Serial);
+            Assert.Null(Send(request, key));
+        }
+
+        Assert.NotNull(Read(key));
     }
 
     [Fact]

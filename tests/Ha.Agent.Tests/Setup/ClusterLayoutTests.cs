@@ -60,7 +60,7 @@ public sealed class ClusterLayoutTests : IDisposable
             active.Groups.Single().Resources.Select(static resource => resource.Vip!));
         Assert.Equal(["10.1.0.1 s1,s2", "2001:db8::1 "],
             document.Bgp!.Neighbors.Select(static one => $"{one.Address} {string.Join(',', one.Nodes)}"));
-        Assert.False(EarlyTakeoverDefaults.AreUsed(document));
+        Assert.True(document.Options is { EarlyTakeover: null, StallTolerance: null });
     }
 
     [Theory]

@@ -233,7 +233,7 @@ public sealed class EarlyTakeoverScenarios
 
     [Theory]
     [InlineData(EarlyObstacle.None)]
-    [InlineData(EarlyObstacle.NotAPair)]
+    [InlineData(EarlyObstacle.SingleNode)]
     [InlineData(EarlyObstacle.Protection)]
     [InlineData(EarlyObstacle.OtherResources)]
     [InlineData(EarlyObstacle.RoleHooks)]
@@ -263,7 +263,7 @@ public sealed class EarlyTakeoverScenarios
         };
 
         var scope = DocumentCompiler.Compile(
-            document, obstacle == EarlyObstacle.NotAPair ? ["s1", "s2", "s3"] : ["s1", "s2"]).EarlyTakeover;
+            document, obstacle == EarlyObstacle.SingleNode ? ["s1"] : ["s1", "s2"]).EarlyTakeover;
 
         Assert.Equal(obstacle, scope.Groups is [var only] ? only.Obstacle : scope.Obstacle);
         Assert.Equal(obstacle == EarlyObstacle.None, scope.Addresses.Contains(Group));

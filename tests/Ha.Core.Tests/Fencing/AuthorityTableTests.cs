@@ -46,6 +46,8 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
         }
 
         Assert.Equal(2 * 8640, hits.Values.Sum());
+        var leased = Quiet with { Peer = PeerEvidence.Lost, Arbiter = ArbiterEvidence.Others, HasLease = true };
+        hits[AuthorityTable.Decide(leased).Id]++;
         output.WriteLine(string.Join('\n', hits.Select(hit => $"{hit.Key,-12}{hit.Value,6}")));
         Assert.DoesNotContain(0, hits.Values);
         Assert.Equal(hits.Count, AuthorityTable.Rows.Length);
@@ -115,6 +117,15 @@ public sealed class AuthorityTableTests(ITestOutputHelper output)
             Holds = Enum.Parse<HeldResources>(holds),
         });
         Assert.Equal((row, Enum.Parse<AuthorityAction>(action)), (decided.Id, decided.Action));
+    }
+
+    [Fact]
+    public void Lease_GivesNoAuthority()
+    {
+        foreach (var inputs in Combinations(UnprotectedMode.Classic))
+            Assert.Equal(AuthorityTable.Decide(inputs).Action, Leased(inputs).Action);
+
+        static AuthorityRow Leased(AuthorityInputs inputs) => AuthorityTable.Decide(inputs with { HasLease = true });
     }
 
     [Fact]

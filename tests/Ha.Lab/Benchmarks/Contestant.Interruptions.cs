@@ -58,8 +58,7 @@ internal sealed partial class Contestant
         var over = LabClock.Now;
         LabClock.WaitUntil(() => clients.HaveEndedWaiting(over) && probe.LastAnswer > over, WaitTimeout,
             () => "the clients still wait");
-        return new(probe.Recording.LongestOutage(from)?.Milliseconds, clients.Cut, clients.LongestWaitMs,
-            Lab.Vip.Ownership.WithSeveralOwners(from, over).Sum(static stretch => stretch.Milliseconds));
+        return new(probe.Recording.LongestOutage(from)?.Milliseconds, clients.Cut, clients.LongestWaitMs, over);
     }
 }
 
@@ -67,5 +66,5 @@ internal sealed partial class Contestant
 /// <param name="OutageMs">The longest time without a response on a new connection.</param>
 /// <param name="Cut">The kept-alive connections that broke.</param>
 /// <param name="KeptAliveWaitMs">The longest wait on one of them, for a response or for its end.</param>
-/// <param name="TwoOwnersMs">How long both nodes had the virtual IP.</param>
-internal sealed record Interruption(double? OutageMs, int Cut, double KeptAliveWaitMs, double TwoOwnersMs);
+/// <param name="EndedAt">When it was over, by <see cref="LabClock"/>.</param>
+internal sealed record Interruption(double? OutageMs, int Cut, double KeptAliveWaitMs, long EndedAt);

@@ -24,12 +24,6 @@ internal static class InstalledBenchmark
 
     internal static void Run(int runs, TimeSpan idle, Results results)
     {
-        RunPairs(runs, idle, results);
-        MajorityBenchmark.Run(runs, results);
-    }
-
-    private static void RunPairs(int runs, TimeSpan idle, Results results)
-    {
         var product = new InstalledHaAppliance();
         using var ours = new Contestant(product, TimerProfile.Setup, Pace);
         using var keepalived = new Contestant(new InstalledKeepalived(), TimerProfile.Setup, Pace);

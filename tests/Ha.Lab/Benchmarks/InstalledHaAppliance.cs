@@ -41,13 +41,27 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
             { Transition: null, View: { } view } snapshot && view.Members.Length == lab.Nodes.Count
         && snapshot.Groups.All(static group => group.State == GroupState.Active));
 
-    /// <summary>Restarts the agents, which also makes them forget their false alarms.</summary>
     public void SetDeadtime(Laboratory lab, int seconds)
     {
         foreach (var node in lab.Nodes)
         {
             On(node).Run("sed", "-i", $"s/^deadtime .*/deadtime {seconds}/; s/^initdead .*/initdead {2 * seconds}/",
                 "/etc/ha.d/ha.cf");
+        }
+
+        Restart(lab);
+    }
+
+    /// <summary>Waits until a failover would be early, which takes some seconds after each move.</summary>
+    public void AwaitEarlyTakeover(Laboratory lab) => LabClock.WaitUntil(() =>
+        JsonSerializer.Deserialize(On(lab.S1).Run("ha-agent", "status", "--json"), HaJson.Default.ClusterSnapshot) is
+            { EarlyTakeover.Groups: [_, ..] }, WaitTimeout, () => On(lab.S1).Try("ha-agent", "status", "-v").Output);
+
+    /// <summary>Restarts the agents, which makes them forget their false alarms.</summary>
+    public void Restart(Laboratory lab)
+    {
+        foreach (var node in lab.Nodes)
+        {
             On(node).Run("systemctl", "restart", Process);
             LabClock.WaitUntil(() => IsSettled(lab), WaitTimeout, () => On(node).Try("ha-agent", "status").Output);
         }

@@ -26,8 +26,9 @@ public sealed unsafe class Probe : IDisposable
     /// <param name="port">The port of the virtual IP.</param>
     /// <param name="host">The Host header.</param>
     /// <param name="address">The virtual IP; null: that of the lab's topology.</param>
+    /// <param name="client">Null: the lab's client.</param>
     public Probe(Laboratory lab, TimeSpan? interval = null, TimeSpan? duration = null, int timeoutMs = 200,
-        int port = 80, string host = "vip", string? address = null)
+        int port = 80, string host = "vip", string? address = null, LabHost? client = null)
     {
         var pace = interval ?? DefaultInterval;
         var capacity = (long)((duration ?? TimeSpan.FromMinutes(10)) / pace) + 1;
@@ -42,7 +43,8 @@ public sealed unsafe class Probe : IDisposable
         view.SafeMemoryMappedViewHandle.AcquirePointer(ref memory);
         header = (ProbeHeader*)memory;
         records = (ProbeRecord*)(memory + sizeof(ProbeHeader));
-        process = lab.Client.Start(Command.Self("probe", address ?? lab.Topology.VirtualAddress, port.ToString(),
+        client ??= lab.Client;
+        process = client.Start(Command.Self("probe", address ?? lab.Topology.VirtualAddress, port.ToString(),
             ((long)pace.TotalMicroseconds).ToString(), timeoutMs.ToString(), capacity.ToString(), path, host));
         LabClock.WaitUntil(() => Count > 0, TimeSpan.FromSeconds(60), () => "the probe client did not start");
     }

@@ -18,7 +18,7 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
     /// <param name="id">For the name of the report.</param>
     internal List<string> Evaluate(GuaranteePlan plan, string id)
     {
-        var (seen, broken) = Run(plan, takesOverEarly: plan.Cluster == ClusterShape.Pair, id);
+        var (seen, broken) = Run(plan, takesOverEarly: !plan.IsRouted, id);
         if (plan.Cluster != ClusterShape.Pair || seen is null) return broken;
         var (off, brokenOff) = Run(plan, takesOverEarly: false, id + "/off");
         broken.AddRange(brokenOff.Select(static rule => "with off: " + rule));
@@ -87,7 +87,8 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
     private static bool MustCutNothing(GuaranteePlan plan, Experience seen, bool takesOverEarly) => plan.Fault switch
     {
         Disturbance.AgentRestarted or Disturbance.WitnessStopped => true,
-        Disturbance.AgentStalled when takesOverEarly && plan is { StrikesActive: true, Seconds: < 7.5 } => true,
+        Disturbance.AgentStalled when takesOverEarly
+            && plan is { Cluster: ClusterShape.Pair, StrikesActive: true, Seconds: < 7.5 } => true,
         // BFD ends a session sooner, and the connections of a routed address cannot be forwarded.
         _ when plan.Cluster == ClusterShape.Bgp => false,
         Disturbance.PowerLost => false,

@@ -26,6 +26,7 @@ internal static class TroublesCommand
                 usage: ./test.sh faults [--seed N[/M]] [--minutes M] [--count N] [--only KIND,...]
                                         [--topology NAME] [--labs N] [--table FILE] [--shield]
                        ./test.sh faults --guarantees all|CLUSTER,... [--seed N[/M]] [--minutes M] [--count N]
+                       ./test.sh faults --majority witness|three|witness,three [--seed N[/M]] [--minutes M] [--count N]
                        ./test.sh faults --list
                   --seed      repeat the fault sequence of seed N, starting at fault M. Default: a random seed
                   --minutes   start no new fault after this many minutes. Default: 15
@@ -39,6 +40,7 @@ internal static class TroublesCommand
                   --guarantees
                               judge single faults by the guarantees, on these clusters of setup: pair, witness,
                               three, bgp, cloud
+                  --majority  overlap faults on these clusters, and check that one node accepts connections
                   --list      list all kinds of faults and all topologies
                 """);
             return 2;
@@ -47,6 +49,7 @@ internal static class TroublesCommand
         Console.WriteLine($"Injecting faults with seed {options.Seed}");
         using var pauses = new MachinePauses();
         var until = LabClock.Now + (long)(options.Minutes * 60e9);
+        if (options.IsMajority) return RunMajority(options, until);
         if (options.Shapes.Count > 0) return RunGuarantees(options, pauses, until);
         var (passed, failed) = RunSites(options, pauses, options.Kinds.Count == 0 ? until : (LabClock.Now + until) / 2);
         var next = options.First - 1;
@@ -88,6 +91,31 @@ internal static class TroublesCommand
             broken.ForEach(static rule => Console.WriteLine($"FAILED {rule}"));
             Console.WriteLine($"       reproduce: ./test.sh faults --seed {id} --count 1 --guarantees "
                 + string.Join(',', options.Shapes.Distinct()).ToLowerInvariant());
+        }
+
+        Console.WriteLine($"{number - options.First - failed} passed, {failed} failed");
+        return failed == 0 ? 0 : 1;
+    }
+
+    private static int RunMajority(TroublesOptions options, long until)
+    {
+        var (number, failed) = (options.First, 0);
+        bool GoesOn() => LabClock.Now < until && number - options.First < options.Count;
+        while (GoesOn())
+        {
+            var series = (number - 1) / MajorityFaults.TrialsPerCluster;
+            var shape = options.Shapes[series % options.Shapes.Count];
+            using var cluster = MajorityFaults.Start(shape);
+            while (GoesOn() && (number - 1) / MajorityFaults.TrialsPerCluster == series)
+            {
+                var id = $"{options.Seed}/{number}";
+                var faults = new MajorityFaults(cluster, Trouble.From(options.Seed, 15, number++));
+                if (faults.Evaluate(line => Console.WriteLine($"{id} {shape}: {line}")) is not { } broken) continue;
+                failed++;
+                Console.WriteLine($"FAILED {id}: {broken}");
+                Ring.SaveReport($"{id}/majority", [broken, cluster.Transcript]);
+                break;
+            }
         }
 
         Console.WriteLine($"{number - options.First - failed} passed, {failed} failed");

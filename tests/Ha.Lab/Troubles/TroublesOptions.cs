@@ -36,6 +36,9 @@ internal sealed record TroublesOptions(
     /// <summary>The clusters on which the guarantees are tried instead of the other faults; empty: none.</summary>
     internal IReadOnlyList<ClusterShape> Shapes { get; private init; } = [];
 
+    /// <summary>Whether <see cref="Shapes"/> get the overlapping faults of <see cref="MajorityFaults"/>.</summary>
+    internal bool IsMajority { get; private init; }
+
     /// <summary>The fault of <see cref="SiteKinds"/> with that number, and the source of its choices.</summary>
     internal (SiteFault Fault, SplitMix64 Random) DrawSite(int number) =>
         (number % 3 == 0 && SiteKinds.Contains(SiteFaults.Overlap) ? SiteFaults.Overlap
@@ -93,6 +96,8 @@ internal sealed record TroublesOptions(
                 return this with { Table = value };
             case "--topology" when Topology.Named(value) is { } topology:
                 return this with { Topology = topology };
+            case "--majority" when value.Split(',').All(static name => name is "witness" or "three"):
+                return (this with { IsMajority = true }).With("--guarantees", value);
             case "--guarantees":
                 var wanted = value.Split(',');
                 var shapes = GuaranteePlan.Shapes.Where(shape => wanted.Contains($"{shape}".ToLowerInvariant()));

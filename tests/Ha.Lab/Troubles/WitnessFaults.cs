@@ -12,6 +12,8 @@ internal sealed class WitnessFaults(SiteCluster at, SplitMix64 random, LabWitnes
     {
         using var witness = new LabWitness(at.Lab);
         var faults = new WitnessFaults(at, random, witness);
+        // With early takeover, a silent owner keeps the address behind its closed gate.
+        at.Active.Node.Run("ha-agent", "early-takeover", "off", "--wait");
         witness.AddTo(arguments => at.Active.Node.Start(["/run/lab/ha-agent/ha-agent", .. arguments]));
         faults.AwaitGrant();
         var began = LabClock.Now;
@@ -20,6 +22,7 @@ internal sealed class WitnessFaults(SiteCluster at, SplitMix64 random, LabWitnes
         Require(at.Lab.Vip.Ownership.WithSeveralOwners(began, LabClock.Now).Count == 0,
             $"the virtual IP had two owners: {at.Lab.Vip.Ownership.Since(began)}");
         at.Active.Node.Run("ha-agent", "witness", "remove");
+        at.Active.Node.Run("ha-agent", "early-takeover", "on", "--wait");
     }
 
     internal void Outage() => KeepingTheOwner(() =>

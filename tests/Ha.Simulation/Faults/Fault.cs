@@ -91,7 +91,7 @@ public enum FaultKind
     /// <summary>The machine loses power, and its generation file is torn.</summary>
     DiskTorn = 28,
 
-    /// <summary>The machine is frozen with everything on it for the duration, watchdog included.</summary>
+    /// <summary>The machine is frozen with everything on it, watchdog included; with amount 1 its clock too.</summary>
     MachineFrozen = 29,
 
     /// <summary>No process runs, as on a host that thrashes, but the kernel responds.</summary>
@@ -231,6 +231,8 @@ public sealed record Fault(
 
     /// <summary>Whether it is one of <see cref="ReachMatrix"/>.</summary>
     public bool IsOfHost => Kind is FaultKind.Firewall or FaultKind.HostChanged;
+
+    internal bool StopsClock => Kind == FaultKind.MachineFrozen && Amount == 1;
 
     /// <summary>One line for traces, naming only what matters.</summary>
     public override string ToString()

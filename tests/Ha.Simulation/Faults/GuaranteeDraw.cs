@@ -42,6 +42,7 @@ internal static class GuaranteeDraw
             Deadtime = SetupTimers.Deadtime, Initdead = SetupTimers.Initdead,
         };
         var options = (pair with { EarlyTakeover = EarlyTakeoverDefaults.Delay }).Document().Options!;
+        pair = pair with { EarlyTakeover = options.EarlyTakeover };
         return
         [
             pair with { Nodes = 3 },
@@ -54,12 +55,12 @@ internal static class GuaranteeDraw
                     ArbiterLease = SelfFencing.WitnessLease(watchdog: null),
                 },
             },
-            pair with { EarlyTakeover = options.EarlyTakeover, StallTolerance = options.StallTolerance },
+            pair with { StallTolerance = options.StallTolerance },
         ];
     }
 
     private static (List<Fault> Faults, int Active) History(SplitMix64 random, SimulationProfile profile) =>
-        random.Next(0, profile.EarlyTakeover is null ? 5 : 6) switch
+        random.Next(0, profile.IsLeased ? 5 : 6) switch
         {
             0 => ([], 0),
             1 => ([Move(Formed, to: profile.Nodes - 1)], profile.Nodes - 1),
@@ -90,6 +91,8 @@ internal static class GuaranteeDraw
         return kinds[random.Next(0, kinds.Count)] switch
         {
             FaultKind.CutPair => new(FaultKind.CutPair, at, duration, victim, (victim + 1) % profile.Nodes),
+            FaultKind.MachineFrozen when profile.IsLeased =>
+                new(FaultKind.MachineFrozen, at, duration, victim, Amount: random.Next(0, 2)),
             var kind and (FaultKind.MediumDown or FaultKind.ArbiterDown or FaultKind.ArbiterLosesDisk) =>
                 new(kind, at, duration),
             var kind => new(kind, at, duration, victim),

@@ -82,10 +82,12 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         var group = Profile.Groups[place.Group];
         bool IsAddresses(string id) =>
             Profile.Groups.First(other => other.Id == id).Resources.All(static resource => resource.IsVip);
-        if (Profile.ExcludesTwoOwners || !IsAddresses(group.Id)
+        if ((Profile.ExcludesTwoOwners && !Profile.IsLeased) || !IsAddresses(group.Id)
             || Profile.Ties.Any(tie => tie.Other == group.Id && !IsAddresses(tie.Group)
                 && !handsOff.IsLeftAlone(Cluster.IndexOfGroup(tie.Group))))
             Fail("S19 early takeover", now, $"{Name(node)} takes {place.Id} early, which must have one owner");
+        // The clients check what a lease promises.
+        if (Profile.IsLeased) return;
         // Clocks drift.
         if (Profile.EarlyTakeover is not { } delay
             || Hearing.SinceStatus(now, node, 1 - node) < Micros.From(delay) * 99 / 100)
@@ -124,7 +126,7 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         {
             if (other == node || !Nodes[other].MayBeActive[resource]) continue;
             // The former owner may restart an address before it learns of an early takeover.
-            if (Nodes[other].TookEarly[resource]) continue;
+            if (Nodes[other].TookEarly[resource] || now >= Nodes[other].GateClosesAt) continue;
             // Whoever has left is gone for all that did not hear it come back.
             var isUnknown = Nodes[other].StartedInThisLife[resource] ? !Hearing.SeenCurrentGeneration(node, other)
                 : RestartsBesideUntold(Nodes[node], Nodes[other], resource);

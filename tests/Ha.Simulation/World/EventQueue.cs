@@ -62,6 +62,9 @@ public enum WorldEventKind : byte
 
     /// <summary>The clients use their connections, and open a new one.</summary>
     ClientsSend = 19,
+
+    /// <summary>A request of the lease by majority reaches the witness.</summary>
+    WitnessVotes = 20,
 }
 
 /// <summary>One entry of the world's queue.</summary>

@@ -1,6 +1,7 @@
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
+using Ha.Core.Protocol;
 using Ha.Simulation.Faults;
 
 namespace Ha.Simulation.World;
@@ -29,6 +30,7 @@ public sealed class SimulatedArbiter
     private readonly int rate;
     private readonly List<Fault> active = [];
     private readonly (uint Generation, long Number)[] newest = new (uint, long)[SimulatedWorld.MaxNodes];
+    private LeaseVoter voter = new(default);
     private int holder = -1;
     private long expiresAt;
     private long grantsFrom;
@@ -82,6 +84,12 @@ public sealed class SimulatedArbiter
         return goesOn + random.Next(200, 15_000);
     }
 
+    /// <summary>When a datagram of the lease by majority arrives, in either direction; null if it is lost.</summary>
+    public long? VoteArrives(long now, int node) => ReachedAt(now, node) is >= 0 and var at ? at : null;
+
+    /// <summary>Votes as the witness does, with the same code.</summary>
+    public LeaseMessage? Vote(long now, in LeaseMessage request) => voter.Vote(request, (ulong)epoch, new(now));
+
     /// <summary>How long the answer travels.</summary>
     public long AnswerTakes() => random.Next(200, 15_000);
 
@@ -117,6 +125,7 @@ public sealed class SimulatedArbiter
     private void LoseDisk(long now)
     {
         epoch++;
+        voter = new(new(now));
         revision = 0;
         holder = -1;
         expiresAt = 0;

@@ -95,18 +95,20 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
             || node.Host[address] is ResourceTruth.Running or ResourceTruth.Stopping);
 
     /// <summary>Whether a node's kernel answers a SYN that arrives for the service.</summary>
-    internal bool Listens(SimulatedNode node) =>
-        node.Host[service] == ResourceTruth.Running && world.PathsOf(Now, node).AcceptsConnections;
+    internal bool Listens(SimulatedNode node) => node.Host[service] == ResourceTruth.Running
+        && world.PathsOf(Now, node).AcceptsConnections && world.Admits(node);
 
     internal SimulatedProber ProberOf(SimulatedNode node) => probers[node.Index];
 
     internal void Send()
     {
         foreach (var holder in holders) Advance(holder);
+        if (Record is not null || world.Profile.HasOverlappingFaults) RemoveExpired();
+        world.CheckOneAccepts();
         if (Record is null) foreach (var node in world.Nodes) Probe(node);
-        if (holders.Any(one => one.IsOwner && Responds(one) && PathsOf(one).Serves))
+        if (holders.Any(one => IsOpen(one) && Responds(one) && PathsOf(one).Serves))
         {
-            var decoys = holders.Where(one => one.IsOwner && PathsOf(one) is { AnswersArp: true, Serves: false });
+            var decoys = holders.Where(one => IsOpen(one) && PathsOf(one) is { AnswersArp: true, Serves: false });
             foreach (var decoy in decoys) Rule?.Misleads(Now, decoy.Node.Index);
         }
 
@@ -131,6 +133,16 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
         }
     }
 
+    // A restarted agent finds that the kernel has removed an address whose lease has ended.
+    private void RemoveExpired()
+    {
+        foreach (var holder in holders.Where(one => one.Node.State == AgentState.Down && !world.HasLease(one.Node)))
+        {
+            holder.Node.Host.Kill(address);
+            Remove(holder);
+        }
+    }
+
     private void Probe(SimulatedNode node)
     {
         if (Now % SimulatedProber.Interval == 0) ProberOf(node).Round();
@@ -138,13 +150,6 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
 
     private void Observe(RecordRule record)
     {
-        // A restarted agent finds that the kernel has removed an address whose lease has ended.
-        foreach (var holder in holders.Where(one => one.Node.State == AgentState.Down && !world.HasLease(one.Node)))
-        {
-            holder.Node.Host.Kill(address);
-            Remove(holder);
-        }
-
         if (routed is not null && !HasAddress(routed.Node)) routed = holders.FirstOrDefault(Offers) ?? routed;
         if (routed is not null && HasAddress(routed.Node) && world.Receives(Now, routed.Node))
             ProberOf(routed.Node).NoteClient(Listens(routed.Node));
@@ -206,6 +211,8 @@ public sealed class SimulatedClients(SimulatedWorld world, bool areBusy)
     // A draining node answers no ARP request, so a new client does not find it.
     private bool Runs(Holder holder) => HasAddress(holder.Node) && holder.DrainsUntil is null
         && holder.Node.Host[service] == ResourceTruth.Running;
+
+    private bool IsOpen(Holder holder) => holder.IsOwner && world.Admits(holder.Node);
 
     private bool Offers(Holder holder) => Runs(holder) && Accepts(holder);
 

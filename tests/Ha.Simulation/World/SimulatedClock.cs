@@ -35,6 +35,9 @@ public sealed class SimulatedClock
     /// <summary>Leaves the wall clock wrong by at most 10 ms, as NTP does.</summary>
     public void Synchronize() => wallOffset /= 500;
 
+    /// <summary>The monotonic clock has not counted a pause, as on some virtual machines.</summary>
+    public void Skip(long pause) => offset -= pause + (pause * rate / 1_000_000) - 1;
+
     /// <summary>The wall clock is set.</summary>
     public void JumpWall(long milliseconds) => wallOffset += milliseconds;
 

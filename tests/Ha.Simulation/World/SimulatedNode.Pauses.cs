@@ -52,13 +52,14 @@ public sealed partial class SimulatedNode
     /// <summary>
     /// The agent runs again (SIGCONT): stall first, then what waited in the socket, then everything else.
     /// </summary>
-    public void Resume(long now)
+    public void Resume(long now, bool hasClockStopped = false)
     {
         if (State != AgentState.Paused) return;
+        if (hasClockStopped) Clock.Skip(now - pausedAt);
         State = AgentState.Running;
         Watchdog?.PettingResumes(now);
         var gap = Math.Max(0, now - plannedWake);
-        var noticed = gap > Micros.From(profile.Keepalive) / 2;
+        var noticed = !hasClockStopped && gap > Micros.From(profile.Keepalive) / 2;
         var stalled = noticed && !profile.HidesStalls;
         world.Checker.Resumed(now, Index, unnoticed: noticed ? plannedWake - pausedAt : now - pausedAt);
         if (stalled) Step(now, new LoopStalled(Clock.Read(now).Monotonic - Clock.Read(plannedWake).Monotonic));

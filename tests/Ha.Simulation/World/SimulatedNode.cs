@@ -49,6 +49,7 @@ public sealed partial class SimulatedNode
         Index = index;
         Disk = new SimulatedDisk((uint)random.Next(1, 1000), random.Split());
         Clock = new SimulatedClock(random);
+        if (profile.IsLeased) Gate = new(Clock, new(profile.EarlyTakeover!.Value * (profile.HasSlowGate ? 2 : 1)));
         if (profile.IsTracked)
         {
             Clock.Synchronize();
@@ -80,6 +81,9 @@ public sealed partial class SimulatedNode
 
     /// <summary>Its watchdog; null when it has none.</summary>
     public SimulatedWatchdog? Watchdog { get; }
+
+    /// <summary>Null unless the cluster has a lease by majority.</summary>
+    internal SimulatedGate? Gate { get; }
 
     /// <summary>Null unless the profile is tracked.</summary>
     internal SimulatedIncidents? Incidents { get; }
@@ -179,6 +183,8 @@ public sealed partial class SimulatedNode
         Incidents?.LosePower();
         SeenFullView = false;
         Host.PowerLost();
+        Gate?.LosePower();
+        world.Checker.Cluster.Nodes[Index].GateClosesAt = long.MaxValue;
         world.Checker.PowerLost(now, Index);
         Clock.Boot(now, random);
     }

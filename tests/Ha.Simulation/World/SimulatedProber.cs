@@ -113,16 +113,17 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         var (paths, address, hasSource) = (world.PathsOf(world.Now, peer), copy.Address.Series, Paths.HasOwnAddress);
         var (arrives, hasVip) = (canSee && world.Connects(node, peer), Clients.HasAddress(peer));
         var (own, shared, resolves) = (copy.Peer.Resolution, copy.Peer.VirtualResolution, arrives && paths.AnswersArp);
+        var resolvesVip = resolves && world.Admits(peer);
         if ((seeksEvidence && own.Misses == 0) || own.IsDue(now, HostInterval * Vip.Copies.Count, FirewallInterval))
             Send(own, resolves && paths.HasOwnAddress);
         if (own.Misses == 0 || !copy.IsHolder || address.Result != Sight.Served) shared.Restart();
         else shared.EndRound(now, linkAnsweredAt);
         if (own.Misses > 0 && copy.IsHolder && address is { Result: Sight.Served, Misses: 0 }
-            && shared.IsDue(now, Slow, FirewallInterval)) Send(shared, resolves && hasVip);
+            && shared.IsDue(now, Slow, FirewallInterval)) Send(shared, resolvesVip && hasVip);
 
         if (copy.MayHaveResumed && !copy.Peer.IsUnresolved && now >= nextSearchAt)
         {
-            (nextSearchAt, copy.HasResumed) = (now + Slow, resolves && world.Holds(peer, resource));
+            (nextSearchAt, copy.HasResumed) = (now + Slow, resolvesVip && world.Holds(peer, resource));
             followed = null;
         }
 
@@ -130,7 +131,7 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         var slow = !hasSource && world.Holds(node, resource) ? HostInterval : Slow;
         if (copy.IsProbed && address.IsDue(now, !hasSource || copy.Peer.IsUnresolved ? slow : ProbeSeries.Round, slow))
         {
-            Send(address, hasVip && (hasSource ? arrives && Clients.Listens(peer) : resolves));
+            Send(address, hasVip && (hasSource ? arrives && Clients.Listens(peer) : resolvesVip));
             if (hasSource && arrives) Clients.ProberOf(peer).NoteHandshake(hasVip && Clients.Listens(peer));
         }
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Primitives;
+using Ha.Core.Protocol;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;
@@ -48,6 +49,9 @@ public sealed partial class SimulatedWorld
                 break;
             case WorldEventKind.ArbiterHears:
                 ArbiterReceives((ArbiterRequest)next.Item!);
+                break;
+            case WorldEventKind.WitnessVotes:
+                VoteAsWitness(nodes[next.Node], next.Index, (LeaseMessage)next.Item!);
                 break;
             case WorldEventKind.ArbiterReplies when next.Item is CessionStored stored:
                 if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, stored);
@@ -107,8 +111,9 @@ public sealed partial class SimulatedWorld
 
     private void RenewAuthority(long at, SimulatedNode node, RenewAuthority renew)
     {
-        if (node.Watchdog is not { } watchdog) return;
         var until = node.Clock.WorldTime(renew.Until);
+        node.Gate?.HasLostAddress &= until <= at;
+        if (node.Watchdog is not { } watchdog) return;
         Checker.Fencing.AuthorityRenewed(at, node.Index, until);
         watchdog.Renew(at, until);
         WatchWatchdog(node);

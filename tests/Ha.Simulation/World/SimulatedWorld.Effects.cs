@@ -65,6 +65,12 @@ public sealed partial class SimulatedWorld
                 case RenewAuthority renew:
                     RenewAuthority(at, node, renew);
                     break;
+                case SetGate order:
+                    SetGate(at, node, order);
+                    break;
+                case AskWitness ask:
+                    AskWitness(at, node, ask.Request);
+                    break;
                 case GuardAddresses:
                     break;
                 case StoreCession cession:

@@ -177,7 +177,7 @@ public sealed partial class SimulatedWorld
                 StartAgent(node);
                 break;
             case FaultKind.Pause or FaultKind.MachineFrozen or FaultKind.Hung:
-                node.Resume(now);
+                node.Resume(now, fault.StopsClock);
                 break;
             case FaultKind.MediumFails:
                 node.SetMedium(now, fault.Medium, works: true);

@@ -68,7 +68,7 @@ public sealed partial class SimulatedWorld
 
     /// <summary>Whether a probe finds a virtual IP served. A node without an address can only use ARP.</summary>
     internal bool Accepts(SimulatedNode from, SimulatedNode to, string resource) =>
-        Holds(to, resource) && Connects(from, to)
+        Holds(to, resource) && Admits(to) && Connects(from, to)
         && (PathsOf(now, from).HasOwnAddress ? PathsOf(now, to).AcceptsConnections : PathsOf(now, to).AnswersArp);
 
     internal HostPaths PathsOf(long at, SimulatedNode node)

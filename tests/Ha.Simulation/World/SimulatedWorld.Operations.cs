@@ -52,6 +52,7 @@ public sealed partial class SimulatedWorld
         Checker.OperationEnded(now, node.Index, run);
         if (Clients is null) LeaveClients(node, run);
         else Clients.Complete(node.Index, run);
+        CheckOneAccepts();
         return new OperationCompleted
         {
             Number = run.Number,

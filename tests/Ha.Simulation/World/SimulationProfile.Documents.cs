@@ -22,6 +22,15 @@ public sealed partial record SimulationProfile
     /// <summary>Whether such a cluster has synchronized clocks, and its agents record outages.</summary>
     public bool IsTracked { get; init; }
 
+    /// <summary>Whether no guarantee for single faults applies to such a cluster's clients.</summary>
+    public bool HasOverlappingFaults { get; init; }
+
+    /// <summary>A defect for the oracle to find: the gates stay open twice as long as they should.</summary>
+    public bool HasSlowGate { get; init; }
+
+    /// <summary>Whether such a cluster takes over early with a lease by majority.</summary>
+    internal bool IsLeased => IsFromSetup && EarlyTakeover is not null && (Nodes > 2 || Safety.HasArbiter);
+
     /// <summary>What a document must fit.</summary>
     public ClusterFacts Facts => new([.. Names.Take(Nodes)], Deadtime, Keepalive);
 
@@ -76,8 +85,13 @@ public sealed partial record SimulationProfile
             Addresses = [new() { Id = "", Type = ClusterLayout.VipType, Parameters = address }],
             Lease = SetupTimers.Lease, WarmHaproxy = ClusterLayout.Haproxy(unit: null),
         }.NewDocument(NodeName(0), Nodes);
-        return Safety.HasArbiter ? document with { Fencing = Fencing() }
-            : EarlyTakeover is null ? EarlyTakeoverDefaults.Disable(document) : document;
+        if (EarlyTakeover is null) document = EarlyTakeoverDefaults.Disable(document);
+        else if (IsLeased)
+            document = document with { Options = document.Options! with { EarlyTakeover = EarlyTakeover } };
+        var key = new string('7', 2 * WitnessSetup.KeyLength);
+        var witness = new ConfiguredWitness { Address = "192.168.1.204", SharedKey = key };
+        return Safety.HasArbiter ? document with { Fencing = Fencing() with { Arbiter = null, Witness = witness } }
+            : document;
     }
 
     private ConfiguredResource AsItsType(ConfiguredResource resource) =>
