@@ -14,6 +14,7 @@ public sealed class MajorityLeaseTests(ITestOutputHelper output) : EarlyTakeover
     private const int LenientDelayMs = 1200;
 
     [Fact]
+    [Trait(Category.Name, Category.Ci)]
     public void OwnerLosesItsVoters_ItAcceptsNothingOnceTheSuccessorDoes_AndNoConnectionIsCut() =>
         IsolateOwner(nodes: 2, "plain", LenientDelayMs, flushesRules: false);
 

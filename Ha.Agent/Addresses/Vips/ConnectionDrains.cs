@@ -70,6 +70,8 @@ internal sealed class ConnectionDrains(
             };
         }
 
+        // A successor may serve already, and this node's gate opens after the stop.
+        if (isUnplanned && callbacks.Configuration().EarlyTakeover.Lease is not null) filter.Silence(vip, vip.Left);
         events.PostDrainProgress(vip, vip.Left, now);
         if (count > 0)
         {

@@ -86,9 +86,8 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
     {
         var isUngated = phase == Phase.Free && held != 0 && channel.HasGate;
         if (!isUngated && phase != Phase.Unheard) return MonotonicTime.Never;
-        var closesAt = fencing.Quorum.FindOutvotedAt();
-        if (closesAt != MonotonicTime.Never) closesAt -= offer.Times.Interval;
-        if (phase == Phase.Unheard && (!AnyMayRun() || (step.At < closesAt && IsConfirmed())))
+        var closesAt = FindUnheardAt();
+        if (phase == Phase.Unheard && (!AnyMayRun() || IsConfirmed()))
         {
             Free();
         }
@@ -100,6 +99,10 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
 
         return phase == Phase.Free && step.At < closesAt ? closesAt : MonotonicTime.Never;
     }
+
+    // For a pair, the grant and the address's own lease do this.
+    private MonotonicTime FindUnheardAt() => fencing.Quorum.FindOutvotedAt() is var at && at == MonotonicTime.Never
+        ? at : at - offer.Times.Interval;
 
     private void Inherit()
     {
@@ -175,7 +178,8 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
 
     private bool IsConfirmed()
     {
-        if (nodes.View is null || !fencing.HasQuorum || !nodes.HaveAllReports()) return false;
+        if (nodes.View is null || !fencing.HasQuorum || !nodes.HaveAllReports() || step.At >= FindUnheardAt())
+            return false;
         return membership.Stalls.FindUnconfirmed() is null && fencing.WhyNothingMayStart() is null
             && !gated.Exists(resource => resource.MayRun && IsServedElsewhere(resource));
     }

@@ -37,9 +37,7 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
     /// <summary>When enough peers for a quorum may have declared this node dead, however long it has stalled.</summary>
     public MonotonicTime FindOutvotedAt()
     {
-        // A peer that has just started waits for this node.
-        static MonotonicTime GivesUpAt(Peer peer) => peer is { Echo.Exists: false, IsAlive: true }
-            ? MonotonicTime.Never : peer.Echo.SentAt - peer.Echo.Forgiven + peer.Deadtime;
+        static MonotonicTime GivesUpAt(Peer peer) => peer.Echo.SentAt - peer.Echo.Forgiven + peer.Deadtime;
         var first = MonotonicTime.Never;
         if (nodes.IsPair || Current.IsOverridden) return first;
         foreach (var last in nodes.Peers)

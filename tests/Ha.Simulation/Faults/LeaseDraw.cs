@@ -47,9 +47,7 @@ internal static class LeaseDraw
         FaultKind[] kinds = [.. Stops, .. Stops, .. Cuts, .. profile.Safety.HasArbiter ? OfWitness : []];
         var kind = kinds[random.Next(0, kinds.Length)];
         var node = random.Chance(1, 2) ? 0 : random.Next(0, profile.Nodes);
-        // Without a gate, only the address's lease prevents two owners after a long stall, and S1 does not model that.
-        var isShort = random.Chance(1, 2)
-            || (profile.Safety.HasArbiter && Stops.Contains(kind) && kind != FaultKind.PowerLost);
+        var isShort = random.Chance(1, 2);
         var fault = new Fault(kind, at, random.Next(20_000, isShort ? 900_000 : 6_000_000), node);
         return kind switch
         {

@@ -15,9 +15,11 @@ internal sealed class SimulatedGate(SimulatedClock clock, LeaseTimes times)
 
     public bool IsArmed { get; private set; }
 
-    /// <summary>Whether the address's own lease has ended. The agent restores it with authority, or behind the gate.
-    /// </summary>
-    public bool HasLostAddress { get; set; }
+    /// <summary>In world time. The agent renews the address's own lease until then, and behind an armed gate.</summary>
+    public long AuthorityUntil { get; set; }
+
+    /// <summary>When the kernel removes the address, in world time.</summary>
+    public long AddressUntil { get; set; }
 
     /// <summary>In world time; <see cref="long.MaxValue"/> while it is not armed.</summary>
     public long ClosesAt => IsArmed ? clock.WorldTime(openUntil) : long.MaxValue;
@@ -27,7 +29,6 @@ internal sealed class SimulatedGate(SimulatedClock clock, LeaseTimes times)
         var at = clock.Read(now).Monotonic;
         if (order.Order == GateOrder.Ask) asked = (order.Nonce, at + times.Interval);
         else IsArmed = order.Order == GateOrder.Renew;
-        HasLostAddress &= !IsArmed;
         if (order.Order == GateOrder.Renew && order.Nonce == asked.Nonce && at < asked.Until)
             openUntil = at + times.Gate;
     }

@@ -184,7 +184,6 @@ public sealed partial class SimulatedNode
         SeenFullView = false;
         Host.PowerLost();
         Gate?.LosePower();
-        world.Checker.Cluster.Nodes[Index].GateClosesAt = long.MaxValue;
         world.Checker.PowerLost(now, Index);
         Clock.Boot(now, random);
     }

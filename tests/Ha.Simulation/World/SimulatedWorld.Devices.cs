@@ -112,7 +112,7 @@ public sealed partial class SimulatedWorld
     private void RenewAuthority(long at, SimulatedNode node, RenewAuthority renew)
     {
         var until = node.Clock.WorldTime(renew.Until);
-        node.Gate?.HasLostAddress &= until <= at;
+        node.Gate?.AuthorityUntil = Math.Max(node.Gate.AuthorityUntil, until);
         if (node.Watchdog is not { } watchdog) return;
         Checker.Fencing.AuthorityRenewed(at, node.Index, until);
         watchdog.Renew(at, until);

@@ -1,4 +1,4 @@
-using Ha.Core.Contracts;
+using Ha.Core.Configuration.Setup;
 using Ha.Core.Driver;
 using Ha.Core.Protocol;
 using Ha.Simulation.Oracle;
@@ -21,13 +21,22 @@ public sealed partial class SimulatedWorld
         SimulatedNode? first = null;
         foreach (var node in nodes)
         {
-            node.Gate!.HasLostAddress |= !HasLease(node);
-            if (node.Gate.HasLostAddress || !Holds(node, SimulatedClients.Address) || !Admits(node)
+            RenewAddress(node);
+            if (now >= node.Gate!.AddressUntil || !Holds(node, SimulatedClients.Address) || !Admits(node)
                 || IsFrozen(now, node) || (first ??= node) == node) continue;
             if (HasJustSkippedTime(first) || HasJustSkippedTime(node)) continue;
             throw new ViolationException(new("S20 one accepts", now, $"{SimulationProfile.NodeName(first.Index)} and "
                 + $"{SimulationProfile.NodeName(node.Index)} accept connections"));
         }
+    }
+
+    private void RenewAddress(SimulatedNode node)
+    {
+        var gate = node.Gate!;
+        if (node.State == AgentState.Down) gate.AuthorityUntil = 0;
+        if (node.State == AgentState.Running && (gate.IsArmed || now < gate.AuthorityUntil))
+            gate.AddressUntil = now + (SetupTimers.Lease * Micros.Second);
+        Checker.Cluster.Nodes[node.Index].GateClosesAt = Math.Min(gate.ClosesAt, gate.AddressUntil);
     }
 
     // A machine whose clock has stopped resumes with the rest of its gate's time, or of its authority.
@@ -39,7 +48,7 @@ public sealed partial class SimulatedWorld
     {
         var (gate, wasOpen, wasArmed) = (node.Gate!, Admits(node), node.Gate!.IsArmed);
         gate.Obey(at, order);
-        Checker.Cluster.Nodes[node.Index].GateClosesAt = gate.ClosesAt;
+        RenewAddress(node);
         if (wasOpen != Admits(node) || wasArmed != gate.IsArmed)
             Trace.World(at, node.Index, order.Order == GateOrder.Free ? "frees its gate" : "arms or opens its gate");
         if (!wasOpen) CheckOneAccepts();
