@@ -61,7 +61,8 @@ internal static class DocumentShapes
             + "applies to two nodes without fencing, a watchdog or an arbiter", "off"),
         new("earlyTakeover", Between(TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10)),
             "Silence of a node's host and agent after which its peer takes the virtual IPs for new connections. It "
-            + "applies to two nodes without fencing, a watchdog or an arbiter", "off"),
+            + "does not apply with fencing, a watchdog or etcd. With a witness or a third node, it is at least 300ms",
+            "off"),
     ]);
 
     private static readonly ObjectShape Node = new("node",

@@ -34,7 +34,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
         Polling,
         Withdrawing,
 
-        /// <summary>Without an offer, the gate is closed while a quorum may have gone on without this node.</summary>
+        /// <summary>Without an offer, the gate is closed while the others may have gone on without this node.</summary>
         Unheard,
     }
 
@@ -52,6 +52,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
     {
         if (!ballot.Note(index, response)) return;
         unanswered = TimeSpan.Zero;
+        if (response.Verb == LeaseVerb.Refused) voters[index].Streak = 0;
         if (response.Serial == ballot.Request.Serial) voters[index].Ready = response.Addresses;
     }
 
@@ -65,7 +66,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
         if (phase == Phase.Holding && ballot.HasContact && !(mayOffer && Stands(held))) phase = Phase.Withdrawing;
         if (phase == Phase.Polling && ballot.RespondedAt > closedAt) phase = Phase.Withdrawing;
         if (phase is Phase.Polling or Phase.Withdrawing && MayFree()) Free();
-        var unheardAt = FollowQuorum(held);
+        var unheardAt = CloseWhileUnheard(held);
         if (phase == Phase.Free && mayOffer && channel.HasGate) TryOffer(held);
 
         var isActive = phase != Phase.Free || (held != 0 && mayOffer);
@@ -82,7 +83,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
     }
 
     /// <returns>When the gate must close unless the peers echo a heartbeat.</returns>
-    private MonotonicTime FollowQuorum(ushort held)
+    private MonotonicTime CloseWhileUnheard(ushort held)
     {
         var isUngated = phase == Phase.Free && held != 0 && channel.HasGate;
         if (!isUngated && phase != Phase.Unheard) return MonotonicTime.Never;
@@ -100,9 +101,8 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
         return phase == Phase.Free && step.At < closesAt ? closesAt : MonotonicTime.Never;
     }
 
-    // For a pair, the grant and the address's own lease do this.
-    private MonotonicTime FindUnheardAt() => fencing.Quorum.FindOutvotedAt() is var at && at == MonotonicTime.Never
-        ? at : at - offer.Times.Interval;
+    private MonotonicTime FindUnheardAt() =>
+        fencing.FindReplaceableAt() is var at && at == MonotonicTime.Never ? at : at - offer.Times.Interval;
 
     private void Inherit()
     {

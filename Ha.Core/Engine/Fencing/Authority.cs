@@ -113,7 +113,8 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
     /// <summary>
     /// Dated by the sending of what was answered: the later of the peers' echo and the arbiter's grant.
     /// </summary>
-    public MonotonicTime ProvenUntil()
+    /// <param name="forgivesStalls">False: by the peers' clocks, which ran on while this node stood still.</param>
+    public MonotonicTime ProvenUntil(bool forgivesStalls = true)
     {
         var proof = YieldsGrant ? default : arbiter.GrantUntil;
         if (arbiter.Cession.Waiver != GrantWaiver.None || (quorum.Current.IsOverridden && !nodes.IsPair))
@@ -129,8 +130,8 @@ internal sealed class Authority(EngineOptions options, EngineStep step, NodeTabl
                 if (Proves(peer) && peer.Echo.SentAt >= candidate.Echo.SentAt) others++;
             }
 
-            if (others >= needed)
-                proof = MonotonicTime.Max(proof, candidate.Echo.SentAt + ProofLasts);
+            var sentAt = forgivesStalls ? candidate.Echo.SentAt : candidate.Echo.ReallySentAt;
+            if (others >= needed) proof = MonotonicTime.Max(proof, sentAt + ProofLasts);
         }
 
         return MonotonicTime.Max(proof, ProvenByAbsence());

@@ -225,6 +225,10 @@ internal sealed class ClusterFencing
 
     public void RenewAuthority() => authority.RenewWhileAllowed();
 
+    /// <summary>From when the other nodes may start what this one runs, unless they hear from it again.</summary>
+    public MonotonicTime FindReplaceableAt() =>
+        authority.IsProven ? authority.ProvenUntil(forgivesStalls: false) : Quorum.FindOutvotedAt();
+
     public void ExtendForLease(MonotonicTime until) => authority.ExtendForLease(until);
 
     public string? WhyNothingMayStart() =>

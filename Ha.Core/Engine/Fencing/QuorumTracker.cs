@@ -37,9 +37,9 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
     /// <summary>When enough peers for a quorum may have declared this node dead, however long it has stalled.</summary>
     public MonotonicTime FindOutvotedAt()
     {
-        static MonotonicTime GivesUpAt(Peer peer) => peer.Echo.SentAt - peer.Echo.Forgiven + peer.Deadtime;
+        static MonotonicTime GivesUpAt(Peer peer) => peer.Echo.ReallySentAt + peer.Deadtime;
         var first = MonotonicTime.Never;
-        if (nodes.IsPair || Current.IsOverridden) return first;
+        if (Current.IsOverridden) return first;
         foreach (var last in nodes.Peers)
         {
             var votes = 0;

@@ -11,6 +11,8 @@ internal sealed class PeerEcho
     /// <summary>How far that was moved forward: the peer's own clock did not stand still.</summary>
     public TimeSpan Forgiven { get; private set; }
 
+    public MonotonicTime ReallySentAt => SentAt - Forgiven;
+
     /// <summary>Whether the peer has echoed any heartbeat of this generation.</summary>
     public bool Exists => SentAt != MonotonicTime.LongAgo;
 
@@ -23,7 +25,7 @@ internal sealed class PeerEcho
 
     /// <summary>Whether a deadtime has passed since the echoed heartbeat, counting this node's stalls.</summary>
     public bool MayConsiderUsDead(TimeSpan deadtime, MonotonicTime now) =>
-        Forgiven > TimeSpan.Zero && now - SentAt + Forgiven >= deadtime;
+        Forgiven > TimeSpan.Zero && now - ReallySentAt >= deadtime;
 
     public void Forget()
     {
