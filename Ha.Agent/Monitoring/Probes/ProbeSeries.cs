@@ -66,6 +66,9 @@ internal sealed class ProbeSeries
         if (Result == Sight.Failed && now - linkAnsweredAt >= Validity) Result = Sight.Blind;
     }
 
+    /// <summary>Makes the next probe due now, and keeps the result until then.</summary>
+    public void Hasten() => sentAt = MonotonicTime.LongAgo;
+
     /// <summary>Withdraws the result, because the target has changed or is no longer probed.</summary>
     public void Restart() => (isPending, Misses, Result, sentAt) = (false, 0, Sight.Blind, MonotonicTime.LongAgo);
 }

@@ -75,6 +75,8 @@ internal sealed class PortSeries
 /// <summary>What this node observes of one host for one virtual IP.</summary>
 internal sealed class AddressCopy(LinkPeer peer)
 {
+    private bool wasOnline;
+
     public LinkPeer Peer => peer;
 
     /// <summary>The virtual IP on that host.</summary>
@@ -115,6 +117,14 @@ internal sealed class AddressCopy(LinkPeer peer)
             else (isStarted, isDraining) = (on.State == ResourceState.Started, on.Drain is not null);
         }
 
+        // A node that has just booted would count as closed until its next slow probe.
+        if (isOnline && !wasOnline)
+        {
+            if (peer.Resolution.Misses > 0) peer.Resolution.Hasten();
+            Host.Series.Hasten();
+        }
+
+        wasOnline = isOnline;
         if (isOnline || isStarted || isDraining) IsDraining = isDraining && !isStarted;
         HasResumed &= !isOnline;
         IsDraining &= !HasResumed;

@@ -34,6 +34,19 @@ public sealed class ProbeSeriesTests
         Assert.Equal(expected, string.Concat(results));
     }
 
+    [Fact]
+    public void HastenedSeries_IsDueAtOnce_AndKeepsItsResult()
+    {
+        var (series, now, slow) = (new ProbeSeries(), default(MonotonicTime), TimeSpan.FromSeconds(10));
+        series.NoteSent(now, now);
+        series.NoteAnswer(now);
+        Assert.False(series.IsDue(now, slow, slow));
+
+        series.Hasten();
+
+        Assert.Equal((true, Sight.Served), (series.IsDue(now, slow, slow), series.Result));
+    }
+
     [Theory]
     [InlineData(false, 4)]
     [InlineData(true, 22)]
