@@ -12,6 +12,11 @@ internal static class BackupVerbs
     public static IEnumerable<Command> Build()
     {
         var output = Required("FILE", "Archive to write; replaces an existing file. - is standard output");
+        output.Validators.Add(static result =>
+        {
+            if (result.Tokens is [{ Value: "create" or "list" or "restore" or "schedule" or "status" } word])
+                result.AddError($"This command takes a file, not a subcommand; for that name, write ./{word.Value}.");
+        });
         var input = Required("FILE", "Archive written by 'ha-agent backup'");
         var encrypt = Flag("--encrypt", "Encrypt the archive; prompts for a passphrase. The default on a terminal");
         var plain = Flag("--no-encrypt", "Write a plain archive, with the cluster's keys and passwords");

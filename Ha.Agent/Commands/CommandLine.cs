@@ -44,7 +44,7 @@ internal static class CommandLine
             ServiceVerbs.Build(), AccessListVerbs.Build(), CertificateVerbs.Build(), FileVerbs.Build(),
             .. BlockVerbs.Build(),
             .. ApplianceVerbs.Build(), .. BackupVerbs.Build(), UserVerbs.Build(), TokenVerbs.Build(),
-            ReceiverVerbs.Build(), HelpPage.Build(root),
+            ReceiverVerbs.Build(), AlertSettingVerbs.Build(), NetworkVerbs.Build(), HelpPage.Build(root),
         ];
         foreach (var command in commands) root.Add(command);
         return root;

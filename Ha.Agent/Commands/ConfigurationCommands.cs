@@ -238,7 +238,7 @@ internal static class ConfigurationCommands
             .Select(same =>
             {
                 var (node, finding) = same.First();
-                var nodes = string.Join(" and ", same.Select(static one => one.Node));
+                var nodes = ListText.And(same.Select(static one => one.Node));
                 return nodes == bootstrap.LocalNode ? finding : finding with
                 {
                     Problem = $"{nodes}: {finding.Problem}",

@@ -21,7 +21,7 @@ internal static class HelpTopics
         new("Publish sites", "service certificate access-list block unblock blocks files history undo"),
         new("Work on a node", "switchover standby online reboot maintenance restart cleanup"),
         new("Set up and save", "setup import witness node key export apply backup backup-schedule restore"),
-        new("Manage people and alerts", "user token receiver"),
+        new("Manage people and alerts", "user token network receiver alert-settings"),
         new("Test and diagnose", "drill simulate jitter look results bgp cloud check-config support-bundle"),
         new("Recover from a lost node or a partition", "fence confirm-off start-alone"),
         new("Run other resources", "config agents move takeover early-takeover"),

@@ -15,7 +15,7 @@ internal static class ReceiverVerbs
     public static Command Build()
     {
         var name = Required("NAME", "Name or id of the receiver");
-        var to = Valued("--to", "ADDRESS", "Send mail to this address, through the mail server of the alert settings");
+        var to = Valued("--to", "ADDRESS", "Send mail to this address, through the server in alert-settings");
         var urlFile = Valued("--url-file", "FILE", "Read the URL, which is a secret, from FILE or - (standard input)");
         var secretFile = Valued("--secret-file", "FILE", "Read the signing key, ntfy token or PagerDuty routing key");
         var format = Choice<string, WebhookFormat>("--format", "FORMAT", "Send messages in this format");

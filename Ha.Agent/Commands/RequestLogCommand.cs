@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Requests;
 using Ha.Agent.Node.Control;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
@@ -19,10 +20,12 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
     private ImmutableArray<string> warned = [];
 
     /// <summary>Prints the newest matches, oldest first; with <paramref name="follow"/> also each new one.</summary>
-    public int Run(ServiceDefinition? service, RequestLogQuery query, bool follow)
+    public int Run(ServiceDefinition? service, RequestLogQuery query, bool follow, bool withTests)
     {
         using var agent = ControlClient.Connect(paths.RuntimeDirectory);
-        var node = agent.ReadSnapshot().Node;
+        var cluster = agent.ReadSnapshot();
+        var node = cluster.Node;
+        if (!withTests) query = query with { OmittedTesters = Testers(cluster) };
         if (service is { RequestLog: RequestLogMode.Off })
         {
             Console.Error.WriteLine($"warning: the request log of {service.Id} is off; "
@@ -59,6 +62,12 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
         $"{request.Bytes} B", request.Outcome is { } outcome ? $"({outcome})" : null,
         request.IsTest == true ? "[test]" : null,
     ]).Where(static part => !string.IsNullOrEmpty(part)));
+
+    private static ImmutableArray<string> Testers(ClusterSnapshot cluster) =>
+    [
+        ProxyHeader.UnknownIPv4, ProxyHeader.UnknownIPv6, .. cluster.Nodes.SelectMany(static node =>
+            node.Links.Select(static link => link.Destination).OfType<string>().Concat(node.DefaultRouteSources ?? [])),
+    ];
 
     private static bool Exists(ControlClient agent, ServiceDefinition? service, string server) => service is not null
         ? ServiceBackend.ServersIn(service).Any(known => ProxyNames.Server(known.Server) == server)

@@ -18,6 +18,6 @@ internal static class RiskPrompt
         return terminal.ReadLine()?.Trim().ToLowerInvariant() is "y" or "yes" ? new(review.BaseVersion) : null;
     }
 
-    public static string Describe(IEnumerable<ChangeRisk>? risks) => string.Concat(
-        (risks ?? []).Select(static risk => $"{(risk.NeedsConfirmation ? "risk" : "note")}: {risk.Text}\n"));
+    public static string Describe(IEnumerable<ChangeRisk>? risks) => string.Concat(RiskText.Condense(risks ?? [])
+        .Select(static risk => $"{(risk.NeedsConfirmation ? "risk" : "note")}: {risk.Text}\n"));
 }

@@ -29,6 +29,8 @@ internal sealed record RolloutClient(string RuntimeDirectory, TextWriter Output,
     /// <summary>Whether to skip the rehearsal.</summary>
     public bool Force { get; init; }
 
+    public bool ShowsGenerated { get; init; }
+
     public Confirmation? Confirmation { get; init; }
 
     public ControlReply Send(FileRequest request) =>

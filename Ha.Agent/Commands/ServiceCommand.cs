@@ -138,13 +138,13 @@ internal sealed class ServiceCommand(RolloutClient client, bool dryRun)
         ?? throw new CommandException($"there is no service {id}; see 'ha-agent service list'", ExitCode.Refused);
 
     private string Describe(ServicePreview preview) => new StringBuilder()
-        .Append(dryRun && preview.Generated.Length > 0 ? preview.Generated.Trim('\n') + "\n\n" : "")
+        .Append(client.ShowsGenerated && preview.Generated.Length > 0 ? preview.Generated.Trim('\n') + "\n\n" : "")
         .Append(FilesText.Differences(
             preview.Lines.IsEmpty ? [] : [new FileDifference { Path = preview.Path, Lines = preview.Lines }]))
         .AppendSection("Health check", [.. preview.Servers.Select(static server =>
             $"{server.Name}: {HaproxyText.StateOf(server)}, {server.Check?.Summarize() ?? "no check"}")])
         .AppendSection("New virtual IPs", preview.NewVirtualIps).AppendSection("Warnings", preview.Warnings)
-        .Append(RiskPrompt.Describe(preview.Risks)).ToString();
+        .Append(RiskPrompt.Describe(preview.Risks)).Append(dryRun ? "Dry run: nothing was changed.\n" : "").ToString();
 
     private static string Table(ImmutableArray<ServiceStatus> services) => services.IsEmpty
         ? "No service is defined. 'ha-agent service add --help' shows how to add one.\n"

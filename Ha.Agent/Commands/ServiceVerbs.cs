@@ -180,6 +180,7 @@ internal static class ServiceVerbs
         var failed = Flag("--failed", "Print only requests with a status from 500, or with an abnormal end");
         var slow = Valued("--slower-than", "TIME", "Print only requests that took longer, such as 500ms or 2s");
         var top = Flag("--top-clients", "Print the clients with the most matching requests in the last hour");
+        var tests = Flag("--tests", "Also print the cluster's own test requests");
         return Verb("log", "Print the request log, from all nodes", (paths, line) =>
         {
             var service = line.GetValue(name) is not { } id ? null
@@ -204,8 +205,8 @@ internal static class ServiceVerbs
                     : throw UsageError($"--limit must be at most {RequestLogQuery.MaxLimit}"),
             };
             return new RequestLogCommand(paths, line.GetValue(AsJson))
-                .Run(service?.Service, query, line.GetValue(follow));
-        }, follow, limit, search, status, server, failed, slow, top, unmatched, AsJson, name);
+                .Run(service?.Service, query, line.GetValue(follow), line.GetValue(tests));
+        }, follow, limit, search, status, server, failed, slow, top, unmatched, tests, AsJson, name);
     }
 
     private static IEnumerable<Command> ReadingServices(Argument<string> name)

@@ -19,7 +19,7 @@ internal static class StatusSummary
         Func<IEnumerable<string>>? acknowledged = null, Func<IEnumerable<HaproxyBackend>>? backends = null)
     {
         var verdict = VerdictRules.Of(cluster, now);
-        var events = open.Select(static entry => entry.Event)
+        var events = open.Select(static entry => entry.Event).Where(static reported => !IsRejectedChange(reported))
             .ToLookup(static reported => reported.Kind == EventKind.ConfigurationWarning);
         var text = new StringBuilder().AppendLine($"{Level(verdict.Level)}: {verdict.Sentence}");
         text.AppendTable(["NODE", "STATE", "DETAILS"], cluster.Nodes.Select(node => NodeRow(node, now)));
@@ -41,6 +41,11 @@ internal static class StatusSummary
             text.AppendLine().AppendLine("There are configuration warnings; see 'ha-agent doctor'.");
         return text.ToString();
     }
+
+    // Its author got the cause. What such a change has broken has events of its own.
+    private static bool IsRejectedChange(ClusterEvent reported) => reported.Kind == EventKind.CommandRefused
+        || (reported.Kind == EventKind.CommandFailed
+            && reported.Data.GetValueOrDefault("command") == ValueText.Of(CommandKind.Configure));
 
     // What runs on every node for another group, such as HAProxy, is a part of that group's row while it works.
     private static void AppendGroups(StringBuilder text, ImmutableArray<GroupSnapshot> groups, DateTimeOffset now)

@@ -52,7 +52,7 @@ internal static class StatusText
         var types = resources.Select(static other => other.Type.Length).DefaultIfEmpty().Max();
         foreach (var group in cluster.Groups)
         {
-            var where = group.ActiveOn.IsEmpty ? "on no node" : $"on {string.Join(" and ", group.ActiveOn)}";
+            var where = group.ActiveOn.IsEmpty ? "on no node" : $"on {ListText.And(group.ActiveOn)}";
             text.AppendLine($"{Name(group)}  {State(group)} {where}, for {ValueText.Duration(now - group.Since)}");
             if (group.Reason.Length > 0) text.AppendLine($"  {group.Reason}");
             foreach (var resource in group.Resources)

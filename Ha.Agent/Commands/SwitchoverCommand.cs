@@ -41,7 +41,7 @@ internal static class SwitchoverCommand
     }
 
     private static string Place(GroupSnapshot group) => group.ActiveOn.IsEmpty ? $"{group.Id} is not running"
-        : $"{group.Id} is {ValueText.Of(group.State)} on {string.Join(" and ", group.ActiveOn)}";
+        : $"{group.Id} is {ValueText.Of(group.State)} on {ListText.And(group.ActiveOn)}";
 
     private static List<string> Clones(AgentPaths paths)
     {

@@ -43,7 +43,7 @@ internal sealed record SwitchoverPlan
             return new() { To = request.To!, Groups = [.. running.Select(static group => group.Id)] };
         var sources = moving.Select(static group => group.ActiveOn[0]).Distinct().ToList();
         if (sources is not [var from])
-            return Reject($"groups run on {string.Join(" and ", sources)}. Name a group, or a node with --from");
+            return Reject($"groups run on {ListText.And(sources)}. Name a group, or a node with --from");
 
         var candidates = moving.SelectMany(group => FailoverCandidates.Of(cluster, group)).ToList();
         if ((request.To ?? ChooseTarget(cluster, candidates, request.Force)) is not { } to)

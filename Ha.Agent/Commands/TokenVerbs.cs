@@ -20,6 +20,7 @@ internal static class TokenVerbs
         var expires = Valued<TimeSpan?>("--expires", "TIME", "Expire after this time, such as 90d. Default: never");
         expires.CustomParser = For.CustomParser;
         var renew = Flag("--renew", "Revoke the token, and print a new one with the same lifetime");
+        var fencing = Flag("--fencing", "Create or replace the fencing token instead");
         var limit = new LimitOptions();
         return Family("token", "Manage the API tokens of scripts and monitoring",
         [
@@ -32,13 +33,16 @@ internal static class TokenVerbs
                     Name = line.GetRequiredValue(name), Rights = Allowed(line), Limit = limit.Read(line),
                     ExpiresAt = DateTimeOffset.UtcNow + line.GetValue(expires),
                 })), [name, allow, expires, .. limit.OfAdd, AsJson]),
-            SetVerb("Change or replace a token", Set, name, [allow, renew, .. limit.OfSet]),
+            SetVerb("Change or renew a token", Set, name, [allow, renew, .. limit.OfSet]),
             Verb("remove", "Revoke a token on every node", (paths, line) =>
             {
                 var api = new LocalApi(paths);
                 var token = Find(api, line.GetRequiredValue(name));
                 return Remove(api, $"{Path}/{token.Id}", $"the token {token.Name}");
             }, name),
+            Verb("replace", "Replace the cluster's own API token on every node, and print it",
+                (paths, line) => line.GetValue(fencing) ? ApiProgram.Run(paths, "token", "--new", "--scope", "fencing")
+                    : ApiProgram.Run(paths, "token", "--new"), fencing),
         ]);
 
         int Set(LocalApi api, ParseResult line)

@@ -40,6 +40,9 @@ internal static class Verbs
     public static readonly Option<bool> DryRun =
         Flag("--dry-run", "Validate and rehearse the change, and print its effect; clients see nothing");
 
+    public static readonly Option<bool> Generated =
+        Flag("--generated", "With --dry-run, also print the service's whole generated configuration");
+
     public static readonly Option<bool> Yes =
         Flag("--yes", "Confirm a change that lets more people in. Default: ask on a terminal, or else reject it");
 
@@ -71,13 +74,14 @@ internal static class Verbs
     public static Option[] RolloutOptions => [SkipRehearsal, .. ChangeOptions, AsJson];
 
     /// <summary>Those of a change of services or access lists.</summary>
-    public static Option[] ServiceChangeOptions => [DryRun, Yes, .. RolloutOptions];
+    public static Option[] ServiceChangeOptions => [DryRun, Generated, Yes, .. RolloutOptions];
 
     public static Command Verb(
         string name, string description, Func<AgentPaths, ParseResult, int> run, params Symbol[] symbols)
     {
         var command = Family(name, description, symbols);
         command.Validators.Add(static result => Excludes(result, NoWait, Wait));
+        if (symbols.Contains(Generated)) command.Validators.Add(static result => Requires(result, Generated, DryRun));
         command.SetAction(line =>
         {
             try
@@ -126,7 +130,7 @@ internal static class Verbs
             Reason = line.GetValue(Reason) is { Length: > 0 } reason ? reason : null, Wait = !line.GetValue(NoWait),
             Timeout = TimeSpan.FromSeconds(line.GetValue(WaitTimeout)), Json = line.GetValue(AsJson),
             WithSecrets = line.GetValue(WithSecrets), Confirmation = Confirmed(line),
-            Force = line.GetValue(SkipRehearsal),
+            Force = line.GetValue(SkipRehearsal), ShowsGenerated = line.GetValue(Generated),
         };
 
     private static AgentPaths Paths(ParseResult line) => new(line.GetValue(ConfigDirectory)!,

@@ -19,8 +19,8 @@ internal static class Clauses
         string.Join(separator, clauses.Select(static clause => clause.Text));
 
     /// <summary>The texts of a list, as in "a, b and c".</summary>
-    public static string Enumerate(IReadOnlyList<Message> clauses) => clauses.Count < 2 ? Join("", clauses)
-        : $"{Join(", ", [.. clauses.SkipLast(1)])} and {clauses[^1]}";
+    public static string Enumerate(IReadOnlyList<Message> clauses) =>
+        ListText.And(clauses.Select(static clause => clause.Text));
 
     public static string Capitalize(string clause) =>
         clause.Length == 0 ? "" : char.ToUpperInvariant(clause[0]) + clause[1..];

@@ -99,7 +99,7 @@ public static class PlacementMessages
         excluded.Count == 0 ? "" : separator + Join("; ", excluded);
 
     private static string RunningOn(IReadOnlyList<string> nodes) =>
-        nodes.Count == 0 ? "not running" : $"running on {string.Join(" and ", nodes)}";
+        nodes.Count == 0 ? "not running" : $"running on {ListText.And(nodes)}";
 
     public static Message PlacementDelayed(string node, string target) =>
         Message.Of($"{node} keeps it until the failback delay has passed, and {target} then takes over");

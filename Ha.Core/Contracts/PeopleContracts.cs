@@ -32,7 +32,7 @@ public sealed record Caller(string Name, ImmutableArray<Right> Rights)
 }
 
 /// <summary>The networks that the API and the dashboard admit, besides private ones and their own subnets.</summary>
-/// <param name="Networks">Those that were named with <c>ha-api network add</c>, and the nodes' addresses.</param>
+/// <param name="Networks">Those that were named with <c>ha-agent network add</c>, and the nodes' addresses.</param>
 public sealed record AdmittedNetworks(ImmutableArray<string> Networks);
 
 /// <summary>A dashboard session that its user has ended.</summary>

@@ -99,6 +99,9 @@ public sealed record RequestLogQuery
     /// <summary>Whether only requests with a status from 500, or with an abnormal end, are wanted.</summary>
     public bool OnlyFailed { get; init; }
 
+    /// <summary>The clients whose test requests are omitted. Any client can mark a request as a test.</summary>
+    public ImmutableArray<string>? OmittedTesters { get; init; }
+
     /// <summary>Selects the requests that took more milliseconds in total.</summary>
     public long? SlowerThanMs { get; init; }
 

@@ -10,8 +10,10 @@ public static class ElapsedText
         { TotalMilliseconds: < 1 } => "under 1 ms",
         { TotalSeconds: < 1 } => $"{time.Milliseconds} ms",
         { TotalMinutes: < 1 } => $"{time.Seconds}.{time.Milliseconds / 100} s",
-        { TotalHours: < 1 } => $"{time.Minutes} min {time.Seconds} s",
-        { TotalDays: < 1 } => $"{time.Hours} h {time.Minutes} min",
-        _ => $"{time.Days} d {time.Hours} h",
+        { TotalHours: < 1 } => $"{time.Minutes} min{Rest(time.Seconds, "s")}",
+        { TotalDays: < 1 } => $"{time.Hours} h{Rest(time.Minutes, "min")}",
+        _ => $"{time.Days} d{Rest(time.Hours, "h")}",
     };
+
+    private static string Rest(int amount, string unit) => amount == 0 ? "" : $" {amount} {unit}";
 }

@@ -43,7 +43,7 @@ public sealed class NetworkGate(
         if (!await AdmitsAsync(address))
         {
             await refuse(context, $"This cluster does not admit {address} to its dashboard and API. To admit it, run "
-                + $"as root on any node: ha-api network add {address}");
+                + $"as root on any node: ha-agent network add {address}");
             return;
         }
 

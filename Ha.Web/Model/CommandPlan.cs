@@ -23,6 +23,9 @@ public sealed record CommandPlan(
     /// <summary>Who gains access to what. The button that sends the request confirms it.</summary>
     public RiskReview? Review { get; init; }
 
+    /// <summary>The control of the form behind the dialog that shows its own errors.</summary>
+    public CheckedInput? Input { get; init; }
+
     /// <summary>The settings that change; null if the dialog shows none.</summary>
     public ImmutableArray<ConfigurationDifference>? Settings { get; init; }
 
@@ -103,7 +106,7 @@ public sealed record CommandPlan(
         var goesOn = held.Where(group => group.ActiveOn.Length > 1).ToList();
         held.RemoveAll(goesOn.Contains);
         effects.AddRange(goesOn.Select(group => $"Stop {GroupAppearance.Names(group)} on {node.Name}. It keeps "
-            + $"running on {string.Join(" and ", group.ActiveOn.Where(other => other != node.Name))}."));
+            + $"running on {ListText.And(group.ActiveOn.Where(other => other != node.Name))}."));
         effects.AddRange(held.Select(group => others.Length > 0
             ? $"Move {GroupAppearance.Names(group)} from {node.Name} to {others}."
             : $"Stop {GroupAppearance.Names(group)}: no other node is available."));
@@ -149,7 +152,7 @@ public sealed record CommandPlan(
         [
             .. moved.Select(group => group.ActiveOn.Length == 0
                 ? $"Start {GroupAppearance.Names(group)} on {node.Name}."
-                : $"Move {GroupAppearance.Names(group)} from {string.Join(" and ", group.ActiveOn)} to {node.Name}."),
+                : $"Move {GroupAppearance.Names(group)} from {ListText.And(group.ActiveOn)} to {node.Name}."),
         ];
         effects.AddRange(SwitchoverImpact.Describe(cluster, moved));
         return new CommandPlan(

@@ -46,7 +46,7 @@ public sealed record FencingPlan(ClusterSnapshot Cluster, NodeSnapshot Node, str
 
     public CommandPlan? StartAlone()
     {
-        var missing = string.Join(" and ", Cluster.Nodes
+        var missing = ListText.And(Cluster.Nodes
             .Where(static other => !other.IsLocal && !NodeStates.IsFenced(other) && other.State != NodeState.Online)
             .Select(static other => other.Name));
         return !Node.IsLocal || missing.Length == 0 || !Standstill.EndsWithStartAlone(Cluster) ? null : new CommandPlan(

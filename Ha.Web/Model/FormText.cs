@@ -14,10 +14,6 @@ public static class FormText
 
     public static string Join(IEnumerable<string> items) => string.Join(", ", items);
 
-    /// <summary>As in "a, b and c".</summary>
-    public static string Enumerate(IReadOnlyList<string> items) =>
-        items.Count < 2 ? Join(items) : $"{Join(items.SkipLast(1))} and {items[^1]}";
-
     /// <summary>An enum value as the API spells it; any other value unchanged.</summary>
     public static string Word(object? value) =>
         value is Enum ? JsonNamingPolicy.CamelCase.ConvertName($"{value}") : $"{value}";

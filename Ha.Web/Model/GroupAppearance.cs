@@ -111,11 +111,11 @@ public static class GroupAppearance
     public static string Holder(GroupSnapshot group) => (group.State, group.ActiveOn.Length) switch
     {
         (GroupState.Unknown, _) => "location unknown",
-        (GroupState.Moving, _) when StaysInPlace(group) => $"on {FormText.Enumerate(group.ActiveOn)}",
+        (GroupState.Moving, _) when StaysInPlace(group) => $"on {ListText.And(group.ActiveOn)}",
         (GroupState.Moving, _) => group.PlacedOn is { } target ? $"to {target}" : "stopping",
         (_, 0) => "on no node",
         (_, 1) => $"on {group.ActiveOn[0]}",
-        (GroupState.Conflict, _) => $"on {FormText.Enumerate(group.ActiveOn)} at once",
-        _ => $"on {FormText.Enumerate(group.ActiveOn)}",
+        (GroupState.Conflict, _) => $"on {ListText.And(group.ActiveOn)} at once",
+        _ => $"on {ListText.And(group.ActiveOn)}",
     };
 }

@@ -17,7 +17,7 @@ public sealed record GroupStatus(ClusterSnapshot Cluster, ClusterVerdict Health,
 
     /// <summary>Where the group runs, as a phrase after its name.</summary>
     public string Holder => Duplicates.IsEmpty ? GroupAppearance.Holder(Group)
-        : $"on {FormText.Enumerate([.. Owners])} at once";
+        : $"on {ListText.And(Owners)} at once";
 
     /// <summary>The nodes that do not run the group. In maintenance mode nothing moves, so there are none.</summary>
     public IEnumerable<FailoverCandidate> Candidates => Cluster.Maintenance ? []

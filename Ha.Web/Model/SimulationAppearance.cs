@@ -24,5 +24,5 @@ public static class SimulationAppearance
         ProgressAppearance.TextOf(new ActionSnapshot(step.Node, step.Resource, step.Operation, StepState.Pending));
 
     private static string Place(ImmutableArray<string> nodes) =>
-        nodes.IsEmpty ? "no node" : FormText.Enumerate(nodes);
+        nodes.IsEmpty ? "no node" : ListText.And(nodes);
 }

@@ -82,7 +82,8 @@ internal sealed class SignInGate(ImmutableArray<ApiEndpoint> apis) : IDisposable
         "The cluster's token no longer signs in, because an administrator exists.",
         [
             "Sign in as a user. The token stays valid for the REST API.",
-            "Root can run 'ha-api user reset-password NAME' or 'ha-api user add NAME --role administrator' on a node.",
+            "Root can run 'ha-agent user set NAME --reset-password' or "
+                + "'ha-agent user add NAME --role administrator' on a node.",
         ]);
 
     private static SignInRefusal WrongToken => new(

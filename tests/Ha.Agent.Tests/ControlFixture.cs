@@ -156,7 +156,7 @@ internal sealed class ControlFixture : IAsyncDisposable
         backups.Register(routes);
         var requests = new CommandRequests(commands, new(Facts, static () => null),
             new(Publication, static () => ConfigurationHistory.Empty), (_, _) => Task.FromResult(DocumentFindings),
-            static command => command, static (_, _) => null, message => AddToLog(message.Text));
+            static command => command, static (_, _) => null, (message, _) => AddToLog(message.Text));
         routes.OnRequestAsync(ControlMethod.Command, requests.RespondAsync);
         routes.OnRequestAsync(ControlMethod.Situation, async call =>
             await Publication.StateAsync(call.Cancellation) is { } state

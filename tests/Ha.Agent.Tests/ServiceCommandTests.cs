@@ -96,7 +96,7 @@ public sealed class ServiceCommandTests
     }
 
     [Fact]
-    public async Task DryRun_PrintsTheConfiguration_AndFailsIfHaproxyRejectsIt()
+    public async Task DryRun_PrintsTheDifference_AndFailsIfHaproxyRejectsIt()
     {
         var preview = new ServicePreview
         {
@@ -109,7 +109,10 @@ public sealed class ServiceCommandTests
 
         Assert.Equal(ExitCode.Configuration, code);
         Assert.True(Assert.Single(agent.Requests).Services!.Preview);
-        Assert.All(["backend shop", "+backend shop"], line => Assert.Contains(line, output.Split('\n')));
+        Assert.Contains("+backend shop", output.Split('\n'));
+        Assert.DoesNotContain("backend shop", output.Split('\n'));
+        Assert.Contains(
+            "backend shop", agent.Run("service add shop --file - --dry-run --generated", "echo {}").Output.Split('\n'));
     }
 
     [Theory]

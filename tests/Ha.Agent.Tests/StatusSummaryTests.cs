@@ -26,6 +26,19 @@ public sealed class StatusSummaryTests
             detail => Assert.DoesNotContain(detail, text, StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("configure", false)]
+    [InlineData("standby", true)]
+    public void FailedCommand_IsListed_UnlessItIsARejectedChange(string command, bool isListed)
+    {
+        var entry = Warning(1, EventKind.CommandFailed);
+        var failed = entry with { Event = entry.Event with { Data = entry.Event.Data.Add("command", command) } };
+
+        var text = StatusSummary.Of(pair, [failed], pair.TakenAt);
+
+        Assert.Equal(isListed, text.Contains(entry.Event.Sentence, StringComparison.Ordinal));
+    }
+
     [Fact]
     public void UnreachableNodeAndStaleState_AreListedWithTheirRemedies()
     {

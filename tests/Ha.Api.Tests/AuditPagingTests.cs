@@ -86,10 +86,25 @@ public sealed class AuditPagingTests
         }
     }
 
-    private static AuditRow Row(long at, int tag) => new()
+    [Theory]
+    [InlineData("BERT user", 1)]
+    [InlineData("10.0.0.9 b_rt", 0)]
+    [InlineData("%", 0)]
+    public async Task Search_FindsEachWord_AlsoBeyondTheLargestPage(string text, int count)
+    {
+        await using var api = await ApiApplication.StartAsync();
+        var now = DateTimeOffset.UtcNow.ToMicroseconds();
+        Store(api).Merge([Row(now - 1, 2, target: "bert"), .. Enumerable.Range(1, 501).Select(tag => Row(now, tag))]);
+
+        var page = await ReadAsync(api, $"{Audit}?order=time&text={Uri.EscapeDataString(text)}");
+
+        Assert.Equal(count, page.Items.Length);
+    }
+
+    private static AuditRow Row(long at, int tag, string? target = null) => new()
     {
         AtMicroseconds = at, Tag = tag, Node = tag % 2 == 0 ? "s2" : null, Actor = "anna", From = "10.0.0.9",
-        What = "Create a user", Request = "POST /api/v1/users", Status = 201,
+        What = "Create a user", TargetName = target, Request = "POST /api/v1/users", Status = 201,
     };
 
     private static AuditStore Store(ApiApplication api) => api.Parts.GetRequiredService<AuditStore>();

@@ -60,7 +60,7 @@ public sealed class NetworkTests
             using var response = await (path == "/auth/v1/password"
                 ? client.PostAsync(path, CommandTests.Json("{")) : client.GetAsync(path));
             var problem = await ApiApplication.ProblemAsync(response, HttpStatusCode.Forbidden, "network-not-admitted");
-            Assert.EndsWith($"ha-api network add {InOffice}", problem.Detail, StringComparison.Ordinal);
+            Assert.EndsWith($"ha-agent network add {InOffice}", problem.Detail, StringComparison.Ordinal);
         }
     }
 

@@ -78,7 +78,7 @@ public sealed class OperationsManualTests : PackageScenario
         ];
         // A busy machine may need more than the usual 10 s for the confirmations.
         var manual = Recipe.Manual.Replace(
-            "# ha-api token --new", "# ha-api token --new --Api:RenewalSeconds=90", StringComparison.Ordinal);
+            "# ha-agent token replace", "# Api__RenewalSeconds=90 ha-agent token replace", StringComparison.Ordinal);
         Assert.Equal(Recipe.Titles(manual).Order(StringComparer.Ordinal),
             recipes.Select(static recipe => recipe.Title).Order(StringComparer.Ordinal));
 

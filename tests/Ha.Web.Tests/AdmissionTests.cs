@@ -47,7 +47,7 @@ public sealed class AdmissionTests : IDisposable
             using var refused = await http.GetAsync(path);
             Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
             Assert.Contains(
-                $"ha-api network add {Visitor}", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+                $"ha-agent network add {Visitor}", await refused.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
 
         await using var command = new ServerProcess("dotnet", [program, "network", "add", Visitor, .. places]);

@@ -41,6 +41,26 @@ public sealed class UsersPageTests(Browser browser, DashboardSite site) : Dashbo
     }
 
     [Fact]
+    public async Task RejectedName_ClosesTheDialog_AndIsExplainedAtItsField()
+    {
+        Answer(_ => Results.Text("""
+            { "type": "malformed-request", "title": "Malformed request", "status": 400, "detail": "", "code": "",
+              "instance": "", "traceId": "", "retryable": false,
+              "errors": [{ "pointer": "/name", "detail": "Use ASCII." }] }
+            """, "application/problem+json", statusCode: 400));
+        var page = await OpenAsync("/people");
+        var name = page.GetByLabel("Token name");
+        await name.FillAsync("Jörg Müller");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Create token …" }).ClickAsync();
+        await page.GetByRole(AriaRole.Dialog).GetByRole(AriaRole.Button, new() { Name = "Create token" }).ClickAsync();
+
+        await Assertions.Expect(name).ToBeFocusedAsync();
+        await Assertions.Expect(name).ToHaveAccessibleDescriptionAsync("Use ASCII.");
+        await Assertions.Expect(name).ToHaveValueAsync("Jörg Müller");
+    }
+
+    [Fact]
     public async Task RecordOfAllNodes_IsOneList()
     {
         var now = DateTimeOffset.UtcNow;

@@ -66,7 +66,7 @@ internal static class RestoreCommand
 
         if (ControlClient.TryReadSnapshot(paths)?.View?.Members.Remove(node) is [_, ..] running)
         {
-            Warn($"the newer configuration and files of {string.Join(" and ", running)} will replace the backup's; to "
+            Warn($"the newer configuration and files of {ListText.And(running)} will replace the backup's; to "
                 + "return to the backup, stop ha-agent on all nodes, and then restore each");
 
             // The cluster's key may have been renewed after the backup.

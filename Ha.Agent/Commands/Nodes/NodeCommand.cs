@@ -175,7 +175,7 @@ internal sealed class NodeCommand(AgentPaths paths, TextWriter output, bool isFo
         {
             output.WriteLine();
             output.WriteLine(
-                $"Run this once on {string.Join(" and ", others)}, one node at a time, unless already done:");
+                $"Run this once on {ListText.And(others)}, one node at a time, unless already done:");
             output.WriteLine($"    {line}");
         }
 

@@ -27,17 +27,17 @@ internal sealed class SetupProgress(AgentPaths paths, NodeFiles files, PendingSe
         if (peers[false].Where(node => !secrets.IsSpentFor(node)).ToList() is [_, ..] absent)
         {
             HasChanged |= new Inviting(paths, files).Admit(setup.Secret.JoinCode(), absent, setup.Port, InvitationTime);
-            return $"{string.Join(" and ", absent)} to join on TCP port {setup.Port}, and to send heartbeats";
+            return $"{ListText.And(absent)} to join on TCP port {setup.Port}, and to send heartbeats";
         }
 
         if (peers.Contains(false))
         {
-            return $"{string.Join(" and ", peers[false])} to return (a secret admits a node only once; to replace it, "
+            return $"{ListText.And(peers[false])} to return (a secret admits a node only once; to replace it, "
                 + "run the command there and here with a new secret)";
         }
 
         return cluster.View?.Members.Length != cluster.Nodes.Length || cluster.Transition is not null
-            ? "the cluster to start" : setup.Witness is { } witness ? AddWitness(witness) : null;
+            ? "the cluster to start" : setup.Witness is { } witness ? AddWitness(cluster, witness) : null;
     }
 
     private bool TryJoin()
@@ -53,9 +53,12 @@ internal sealed class SetupProgress(AgentPaths paths, NodeFiles files, PendingSe
         return false;
     }
 
-    // Both nodes may try it at once. The second then finds it done.
-    private string? AddWitness(string address)
+    // Only one node adds it, because concurrent changes would conflict.
+    private string? AddWitness(ClusterSnapshot cluster, string address)
     {
+        var first = cluster.Nodes.Select(static node => node.Name).Min(StringComparer.Ordinal);
+        if (first != files.Node && cluster.Arbiter is null)
+            return $"the same command on {first} and on the witness {address}";
         try
         {
             HasChanged |= new ClusterWitness(paths, "setup").Ensure(address, setup.Secret.WitnessKey());

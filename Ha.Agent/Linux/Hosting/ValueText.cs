@@ -1,4 +1,5 @@
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Linux.Hosting;
 
@@ -16,8 +17,7 @@ internal static class ValueText
         { TotalSeconds: < 10 } => $"{time.TotalSeconds:0.#} s",
         { TotalMinutes: < 2 } => $"{(long)time.TotalSeconds} s",
         { TotalHours: < 2 } => $"{(long)time.TotalMinutes} min",
-        { TotalDays: < 2 } => $"{(long)time.TotalHours} h {time.Minutes} min",
-        _ => $"{(long)time.TotalDays} d {time.Hours} h",
+        _ => ElapsedText.Of(time),
     };
 
     public static string LocalTime(DateTimeOffset at) => at.ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss.fff");

@@ -14,7 +14,7 @@ namespace Ha.Agent.Node.Control;
 internal sealed class CommandRequests(PendingCommands commands, DocumentReader documents, ResourceStopGuard guard,
     Func<ConfigurationDocument, OperatorCommand, Task<ImmutableArray<DocumentFinding>>> validate,
     Func<OperatorCommand, OperatorCommand> restrict, Func<OperatorCommand, ConfigurationDocument?, RiskReview?> review,
-    Action<Message> warn)
+    Action<Message, EventSeverity> warn)
 {
     public async Task<ControlReply> RespondAsync(ControlCall call) => call.Request.Command is { } given
         ? await RunAsync(call, given, checkServices: null) : call.Fail("method command needs the field command");

@@ -33,10 +33,15 @@ internal static class DocumentReplies
                 $"{error.Node}: {(error.Line is { } line ? $"{error.Path}:{line}: " : "")}{error.Message}"))],
         };
 
-    public static void Warn(ImmutableArray<DocumentFinding> findings, Action<Message> report)
+    public static void Warn(ImmutableArray<DocumentFinding> findings, Action<Message, EventSeverity> report)
     {
-        if (findings.Length > MaxWarnings)
-            report(HostNoticeMessages.HostManyFindings(findings.Length, findings[0].ToString()));
-        else foreach (var finding in findings) report(HostNoticeMessages.HostFinding(finding.ToString()));
+        // A review of the services is for the author of the change. It is no state, so it must not stay open.
+        foreach (var same in findings.GroupBy(
+            static finding => finding.Pointer == "/services" ? EventSeverity.Info : EventSeverity.Warning))
+        {
+            if (same.Count() > MaxWarnings)
+                report(HostNoticeMessages.HostManyFindings(same.Count(), same.First().ToString()), same.Key);
+            else foreach (var finding in same) report(HostNoticeMessages.HostFinding(finding.ToString()), same.Key);
+        }
     }
 }

@@ -52,7 +52,8 @@ internal sealed class AgentReports : IDisposable
     public void OfResolved(string subject, Message message) =>
         Post(EventKind.ConfigurationMended, EventSeverity.Info, subject, message);
 
-    public void OfDocument(Message message) => OfResource(Document, message);
+    public void OfDocument(Message message, EventSeverity severity) =>
+        Post(EventKind.ConfigurationWarning, severity, Document, message);
 
     /// <summary>The process of a <c>respawn</c> line has exited or failed to start.</summary>
     public void OfProgram(EventSeverity severity, string program, Message message) =>

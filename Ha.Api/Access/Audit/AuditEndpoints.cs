@@ -14,6 +14,7 @@ internal static class AuditEndpoints
 {
     private const int DefaultLimit = 50;
     private const int MaxLimit = 500;
+    private const int MaxTextLength = 100;
 
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(1);
 
@@ -31,6 +32,7 @@ internal static class AuditEndpoints
             .WithMetadata(new KnownQuery([
                 new("actor", "Return only this user's entries."),
                 new("node", "Return only the requests that this node received."),
+                new("text", "Words that must all occur in the user, action, target, reason or source address."),
                 new("order", "'arrival' (default), or 'time': newest first, without entries that are dated more " +
                     "than a minute in the future. Only a cursor for 'time' is valid on every node.",
                     ["arrival", "time"]),
@@ -45,14 +47,15 @@ internal static class AuditEndpoints
     }
 
     private static Results<Ok<Page<AuditEntry>>, ProblemResult> List(
-        string? actor, string? node, string? order, string? cursor, string? limit, AuditStore store, AgentClient agent,
-        TimeProvider clock)
+        string? actor, string? node, string? text, string? order, string? cursor, string? limit, AuditStore store,
+        AgentClient agent, TimeProvider clock)
     {
         var errors = ImmutableArray.CreateBuilder<ProblemError>();
         var max = QueryValues.Limit(limit, DefaultLimit, MaxLimit, errors);
         if (order is not (null or "arrival" or "time")) errors.Add(new("?order", "Must be 'arrival' or 'time'."));
+        if (text?.Length > MaxTextLength) errors.Add(new("?text", $"Must have at most {MaxTextLength} characters."));
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
-        var filter = new AuditFilter(LocalNode(agent), actor, node);
+        var filter = new AuditFilter(LocalNode(agent), actor, node, text);
         var byTime = order == "time";
         var rows = byTime ? ByTime(cursor, max + 1, filter, store, clock) : ByArrival(cursor, max + 1, filter, store);
         if (rows is null)
@@ -62,7 +65,8 @@ internal static class AuditEndpoints
         }
 
         var shown = rows.Take(max).Select(row => row.ToEntry(filter.LocalNode)).ToImmutableArray();
-        var query = Parameter("actor", actor) + Parameter("node", node) + Parameter("order", order);
+        var query = Parameter("actor", actor) + Parameter("node", node) + Parameter("text", text)
+            + Parameter("order", order);
         return TypedResults.Ok(new Page<AuditEntry>(shown, rows.Count > max
             ? $"/api/v1/audit?limit={max}{query}&cursor={(byTime ? shown[^1].Uid : $"{shown[^1].Id}")}" : null));
     }

@@ -60,7 +60,7 @@ internal sealed record NetworkCommand(ImmutableArray<string> Words) : IAccessCom
     {
         var known = NetworkRecord.In(networks, id);
         return Words[0] == Remove && !known.Admission.IsHeld()
-            ? throw new InvalidDataException($"{id} is not a named network. Run 'ha-api network list'.")
+            ? throw new InvalidDataException($"{id} is not a named network. Run 'ha-agent network list'.")
             : known.Set(Words[0] == Add, $"root@{Environment.MachineName}", now);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class TokenFiles(ApiOptions options)
     {
         if (!HasIssued(scope)) return null;
         var path = options.OwnFile(scope.HashFile);
-        var remedy = $"create a token with 'ha-api token --new{(scope == TokenScope.Api ? "" : " --scope fencing")}'";
+        var remedy = $"create a token with 'ha-agent token replace{(scope == TokenScope.Api ? "" : " --fencing")}'";
         try
         {
             if (JsonSerializer.Deserialize(ReadPrivate(path), ApiJson.Default.StoredToken) is { Sha256: { } hash } token

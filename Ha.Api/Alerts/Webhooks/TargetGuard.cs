@@ -43,8 +43,8 @@ internal sealed class TargetGuard(WebhookOptions options, Func<IEnumerable<strin
             return !System.Net.Mail.MailAddress.TryCreate(url[MailRequest.Scheme.Length..], out _)
                 ? "A mailto: URL must contain exactly one e-mail address."
                 : HasClusterMailServer() || options.MailServer is not null ? null
-                : "E-mail requires a mail server. Set one on the dashboard's Alerts page, or give 'ha-agent apply' a "
-                    + "file with alerts.mailServer.";
+                : "E-mail requires a mail server. Set one on the dashboard's Alerts page under Settings, or with "
+                    + "'ha-agent alert-settings mail-server HOST'.";
         }
 
         if (url.Length > MaxUrl || !Uri.TryCreate(url, UriKind.Absolute, out var target)

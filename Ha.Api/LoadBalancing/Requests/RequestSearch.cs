@@ -90,13 +90,18 @@ internal sealed class RequestSearch(RequestLogQuery query, string node)
             if (!mayMatch || !Matches(line)) continue;
             if (counts is not null) counts.Add(line);
             else if (clients is not null) clients.Add(line);
-            else if (line.Read(node, query.MasksQueries) is { } request) found.Add(request);
+            else if (line.Read(node, query.MasksQueries) is { } request && !IsOmitted(request)) found.Add(request);
             // One more shows that the page is not the last.
             if (found.Count > query.Limit) return false;
         }
 
         return true;
     }
+
+    // A redirect to HTTPS has matched a service, although its line cannot say which.
+    private bool IsOmitted(LoggedRequest request) =>
+        (request.IsTest == true && query.OmittedTesters?.Contains(request.Client) == true)
+        || (request.Rule == RequestRule.HttpsRedirect && query.Service == RequestLogQuery.NoService);
 
     private bool Matches(RequestLine line)
     {

@@ -26,7 +26,7 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
 
     public static readonly ProblemType SignInFailed = new("sign-in-failed", 403, "Credentials rejected",
         "The password, the authenticator code or the provider's response was not accepted. Root can reset a " +
-        "password with 'ha-api user reset-password NAME' on any node.");
+        "password with 'ha-agent user set NAME --reset-password' on any node.");
 
     public static readonly ProblemType ProviderUnavailable = new("provider-unavailable", 503,
         "Single sign-on provider unavailable",
@@ -35,10 +35,10 @@ internal sealed record ProblemType(string Code, int Status, string Title, string
 
     public static readonly ProblemType Forbidden = new("forbidden", 403, "Permission denied",
         "The token is valid but lacks the required permission. Fencing a node or confirming that it is off requires " +
-        "the permission 'fence'. To create a token that has it, run 'ha-api token --new --scope fencing' on any node.");
+        "the permission 'fence'. To create a token that has it, run 'ha-agent token replace --fencing' on any node.");
 
     public static readonly ProblemType NotAdmitted = new("network-not-admitted", 403, "Network not admitted",
-        "The API admits private networks, the nodes' own, and those that root has named. Run 'ha-api network add " +
+        "The API admits private networks, the nodes' own, and those that root has named. Run 'ha-agent network add " +
         "NETWORK' on any node.");
 
     public static readonly ProblemType NotFound = new("not-found", 404, "Not found",

@@ -87,7 +87,9 @@ internal sealed class StructureCheck(DocumentFindings findings)
             if (!seen.Contains(member.Name))
             {
                 findings.Error(pointer, $"required field {Quote(member.Name)} is missing",
-                    $"add `\"{member.Name}\"`: {char.ToLowerInvariant(member.Meaning[0])}{member.Meaning[1..]}");
+                    $"add `\"{member.Name}\"`: "
+                    + (char.IsUpper(member.Meaning[1]) ? member.Meaning
+                        : char.ToLowerInvariant(member.Meaning[0]) + member.Meaning[1..]));
             }
 
             result[member.Name] = Neutral(member.Value);

@@ -131,7 +131,7 @@ public sealed record Assumption(ClusterState? State, string Text)
         report is { State: ResourceState.Started or ResourceState.Failed };
 
     private static string Place(ImmutableArray<string> nodes) =>
-        nodes.IsEmpty ? "is stopped" : $"runs on {string.Join(" and ", nodes)}";
+        nodes.IsEmpty ? "is stopped" : $"runs on {ListText.And(nodes)}";
 
     // The first remaining member becomes the coordinator.
     private static ImmutableArray<NodeSituation> Coordinated(ImmutableArray<NodeSituation> nodes)

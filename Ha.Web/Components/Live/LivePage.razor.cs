@@ -179,6 +179,7 @@ public sealed partial class LivePage
         // The dialog opens once for each instance, and a button can pass the same plan twice.
         this.plan = plan with { };
         (fault, amended) = (null, null);
+        plan.Input?.Show(null);
         nextFocus = null;
         return mark.OfferAsync(new(plan.Title.TrimEnd('?')) { ReturnsSecret = plan.Secret is not null }, plan.Evidence);
     }
@@ -242,6 +243,9 @@ public sealed partial class LivePage
             case CommandOutcome.Refused { Fault: var fault }:
                 (this.fault, amended) = (fault, confirmed.After(fault));
                 mark.NoteResponse(ChangeOutcome.None);
+                if (confirmed.Input is not { } input || !input.Show(fault)) return;
+                nextFocus = input.Id;
+                CloseDialog();
                 return;
         }
 

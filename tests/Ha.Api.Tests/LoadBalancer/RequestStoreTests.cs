@@ -208,6 +208,26 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
     }
 
     [Fact]
+    public void TestsOfTheCluster_CanBeOmitted_ButAnotherClientCannotHideBehindTheMark()
+    {
+        Record("ha.shop a 10.0.0.1 200 1 0 0 0 -- GET /own h test");
+        Record("ha.shop a 10.0.0.1 200 1 0 0 0 -- GET /plain h");
+        Record("ha.shop a 10.0.0.2 200 1 0 0 0 -- GET /marked h test");
+
+        Assert.Equal(["/marked", "/plain"],
+            Search(All with { OmittedTesters = ["10.0.0.1"] }).Items.Select(static request => request.Path));
+    }
+
+    [Fact]
+    public void RedirectToHttps_IsLogged_ButNotAsUnmatched()
+    {
+        Record("ha.redirect:443 <NOSRV> ::1 308 9 -1 -1 0 LR GET / h\" mark=\"HttpsRedirect");
+
+        Assert.Single(Search(All with { Service = RequestLogQuery.AnyService }).Items);
+        Assert.Empty(Search(All with { Service = RequestLogQuery.NoService }).Items);
+    }
+
+    [Fact]
     public void FailedHandshake_HasItsClientPortAndError()
     {
         Record(Encoding.ASCII.GetBytes("<134>1 2027-01-01T12:05:17.947+00:00 - haproxy 12479 - - fd00::7:33524 "
