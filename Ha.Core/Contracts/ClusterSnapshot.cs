@@ -140,7 +140,13 @@ public sealed record ClusterSnapshot
 /// <summary>Whether a standby takes over virtual IPs before the deadtime.</summary>
 /// <param name="Groups">The groups to which early takeover currently applies.</param>
 /// <param name="Summary">The same as a message for operators, with the reason for each exclusion.</param>
-public sealed record EarlyTakeoverSnapshot(ImmutableArray<string> Groups, string Summary);
+public sealed record EarlyTakeoverSnapshot(ImmutableArray<string> Groups, string Summary)
+{
+    /// <summary>The ids of the virtual IPs that accept no new connection here, because this node lacks the votes.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Closed { get; init; }
+}
 
 /// <summary>The state of a node, as the local node sees it.</summary>
 public sealed record NodeSnapshot

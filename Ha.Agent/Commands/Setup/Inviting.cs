@@ -143,11 +143,11 @@ internal sealed class Inviting(AgentPaths paths, NodeFiles files)
         var token = Console.IsOutputRedirected ? $"the token in {file}" : $"{dashboard.Token} (stored in {file})";
         Console.Out.WriteLine($"Dashboard: https://{HostNetwork.InUrl(host)}:{dashboard.Ports.Web}/, "
             + $"also on every other node and virtual IP; sign in with {token}, "
-            + "unless `ha-api token --new` has replaced it on another node");
+            + "unless `ha-agent token replace` has replaced it on another node");
         Console.Out.WriteLine("To sign in with a password, choose \"Create the first administrator\" on the sign-in "
             + "page, or run `ha-agent user add NAME --role administrator`. The token then works only for REST");
         Console.Out.WriteLine("By default, the dashboard and the API admit only private networks and the nodes' own. "
-            + "To admit another, run `ha-api network add NETWORK` on any node");
+            + "To admit another, run `ha-agent network add NETWORK` on any node");
     }
 
     private static void OfferWitness(EarlyTakeoverScope early) => Console.Out.WriteLine(

@@ -238,7 +238,7 @@ internal sealed class ClusterController
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => Cluster.Vrrp.AddTo(snapshot) with
     {
         Groups = groups.Read(now),
-        EarlyTakeover = early.Read(Lease.Obstacle),
+        EarlyTakeover = early.Read(Lease.Obstacle) with { Closed = Lease.Closed },
         Operations = [.. Commands.All.Take(ClusterSnapshot.MaxOperations)],
         Transition = nodes.IsCoordinator ? transition.Current?.Snapshot() : nodes.CoordinatorReport?.Transition,
         Maintenance = intents.Current.Maintenance,

@@ -54,6 +54,8 @@ internal sealed class MajorityLease
     public EarlyObstacle Obstacle =>
         outstandingUntil == MonotonicTime.Never ? own.Obstacle : EarlyObstacle.VoteOutstanding;
 
+    public ImmutableArray<string>? Closed => own.Closed;
+
     private LeaseVoter Voter => voter ??= new(step.At);
 
     /// <summary>Null unless a successor that has left the view may still have a majority, and so the clients.</summary>

@@ -43,6 +43,10 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
 
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
+    /// <inheritdoc cref="EarlyTakeoverSnapshot.Closed"/>
+    public ImmutableArray<string>? Closed =>
+        closedAt == MonotonicTime.Never ? null : [.. gated.Select(static resource => resource.Definition.Id)];
+
     private EarlyTakeoverScope Scope => running.Active.EarlyTakeover;
 
     /// <summary>Whether this node's own lease governs the gate of an address.</summary>
@@ -61,13 +65,14 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
     {
         if (phase == Phase.Starting) Inherit();
         var held = HeldAddresses();
-        var before = phase;
+        var (before, wasClosedAt) = (phase, closedAt);
         if (offer.Offer != 0 && !ballot.IsOpen && closedAt == MonotonicTime.Never) Close();
         if (phase == Phase.Holding && ballot.HasContact && !(mayOffer && Stands(held))) phase = Phase.Withdrawing;
         if (phase == Phase.Polling && ballot.RespondedAt > closedAt) phase = Phase.Withdrawing;
         if (phase is Phase.Polling or Phase.Withdrawing && MayFree()) Free();
         var unheardAt = CloseWhileUnheard(held);
         if (phase == Phase.Free && mayOffer && channel.HasGate) TryOffer(held);
+        if (closedAt != wasClosedAt) step.RequestSnapshot();
 
         var isActive = phase != Phase.Free || (held != 0 && mayOffer);
         if (isActive && (step.At >= ballot.SentAt + Pace() || (phase != before && phase != Phase.Free))) Send();
@@ -75,7 +80,8 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
         if (ballot.IsOpen) NextDeadline = MonotonicTime.Min(NextDeadline, ballot.OpenUntil);
         if (!isActive) Array.Clear(voters);
         // By then every peer has declared this node dead, and the gate has nothing left to bridge.
-        var isCovered = offer.Offer != 0 && step.At < ballot.OpenUntil + options.Deadtime + options.Keepalive;
+        var isCovered = offer.Offer != 0 && successor!.IsAlive
+            && step.At < ballot.OpenUntil + options.Deadtime + options.Keepalive;
         foreach (var resource in gated) LocalResourceSet.NoteGate(resource, isCovered);
         Report(held == 0 || !mayOffer || phase == Phase.Holding ? EarlyObstacle.None
             : phase == Phase.Free && !channel.HasGate ? EarlyObstacle.NoGate

@@ -139,8 +139,9 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
     {
         var parts = Redundancy.WithClones(cluster, group).SelectMany(static part => part.Resources)
             .Where(resource => resource.Vip is null || resource.Id == vip?.Id).ToList();
-        var isIsolated = ClientProblems.Isolation(cluster) is not null;
-        return group.ActiveOn.Where(node => LostAt(cluster, node) is null && !(isIsolated && node == cluster.Node))
+        var isShutOut = ClientProblems.Isolation(cluster) is not null
+            || (vip is not null && cluster.EarlyTakeover?.Closed?.Contains(vip.Id) == true);
+        return group.ActiveOn.Where(node => LostAt(cluster, node) is null && !(isShutOut && node == cluster.Node))
             .OrderBy(node => (node != cluster.Node, node != last))
             .FirstOrDefault(node => parts.TrueForAll(resource => resource.Nodes.Any(on => on.Node == node
                 && on.State == ResourceState.Started && (resource.Vip?.IsRouted != true || on.WaitsFor is null))))
