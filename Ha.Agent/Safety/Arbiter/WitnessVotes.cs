@@ -91,7 +91,7 @@ internal sealed class WitnessVotes : IDisposable
         if (lookup.Of != witness || (witness.Address.IsName && lookup.Running is null && now >= lookup.NextAt))
         {
             lookup = (witness, Dns.GetHostAddressesAsync(witness.Address.Host), now + LookupInterval);
-            lookup.Running!.ContinueWith(_ => thread.Wake(), TaskScheduler.Default);
+            _ = lookup.Running!.ContinueWith(_ => thread.Wake(), TaskScheduler.Default);
         }
 
         if (lookup.Running is not { IsCompleted: true } done) return;
