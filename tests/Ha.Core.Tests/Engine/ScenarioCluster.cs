@@ -8,6 +8,7 @@ using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
 using Ha.Core.Primitives;
+using Ha.Core.Protocol;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -58,6 +59,9 @@ internal sealed class ScenarioCluster
 
     /// <summary>What the arbiter answers a node that wants, or does not want, the grant.</summary>
     public Func<string, bool, ArbiterGrant> Arbiter { get; set; } = (_, _) => ArbiterGrant.Unknown;
+
+    /// <summary>The witness's part in the lease by majority. Without it, the nodes have no gates either.</summary>
+    public LeaseVoter? Voter { get; set; }
 
     /// <summary>Why it does not answer a node; null: it does.</summary>
     public Func<string, string?> ArbiterProblem { get; set; } = _ => null;

@@ -111,6 +111,14 @@ internal sealed partial class ScenarioNode
                     }
                 });
                 break;
+            case SetGate { Order: GateOrder.Free } when cluster.Voter is not null:
+                cluster.At(cluster.Now, () => Step(new GateChanged(new(EarlyPair.Delay))));
+                break;
+            case AskWitness ask when cluster.Voter?.Vote(ask.Request, context: 1, cluster.Now) is { } vote:
+                cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1), () => Step(new WitnessVoted(vote)));
+                break;
+            case SetGate or AskWitness:
+                break;
             case ReadDocument document:
                 var reader = (engine, incarnation);
                 cluster.At(cluster.Now + TimeSpan.FromMilliseconds(20), () =>

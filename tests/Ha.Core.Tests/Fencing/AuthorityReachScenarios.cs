@@ -20,6 +20,8 @@ public sealed class AuthorityReachScenarios
         public Func<ActiveConfiguration, ActiveConfiguration> Configured { get; init; } = static one => one;
 
         public bool HasClone { get; init; }
+
+        public ScenarioCluster? Cluster { get; init; }
     }
 
     private static readonly ImmutableArray<Way> Ways =
@@ -38,6 +40,11 @@ public sealed class AuthorityReachScenarios
             cluster["s2"].PowerOff();
             cluster["s2"].Start();
         }) { Configured = Fenced },
+        new("lease", (cluster, _) =>
+        {
+            cluster["s1"].PowerOff();
+            cluster.Arbiter = static (_, _) => ArbiterGrant.Others;
+        }) { Cluster = Witnessed() },
         new("5", (cluster, _) => Cut(cluster, granted: "s2")) { Configured = Arbitrated },
         new("6", (cluster, _) => Cut(cluster, granted: "s1")) { Configured = Arbitrated },
         new("5 ceded", (cluster, pings) =>
@@ -114,7 +121,7 @@ public sealed class AuthorityReachScenarios
     public void Row_IsReached(string row)
     {
         var way = Ways.Single(one => one.Row == row);
-        var cluster = new ScenarioCluster(AutoFailback.Off) { Reconfigure = way.Configured, PingNodes = ["gateway"] };
+        var cluster = way.Cluster ?? new(AutoFailback.Off) { Reconfigure = way.Configured, PingNodes = ["gateway"] };
         if (way.HasClone) cluster["s1"].History = cluster["s2"].History = HaproxyCluster.Warm()["s1"].History;
         var pings = new PingRounds(cluster);
         cluster.StartAll();
@@ -126,6 +133,17 @@ public sealed class AuthorityReachScenarios
         cluster.RunUntil(() => cluster.Names.Any(name => cluster[name].Events.Any(one =>
             one.Kind == EventKind.AuthorityDecided
                 && one.Data.GetValueOrDefault("row") == row)), 120 * Second);
+    }
+
+    private static ScenarioCluster Witnessed()
+    {
+        var cluster = EarlyPair.New(EarlyPair.Document with
+        {
+            Fencing = new() { Witness = new() { Address = "w1", SharedKey = new('a', 64) } },
+        });
+        cluster.Voter = new(cluster.Now);
+        cluster.Arbitrate(EarlyPair.Deadtime);
+        return cluster;
     }
 
     private static void Cut(ScenarioCluster cluster, string granted = "")

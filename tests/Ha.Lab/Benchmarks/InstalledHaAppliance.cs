@@ -55,7 +55,8 @@ internal sealed class InstalledHaAppliance : InstalledSoftware
     /// <summary>Waits until a failover would be early, which takes some seconds after each move.</summary>
     public void AwaitEarlyTakeover(Laboratory lab) => LabClock.WaitUntil(() =>
         JsonSerializer.Deserialize(On(lab.S1).Run("ha-agent", "status", "--json"), HaJson.Default.ClusterSnapshot) is
-            { EarlyTakeover.Groups: [_, ..] }, WaitTimeout, () => On(lab.S1).Try("ha-agent", "status", "-v").Output);
+            { EarlyTakeover.Groups: [_, ..] }, WaitTimeout,
+        () => On(lab.S1).Try("ha-agent", "status", "--verbose").Output);
 
     /// <summary>Restarts the agents, which makes them forget their false alarms.</summary>
     public void Restart(Laboratory lab)

@@ -28,20 +28,20 @@ internal static class MajorityBenchmark
         witness?.AddTo(arguments => product.On(lab.S1).Start(["ha-agent", .. arguments]));
         for (var run = 0; run < runs; run++)
         {
-            // The third false alarm would suspend early takeover.
+            // The third false alarm has suspended early takeover.
             if (run > 0) product.Restart(lab);
             results.Add("power loss: new clients wait, ms", keepalived.Software.Name, keepalived.Death());
             Measure("power loss", () => cluster.PowerLoss());
             Measure("machine paused for 1.8 s", () => cluster.MachinePause(ShortPause));
             if (witness is null) continue;
             Measure("agent stalled for 1.8 s", () => cluster.DaemonStall(ShortPause));
-            Measure("agent stalled for 4 s", () => cluster.DaemonStall(FaultTime));
             results.Add("witness: resident memory, MB", name, ProcessCost.Of([witness.ProcessId]).ResidentMegabytes);
             Measure("witness down for 4 s", () => cluster.Suspend(FaultTime, () =>
             {
                 witness.Stop();
                 return witness.Start;
             }));
+            Measure("agent stalled for 4 s", () => cluster.DaemonStall(FaultTime));
         }
 
         void Measure(string what, Func<Interruption> fault)
