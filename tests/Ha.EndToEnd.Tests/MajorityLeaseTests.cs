@@ -3,6 +3,7 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
+using Ha.Lab.Watching;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
@@ -64,12 +65,14 @@ public sealed class MajorityLeaseTests(ITestOutputHelper output) : EarlyTakeover
         AssertServedAllTheTime(from);
 
         from = LabClock.Now;
+        using var watch = new AcceptanceWatch(Cluster.Lab);
         S1.Node.Freeze(HaNode.AgentProcess);
         Last(1.7);
         S1.Node.Thaw(HaNode.AgentProcess);
         Probe.WaitUntilServedBy(S2.Node, Soon);
         AssertCameBack(from);
         AssertDrains(clients);
+        Assert.Equal(["s1", "s2"], watch.Rounds.Select(static round => string.Join('+', round.Nodes)).Distinct());
     }
 
     private void IsolateOwner(int nodes, string topology, int delayMs, bool flushesRules)

@@ -21,6 +21,17 @@ public sealed class MajorityLeaseTests
     }
 
     [Theory]
+    [InlineData(1655, "a peer that has just booted votes against an owner without a gate")]
+    [InlineData(2087, "an owner without a gate stalls while its grant expires")]
+    [InlineData(5605, "a restarted agent finds its address, and joins after another node has taken it")]
+    public void SeedThatOnceHadTwoOwners_Passes(ulong seed, string situation)
+    {
+        var (profile, plan) = SimulationRun.Draw(seed, Options);
+
+        Assert.True(SimulationRun.Of(profile, plan, seed).Violation is null, situation);
+    }
+
+    [Theory]
     [InlineData(FaultKind.Pause, 1_900_000, 0)]
     [InlineData(FaultKind.AgentKilled, 5_000_000, 0)]
     [InlineData(FaultKind.MachineFrozen, 5_000_000, 1)]

@@ -32,6 +32,9 @@ internal sealed class AddressGate(KeeperCallbacks callbacks, FrameSocket frames)
     private LeaseTimes? reported;
     private MonotonicTime retryAt;
 
+    /// <summary>Whether the engine has yet to learn from the members that none of them has taken over.</summary>
+    public bool IsInherited => isInherited;
+
     /// <summary>Any thread: whether the address accepts clients only while this node has a majority.</summary>
     public bool IsArmed(ManagedAddress vip) => armed.ContainsKey(vip.Settings.Address);
 

@@ -39,7 +39,8 @@ internal sealed class AddressLeases(ManagedAddresses addresses, KeeperCallbacks 
         int errno;
         lock (vip.Gate)
         {
-            if (!callbacks.MayClaim() && !gate.IsArmed(vip))
+            // A restarted agent gets its authority before the reports that show who serves an address that has expired.
+            if (!gate.IsArmed(vip) && (!callbacks.MayClaim() || (gate.IsInherited && resource.Find(vip) is null)))
             {
                 vip.NextRenewal = now + NoAuthorityPause;
                 return;

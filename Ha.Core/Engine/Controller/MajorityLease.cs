@@ -51,8 +51,9 @@ internal sealed class MajorityLease
         }
     }
 
-    public EarlyObstacle Obstacle =>
-        outstandingUntil == MonotonicTime.Never ? own.Obstacle : EarlyObstacle.VoteOutstanding;
+    public EarlyObstacle Obstacle => outstandingUntil != MonotonicTime.Never ? EarlyObstacle.VoteOutstanding
+        : running.Active.EarlyTakeover.Lease is not null && !nodes.Peers.Any(nodes.IsMember) ? EarlyObstacle.SlowVoter
+        : own.Obstacle;
 
     public ImmutableArray<string>? Closed => own.Closed;
 

@@ -1,5 +1,6 @@
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Model.Safety;
 
 namespace Ha.Core.Tests.Engine;
 
@@ -112,7 +113,7 @@ internal sealed partial class ScenarioNode
                 });
                 break;
             case SetGate { Order: GateOrder.Free } when cluster.Voter is not null:
-                cluster.At(cluster.Now, () => Step(new GateChanged(new(EarlyPair.Delay))));
+                cluster.At(cluster.Now, () => Step(new GateChanged(new(LeaseTimes.MinDelay))));
                 break;
             case AskWitness ask when cluster.Voter?.Vote(ask.Request, context: 1, cluster.Now) is { } vote:
                 cluster.At(cluster.Now + TimeSpan.FromMilliseconds(1), () => Step(new WitnessVoted(vote)));

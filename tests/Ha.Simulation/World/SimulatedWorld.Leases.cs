@@ -34,7 +34,9 @@ public sealed partial class SimulatedWorld
     {
         var gate = node.Gate!;
         if (node.State == AgentState.Down) gate.AuthorityUntil = 0;
-        if (node.State == AgentState.Running && (gate.IsArmed || now < gate.AuthorityUntil))
+        // As in the agent's AddressLeases.
+        var mayRestore = now < gate.AddressUntil || gate.InstalledBy == node.Generation;
+        if (node.State == AgentState.Running && (gate.IsArmed || (now < gate.AuthorityUntil && mayRestore)))
             gate.AddressUntil = now + (SetupTimers.Lease * Micros.Second);
         Checker.Cluster.Nodes[node.Index].GateClosesAt = Math.Min(gate.ClosesAt, gate.AddressUntil);
     }
