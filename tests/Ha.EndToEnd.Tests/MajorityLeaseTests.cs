@@ -109,6 +109,8 @@ public sealed class MajorityLeaseTests(ITestOutputHelper output) : EarlyTakeover
         AssertCameBack(from);
         heal();
         AssertDrains(clients);
+        loyal.WaitUntilServedBy(S2.Node, Soon);
+        Assert.DoesNotContain(loyal.Recording.Records, one => one.Node == "s1" && one.Start > first);
     }
 
     private void AssertDrains(ConnectedClients clients)

@@ -36,7 +36,8 @@ internal sealed class DrainFilter(ManagedAddresses addresses, KeeperCallbacks ca
         // Without an address of its own on the link, this node cannot be a client of the new owner.
         if (own is null || forwarding.HardwareBehind(vip, left.To) is not { } hardware || !DrainRules.CanName(link))
             return;
-        var table = new DrainRules(address).LocalClients(link, own.Address, hardware);
+        var table = new DrainRules(address).LocalClients(link, own.Address, hardware,
+            withRemote: callbacks.Configuration().EarlyTakeover.Lease is not null);
         var problem =
             (address.AddressFamily == AddressFamily.InterNetwork ? callbacks.Paths.AcceptLocal(link.Name) : null)
             ?? (isInherited ? null : callbacks.Paths.Install(table));

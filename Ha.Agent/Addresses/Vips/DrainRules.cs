@@ -134,11 +134,19 @@ internal sealed class DrainRules(IPAddress vip)
     /// arrive on the loopback interface. A client that uses the virtual IP as its source gets the node's own address.
     /// </summary>
     /// <param name="own">This node's own address on that interface.</param>
-    public FilterTable LocalClients(NetworkInterface link, IPAddress own, string hardware)
+    /// <param name="withRemote">Also those of hosts that have missed the announcement, so that one node accepts.
+    /// </param>
+    public FilterTable LocalClients(NetworkInterface link, IPAddress own, string hardware, bool withRemote)
     {
         var (to, flow) = ($"{Ip} daddr {address}", $"{Ip} saddr . th sport . th dport");
         // "ether" does not match on the loopback interface, although its frames have an Ethernet header.
         static string Raw(string mac) => "0x" + mac.Replace(":", "", StringComparison.Ordinal);
+        var remote = $"{ToAddress} ether saddr != {hardware}";
+        var redirects = !withRemote ? "" : $$"""
+            {{remote}} {{Opens}} update @fresh { {{flow}} } goto away
+            {{remote}} {{Closes}} {{flow}} @fresh update @fresh { {{flow}} {{Closed}} } goto away
+            {{remote}} {{flow}} @fresh goto away
+            """;
         return Local with
         {
             Body = $$"""
@@ -155,7 +163,8 @@ internal sealed class DrainRules(IPAddress vip)
                 }
                 chain incoming { type filter hook ingress device "{{link.Name}}" priority -490;
                   {{Ip}} daddr {{WithoutZone(own)}} meta l4proto { tcp, udp } {{Ip}} saddr {{address}} {{Ip
-                      }} saddr . th dport . th sport @fresh {{Ip}} daddr set {{address}}
+                      }} saddr . th dport . th sport @fresh {{Ip}} daddr set {{address}} accept
+                  {{redirects}}
                 }
                 """,
         };

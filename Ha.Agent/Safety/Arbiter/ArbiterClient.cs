@@ -52,9 +52,12 @@ internal static class ArbiterClient
     {
         try
         {
+            // A takeover needs a read and a write, so a standby's read shows a working witness only in half the time.
+            var readBy = request.Verb == ArbiterVerb.GiveBack && grant is WitnessGrant
+                ? until - ((until - LoopClocks.Monotonic) / 2) : until;
             // The holder renews without reading first: its conditional write fails if another node has written.
             var found = request.Verb == ArbiterVerb.Take && register.IsMine(grant.Known)
-                ? grant.Known : grant.Read(until);
+                ? grant.Known : grant.Read(readBy);
             for (var round = 0; round < MaxRounds; round++)
             {
                 var step = register.Decide(

@@ -40,7 +40,8 @@ internal sealed class WitnessClient(HostPort address, byte[] key, bool activates
                 if (activates) socket.Send(Activation());
             }
 
-            throw Fail("no response; a firewall may block the UDP port, or the witness has not joined this cluster");
+            throw Fail("no response in time; a firewall may block the UDP port, the witness may not have joined this "
+                + "cluster, or it is too slow for its `lease`");
         }
         catch (SocketException error)
         {

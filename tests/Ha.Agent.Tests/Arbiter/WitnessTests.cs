@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Ha.Agent.Linux.Hosting;
@@ -46,6 +48,27 @@ public sealed class WitnessTests : IDisposable
         s2.TakeUntilGranted();
 
         Assert.True(LoopClocks.Monotonic - renewed >= safety.ArbiterLease, "granted while s1 may still act");
+    }
+
+    [Fact]
+    public async Task WitnessIsTooSlowForATakeover_TheStandbyReportsAProblem()
+    {
+        var safety = Join("127.0.0.1");
+        using UdpClient near = new(new IPEndPoint(IPAddress.Loopback, 0)), far = new("127.0.0.1", int.Parse(port));
+        using var standby = new ArbiterSeat("s2", safety with
+        {
+            ArbiterEndpoints = [$"{near.Client.LocalEndPoint}"],
+        });
+        var asking = Task.Run(() => standby.Ask(false, seconds: 4));
+
+        var request = await near.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(30));
+        await far.SendAsync(request.Buffer);
+        var response = await far.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(30));
+        // In time for this request, but not for two in a row.
+        if (await Task.WhenAny(asking, Task.Delay(TimeSpan.FromSeconds(2.5))) != asking)
+            await near.SendAsync(response.Buffer, request.RemoteEndPoint);
+
+        Assert.NotNull((await asking).Problem);
     }
 
     [Fact]
