@@ -65,8 +65,8 @@ public sealed class WitnessTests : IDisposable
         await far.SendAsync(request.Buffer);
         var response = await far.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(30));
         // In time for this request, but not for two in a row.
-        if (await Task.WhenAny(asking, Task.Delay(TimeSpan.FromSeconds(2.5))) != asking)
-            await near.SendAsync(response.Buffer, request.RemoteEndPoint);
+        await Task.Delay(TimeSpan.FromSeconds(2.5));
+        await near.SendAsync(response.Buffer, request.RemoteEndPoint);
 
         Assert.NotNull((await asking).Problem);
     }
