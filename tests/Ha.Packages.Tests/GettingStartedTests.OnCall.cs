@@ -69,9 +69,13 @@ public sealed partial class GettingStartedTests
         Assert.Equal(1, S2.Try("ha-agent", "service", "test", "https://other.example.test/").ExitCode);
         Assert.Contains(WebServers.Address(3), S2.Run("ha-agent", "service", "test", Site));
 
-        await page.GotoAsync($"{Dashboard}services/log?id=.");
-        foreach (var rule in (string[])["noService", "handshake", "httpsRedirect"])
+        (string, string)[] searches = [("id=.", "noService"), ("id=.", "handshake"), ("status=3xx", "httpsRedirect")];
+        foreach (var (query, rule) in searches)
+        {
+            await page.GotoAsync($"{Dashboard}services/log?{query}");
             await Expect(page.Locator($"[data-rule={rule}]:has-text('{Lab.Client.Address}')").First).ToBeVisibleAsync();
+        }
+
         Assert.Contains("other.example.test/", S2.Run("ha-agent", "service", "log", "--unmatched"));
         Assert.Contains(",other.example.test,", Request(S2, token, "requests/export?status=404"));
 
