@@ -47,6 +47,6 @@ public enum EarlyObstacle
     /// <summary>The node does not know the lease by majority.</summary>
     PreviousRelease = 29,
 
-    /// <summary>The node's vote still opens the gate of a former member. Nothing may start.</summary>
+    /// <summary>A former member may still accept clients, as far as the node knows. Nothing may start.</summary>
     VoteOutstanding = 30,
 }

@@ -23,6 +23,7 @@ public sealed class MajorityLeaseTests
     [Theory]
     [InlineData(1655, "a peer that has just booted votes against an owner without a gate")]
     [InlineData(2087, "an owner without a gate stalls while its grant expires")]
+    [InlineData(4875, "the third node joins another view, and the owner learns that late")]
     [InlineData(5605, "a restarted agent finds its address, and joins after another node has taken it")]
     public void SeedThatOnceHadTwoOwners_Passes(ulong seed, string situation)
     {

@@ -18,6 +18,7 @@ internal sealed class MajorityLease
     private readonly NodeTable nodes;
     private readonly LocalResourceSet local;
     private readonly RunningConfiguration running;
+    private readonly ClusterMembership membership;
     private readonly ClusterFencing fencing;
     private readonly EarlyTakeover early;
     private readonly LeaseChannel channel;
@@ -33,7 +34,7 @@ internal sealed class MajorityLease
         LocalResourceSet local, ClusterMembership membership, ClusterFencing fencing, EarlyTakeover early)
     {
         (this.step, nodes, this.local, this.running, this.early) = (step, membership.Nodes, local, running, early);
-        this.fencing = fencing;
+        (this.membership, this.fencing) = (membership, fencing);
         channel = new(options, step, nodes, running, sender);
         own = new(options, step, running, local, membership, fencing, channel);
         successions = [.. nodes.Peers.Select(peer => new SuccessorLease(step, nodes, running, local, channel, peer))];
@@ -59,7 +60,7 @@ internal sealed class MajorityLease
 
     private LeaseVoter Voter => voter ??= new(step.At);
 
-    /// <summary>Null unless a successor that has left the view may still have a majority, and so the clients.</summary>
+    /// <summary>Null unless a node that has left the view may still accept clients.</summary>
     public string? WhyNothingMayStart()
     {
         var node = Obstacle == EarlyObstacle.VoteOutstanding ? nodes.LocalName : nodes.Peers.FirstOrDefault(peer =>
@@ -103,8 +104,11 @@ internal sealed class MajorityLease
         var until = MonotonicTime.Never;
         foreach (var peer in nodes.Peers)
         {
-            if (step.At < votedUntil[peer.Index] && !nodes.IsMember(peer))
-                until = MonotonicTime.Min(until, votedUntil[peer.Index]);
+            if (nodes.IsMember(peer)) continue;
+            // An owner that the view has excluded stops when it learns that, or else when its authority ends.
+            var end = MayStillServe(peer) ? membership.ViewInstalledAt + peer.Deadtime : default;
+            end = MonotonicTime.Max(end, votedUntil[peer.Index]);
+            if (step.At < end) until = MonotonicTime.Min(until, end);
         }
 
         if (until == outstandingUntil) return;
@@ -112,6 +116,10 @@ internal sealed class MajorityLease
         step.RequestReport();
         step.RequestPlan();
     }
+
+    // In a pair, the grant decides that.
+    private bool MayStillServe(Peer peer) => !nodes.IsPair && peer is { IsAlive: true, Report: { } report }
+        && running.Active.EarlyTakeover is { Lease: not null } scope && scope.Addresses.Any(report.Runs);
 
     private bool Count(int from, in LeaseMessage response)
     {
