@@ -1,7 +1,6 @@
 using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.LoadBalancing.Haproxy;
-using Ha.Agent.LoadBalancing.Requests;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Node.Features;
 using Ha.Core.Configuration.Documents;
@@ -62,7 +61,7 @@ internal sealed class BlockScopeReader(AgentContext agent, HaproxyInstances hapr
     [
         .. Parse("127.0.0.0/8", "::1", WorkerBlocks.Marker).Select(static own => (own, "a local address")),
         .. nodes.Select(static node => (new BlockNetwork(node, BlockNetwork.HostLength), "an address of the cluster")),
-        .. Parse(ProxyHeader.UnknownIPv4, ProxyHeader.UnknownIPv6)
+        .. Parse(TestRequestLines.UnknownIPv4, TestRequestLines.UnknownIPv6)
             .Select(static test => (test, "the client of rehearsals")),
         .. from service in document.Services
            from proxy in Parse(service.TrustedProxies?.Networks ?? [])

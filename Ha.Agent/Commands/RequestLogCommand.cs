@@ -1,5 +1,4 @@
 using Ha.Agent.Linux.Hosting;
-using Ha.Agent.LoadBalancing.Requests;
 using Ha.Agent.Node.Control;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
@@ -65,7 +64,7 @@ internal sealed class RequestLogCommand(AgentPaths paths, bool json)
 
     private static ImmutableArray<string> Testers(ClusterSnapshot cluster) =>
     [
-        ProxyHeader.UnknownIPv4, ProxyHeader.UnknownIPv6, .. cluster.Nodes.SelectMany(static node =>
+        TestRequestLines.UnknownIPv4, TestRequestLines.UnknownIPv6, .. cluster.Nodes.SelectMany(static node =>
             node.Links.Select(static link => link.Destination).OfType<string>().Concat(node.DefaultRouteSources ?? [])),
     ];
 

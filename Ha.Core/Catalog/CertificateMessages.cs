@@ -67,8 +67,13 @@ public static class CertificateMessages
         Message.Of($"clients reject service {service}, because its certificate {certificate} does not cover {host}"
             + $"{OtherServices(others):text}");
 
+    public static Message CertificateLacksHost(string service, string certificate, string host, int others) =>
+        Message.Of($"clients reject {host} of service {service}, because certificate {certificate} lacks that name"
+            + $"{OtherServices(others):text}");
+
     public static Message CertificateMismatchRemedy(string service) =>
-        Message.Of($"select a certificate for that name with `ha-agent service set {service} --certificate NAME`");
+        Message.Of($"replace the certificate by one with that name (`ha-agent certificate add --replace`), or select "
+            + $"another with `ha-agent service set {service} --certificate NAME`");
 
     public static Message CertificateLacksChain() =>
         Message.Of($"The certificate has no chain, so clients reject it unless they trust its issuer directly. Upload "

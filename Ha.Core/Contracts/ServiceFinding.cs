@@ -13,7 +13,7 @@ namespace Ha.Core.Contracts;
 /// <c>cloudAddressMisdirected</c>, <c>cloudAddressContested</c>, <c>tooManyConnections</c>, <c>notForwarded</c>,
 /// <c>forwardingAtRisk</c>, <c>mirrorLags</c>, <c>heartbeatInterface</c>, <c>blocksNotApplied</c>,
 /// <c>proxiesUnnamed</c>, <c>connectionLimit</c>, <c>storageUnfenced</c>, <c>roleUnchecked</c> or
-/// <c>certificatePending</c>. Later versions may add kinds.
+/// <c>certificatePending</c>, <c>hostUncovered</c>. Later versions may add kinds.
 /// </param>
 /// <param name="Sentence">The message, without a final period.</param>
 /// <param name="Remedy">The remedy, without a final period.</param>
@@ -46,8 +46,11 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>The node could not renew a certificate as the leader.</summary>
     public const string AcmeClientMissing = "acmeClientMissing";
 
-    /// <summary>A certificate in use has expired, lacks a host name, or is the placeholder of a failed order.</summary>
+    /// <summary>A certificate in use has expired, lacks every name, or is the placeholder of a failed order.</summary>
     public const string CertificateRejected = "certificateRejected";
+
+    /// <summary>A certificate lacks a host name of its service, whose other names work.</summary>
+    public const string HostUncovered = "hostUncovered";
 
     /// <summary>Services have only a placeholder, because their first ACME order is still running.</summary>
     public const string CertificatePending = "certificatePending";

@@ -19,6 +19,7 @@ public sealed record DashboardRemedy(string Text, (string Name, string Link) Pag
         ServiceFinding.CertificateOrder => new("correct the cause, then renew the certificate", Certificates),
         ServiceFinding.ManagedCertificateExpiry => new("renew, replace or remove the certificate", Certificates),
         ServiceFinding.CertificateRejected => new("renew the certificate, or select another one", Servers(problem)),
+        ServiceFinding.HostUncovered => new("add the name to the certificate, or select another one", Certificates),
         ServiceFinding.FileDrift or ServiceFinding.FileConflict => new("keep or discard the differing files", Files),
         ServiceFinding.FilesOutdated => new("fix the cause that the node reports", Files),
         ServiceFinding.ConfigurationConflict => new("compare the versions, and keep one", Configuration),

@@ -51,7 +51,15 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
                 with { IsUrgent = true };
         }
 
-        if (FindRejected(inventory, now) is { } rejected) yield return rejected;
+        // A certificate that a new service selects may still be on its way.
+        var services = sources.Services().Where(service =>
+            !service.Certificates.IsEmpty && service.Certificates.All(inventory.Served.ContainsKey)).ToList();
+        var warnings = new ServiceWarnings(services, inventory.Served, now);
+        List<ServiceDefinition> inUse = [.. services.Where(static service => service.Maintenance != true)];
+        var rejected = FindRejected(inventory, inUse, warnings);
+        if (rejected is not null) yield return rejected;
+        if (FindUncovered(set, inUse.ExceptBy(rejected?.Services ?? [], static service => service.Id), warnings) is
+            { } uncovered) yield return uncovered;
         if (FindPending(inventory) is { } pending) yield return pending;
 
         StoredCertificate[] ByExpiry(Func<StoredCertificate, bool> filter) =>
@@ -65,13 +73,19 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
         CertificateMessages.CertificateStorageFailed(sources.Node, cause.TrimEnd('.')),
         CertificateMessages.CertificateStorageRemedy(sources.Node));
 
-    private ServiceFinding? FindRejected(CertificateInventory inventory, DateTimeOffset now)
+    private ServiceFinding? FindUncovered(string set, IEnumerable<ServiceDefinition> services, ServiceWarnings warnings)
     {
-        // A certificate that a new service selects may still be on its way.
-        var services = sources.Services().Where(service =>
-            !service.Certificates.IsEmpty && service.Certificates.All(inventory.Served.ContainsKey)).ToList();
-        var warnings = new ServiceWarnings(services, inventory.Served, now);
-        var affected = services.Where(static service => service.Maintenance != true)
+        var affected = services.Select(service => (service.Id, Cause: warnings.FindUncovered(service)))
+            .Where(static service => service.Cause is not null).ToList();
+        return affected is not [(var id, var (name, host)), ..] ? null : Finding(set, ServiceFinding.HostUncovered,
+            CertificateMessages.CertificateLacksHost(id, name, host, affected.Count - 1),
+            CertificateMessages.CertificateMismatchRemedy(id)) with { IsUrgent = true };
+    }
+
+    private ServiceFinding? FindRejected(
+        CertificateInventory inventory, List<ServiceDefinition> services, ServiceWarnings warnings)
+    {
+        var affected = services
             .Select(service => (service.Id, Cause: FindUnissued(service) ?? warnings.FindRejected(service)))
             .Where(static service => service.Cause is not null).ToList();
         if (affected is not [(var id, var (name, host)), ..]) return null;

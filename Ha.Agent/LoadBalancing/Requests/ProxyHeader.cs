@@ -1,3 +1,5 @@
+using static Ha.Core.Configuration.LoadBalancer.TestRequestLines;
+
 namespace Ha.Agent.LoadBalancing.Requests;
 
 /// <summary>The header of the PROXY protocol, version 2, with which a test request states its client.</summary>
@@ -5,9 +7,6 @@ internal static class ProxyHeader
 {
     private const byte Version2Proxy = 0x21, TcpOverIPv4 = 0x11, TcpOverIPv6 = 0x21, UniqueId = 0x05;
     private const int ClientPort = 49152;
-
-    /// <summary>Addresses that no host has (RFC 7600, RFC 6666), so no client is affected.</summary>
-    public const string UnknownIPv4 = "192.0.0.8", UnknownIPv6 = "100::1";
 
     public static IPAddress ClientOf(UrlRequest request) => IPAddress.Parse(
         request.Client ?? (request.Address.Contains(':', StringComparison.Ordinal) ? UnknownIPv6 : UnknownIPv4));

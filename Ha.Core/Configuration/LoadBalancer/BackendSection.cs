@@ -13,6 +13,7 @@ internal sealed class BackendSection(
     private const string LongestLifetime = "576h";
     private const string ServerInUse = $"ipv6({ProxyNames.ServerInUseKey})";
     private const string SniVariable = "txn.ha_sni";
+    private const int MaxPasses = 10;
     private const int HstsSeconds = 365 * 24 * 60 * 60;
 
     /// <summary>The OID and the token id of an AP-REQ (RFC 4121). NTLM must keep its connection.</summary>
@@ -172,6 +173,7 @@ internal sealed class BackendSection(
 
     private void WriteHttp(ServedPorts? served)
     {
+        WriteLoopLimit();
         forwarding.WriteHeaders();
         new RewriteLines(backend, output).Write();
         if (served is not null) new OriginLines(backend, output).Write(served);
@@ -186,6 +188,14 @@ internal sealed class BackendSection(
         output.Line("http-after-response set-header Strict-Transport-Security "
             + Quote($"max-age={HstsSeconds}{(scope == HstsScope.Subdomains ? "; includeSubDomains" : "")}")
             + If(forwarding.IsSecure));
+    }
+
+    // A name can resolve to the virtual IP. One request would then use up the connections of all sites (RFC 8586).
+    private void WriteLoopLimit()
+    {
+        if (!service.Servers.Any(static server => HostPort.Parse(server.Address).IsName)) return;
+        output.Line($"http-request return status 508 if {{ req.hdr_cnt(CDN-Loop) ge {MaxPasses} }}");
+        output.Line("http-request add-header CDN-Loop ha-appliance");
     }
 
     // A server may bind a Kerberos sign-in to its connection, which HAProxy keeps private only after a challenge.

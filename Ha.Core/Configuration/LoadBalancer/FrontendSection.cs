@@ -190,7 +190,7 @@ internal sealed class FrontendSection(HostPort address, ImmutableArray<ServiceLi
         }
 
         if (LogsRequests) output.Line(RequestLogFormat.KeepHost);
-        TestRequestLines.WriteHttp(LogsRequests, output);
+        TestRequestLines.WriteHttp(LogsRequests, IsOnSocket, output);
         ClientHeaders.WriteFrontend(listeners, output);
         output.Line($"http-request set-header X-Forwarded-Proto {(isTls ? "https" : "http")}");
         // Browsers send the dashboard's cookies to every port of its address, all in one header.

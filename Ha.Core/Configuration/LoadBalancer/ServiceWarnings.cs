@@ -62,23 +62,26 @@ public sealed class ServiceWarnings(
             ForwardedService.ParseNetwork(network).Contains(ForwardedService.ParseNetwork(proxy).BaseAddress));
     }
 
-    /// <summary>A certificate of the service that has expired, or is served for a name that it lacks.</summary>
-    /// <returns>With that name, unless it has expired; null if there is no such certificate.</returns>
+    /// <summary>A certificate of the service that has expired, or one for which no host name works.</summary>
+    /// <returns>With a name that it lacks, unless it has expired; null if there is no such certificate.</returns>
     public (string Certificate, string? UncoveredHost)? FindRejected(ServiceDefinition service)
     {
         if (service.Certificates.FirstOrDefault(name =>
             certificates.GetValueOrDefault(name) is { IsPlaceholder: false } known && known.NotAfter <= now)
             is { } expired) return (expired, null);
-        return ServiceListener.Of(service).Where(static listener => listener.IsTls)
-            .SelectMany(_ => service.Hosts, (listener, host) => (choices[listener.Address], host.ToLowerInvariant()))
-            .Select(Uncovered).FirstOrDefault(static found => found is not null);
-
-        static (string, string?)? Uncovered((CertificateChoice Choice, string Host) route)
-        {
-            var served = route.Choice.For(route.Host)[0];
-            return route.Choice.Covers(served, route.Host) ? null : (served, route.Host);
-        }
+        return CheckHosts(service).ToList() is [var first, ..] all && !all.Contains(null) ? first : null;
     }
+
+    /// <summary>A certificate that is served for a name of the service, and lacks it.</summary>
+    public (string Certificate, string Host)? FindUncovered(ServiceDefinition service) =>
+        CheckHosts(service).FirstOrDefault(static found => found is not null);
+
+    private IEnumerable<(string Certificate, string Host)?> CheckHosts(ServiceDefinition service) =>
+        from listener in ServiceListener.Of(service)
+        where listener.IsTls
+        from host in service.Hosts.Select(static name => name.ToLowerInvariant())
+        let served = choices[listener.Address].For(host)[0]
+        select choices[listener.Address].Covers(served, host) ? default((string, string)?) : (served, host);
 
     public static IEnumerable<string> OfAccess(ServiceDefinition service)
     {

@@ -12,6 +12,9 @@ public static class TestRequestLines
     /// <summary>Follows the host in the request log's fields.</summary>
     public const string LogMark = "test";
 
+    /// <summary>The client of a test that states none. No host has these addresses (RFC 7600, RFC 6666).</summary>
+    public const string UnknownIPv4 = "192.0.0.8", UnknownIPv6 = "100::1";
+
     /// <summary>It exists whenever HAProxy starts, also without the agent.</summary>
     public const string SocketDirectory = "/run";
 
@@ -24,11 +27,15 @@ public static class TestRequestLines
     /// <summary>The condition for a connection to the socket, which follows the ports in the bind line.</summary>
     internal static string IsOnSocket(int ports) => $"{{ so_id {ports + 1} }} !{{ fc_src -m found }}";
 
-    internal static void WriteHttp(bool isLogged, HaproxyWriter output)
+    /// <param name="isOnSocket">Null if the frontend has no socket.</param>
+    internal static void WriteHttp(bool isLogged, string? isOnSocket, HaproxyWriter output)
     {
         const string IsTest = $"{{ var({Variable}) -m found }}";
         output.Line($"http-request set-var({Variable}) str({Responder.Haproxy}) if {{ req.hdr({Header}) -m found }}");
         if (isLogged) WriteLogMark("http-request", IsTest, output);
+        // A test that states a real client must not count against it, as its 401 would in fail2ban.
+        if (isOnSocket is not null)
+            output.Line($"http-request set-log-level silent if {isOnSocket} !{{ src {UnknownIPv4} {UnknownIPv6} }}");
         // HAProxy's own responses skip these rules, but not the next kind.
         output.Line($"http-response set-var({Variable}) str({Responder.Server}) if {IsTest}");
         output.Line($"http-after-response set-header {Header} %[var({Variable})] if {IsTest}");

@@ -64,6 +64,23 @@ public sealed class RenewalTests : IDisposable
         Assert.Equal(["site"], S1.Problems.SelectMany(static finding => finding.Services));
     }
 
+    [Theory]
+    [InlineData("shop.example.test", null)]
+    [InlineData("shop.example.test store.example.test", ServiceFinding.HostUncovered)]
+    [InlineData("store.example.test", ServiceFinding.CertificateRejected)]
+    public void CertificateLacksAHostName_TheServiceIsDownOnlyIfNoNameWorks(string hosts, string? kind)
+    {
+        End(new(cluster.Issue(90)));
+
+        cluster.Services.Add(new()
+        {
+            Id = "site", Listen = ["192.0.2.1:443"], Certificates = [S1.Only.Name], Hosts = [.. hosts.Split(' ')],
+        });
+
+        Assert.Equal(kind, S1.Findings.SingleOrDefault());
+        Assert.Equal(kind == ServiceFinding.CertificateRejected, S1.Problems.Any(static one => one.Services is [_]));
+    }
+
     [Fact]
     public void FailingRenewal_AlertsAndBacksOffUntilItSucceeds()
     {

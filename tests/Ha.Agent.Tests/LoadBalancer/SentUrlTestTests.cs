@@ -142,6 +142,30 @@ public sealed class SentUrlTestTests : HaproxyScenario
     }
 
     [Fact]
+    public async Task TestInTheNameOfAClient_IsInNoLog()
+    {
+        using var log = Haproxy.Host.Run(static () => new UdpClient(
+            new IPEndPoint(IPAddress.Loopback, RequestLogFormat.Port)) { Client = { ReceiveTimeout = 10_000 } });
+        Start(Site("locked") with { BasicAuth = User("anna") });
+
+        foreach (var client in (string?[])[Client, null])
+            await agents["s1"].SendAsync([new("http://a.test/", Vip, "s1", client)], new(Cluster.Document), default);
+
+        IPEndPoint? from = null;
+        Assert.Contains($" {TestRequestLines.UnknownIPv4} 401 ", Encoding.ASCII.GetString(log.Receive(ref from)));
+    }
+
+    [Fact]
+    public async Task ServiceWithANamedServer_EndsARequestThatKeepsReturning()
+    {
+        StartNginx(9600, $"location / {{ proxy_set_header Host $host; proxy_pass http://{Vip}:80; }}");
+        var site = Site("loop", 80, 9600) with { Check = new() { Type = ServerCheckType.None } };
+        Start(site with { Servers = [.. site.Servers, new() { Address = "nowhere.invalid:80", Backup = true }] });
+
+        Assert.Equal(508, Assert.Single(await Send("s1", "http://a.test/")).Status);
+    }
+
+    [Fact]
     public async Task WithoutEvidence_TheResultIsBlind()
     {
         Start(Site("web"));
