@@ -25,6 +25,7 @@ public sealed class MajorityLeaseTests
     [InlineData(2087, "an owner without a gate stalls while its grant expires")]
     [InlineData(4875, "the third node joins another view, and the owner learns that late")]
     [InlineData(5605, "a restarted agent finds its address, and joins after another node has taken it")]
+    [InlineData(19508, "a restarted owner wins the third node back while its successor serves")]
     public void SeedThatOnceHadTwoOwners_Passes(ulong seed, string situation)
     {
         var (profile, plan) = SimulationRun.Draw(seed, Options);

@@ -36,7 +36,10 @@ internal sealed class MajorityLease
         (this.step, nodes, this.local, this.running, this.early) = (step, membership.Nodes, local, running, early);
         (this.membership, this.fencing) = (membership, fencing);
         channel = new(options, step, nodes, running, sender);
-        own = new(options, step, running, local, membership, fencing, channel);
+        own = new(options, step, running, local, membership, fencing, channel)
+        {
+            IsContested = () => WhyNothingMayStart() is not null,
+        };
         successions = [.. nodes.Peers.Select(peer => new SuccessorLease(step, nodes, running, local, channel, peer))];
         readiness = [.. nodes.Names.Select(static _ => ((ushort)0, 0L, MonotonicTime.LongAgo))];
         votedUntil = [.. nodes.Names.Select(static _ => MonotonicTime.LongAgo)];

@@ -38,6 +38,9 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
         Unheard,
     }
 
+    /// <summary>Whether a former member may still accept clients.</summary>
+    public required Func<bool> IsContested { private get; init; }
+
     /// <summary>Why this node offers none of its addresses.</summary>
     public EarlyObstacle Obstacle { get; private set; }
 
@@ -186,7 +189,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
     {
         if (nodes.View is null || !fencing.HasQuorum || !nodes.HaveAllReports() || step.At >= FindUnheardAt())
             return false;
-        return membership.Stalls.FindUnconfirmed() is null && fencing.WhyNothingMayStart() is null
+        return membership.Stalls.FindUnconfirmed() is null && fencing.WhyNothingMayStart() is null && !IsContested()
             && !gated.Exists(resource => resource.MayRun && IsServedElsewhere(resource));
     }
 
