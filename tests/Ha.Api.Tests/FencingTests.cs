@@ -12,7 +12,7 @@ public sealed class FencingTests
         await using var api = await ApiApplication.StartAsync();
         using var refused = await PostAsync(api.Client, "fence", """{"action":"off","reason":"smoke"}""");
         var problem = await ApiApplication.ProblemAsync(refused, HttpStatusCode.Forbidden, "forbidden");
-        Assert.Contains("--scope fencing", problem.Detail, StringComparison.Ordinal);
+        Assert.Contains("--fencing", problem.Detail, StringComparison.Ordinal);
         Assert.Empty(api.Agent.Commands);
 
         using var client = api.NewClient(await NewTokenAsync(api));

@@ -88,7 +88,7 @@ public sealed class ClusterFilesTests : IDisposable
     [InlineData(2, false, false, 300)]
     [InlineData(2, true, false, 10)]
     [InlineData(2, true, true, 300)]
-    [InlineData(3, true, false, null)]
+    [InlineData(3, true, false, 300)]
     public void NewPair_TakesOverEarly_AndFastOnlyIfItsAddressesMoveAlone(
         int nodes, bool isFast, bool serviceMoves, int? delayMs)
     {
