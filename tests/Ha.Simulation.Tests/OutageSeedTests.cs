@@ -39,6 +39,8 @@ public sealed class OutageSeedTests
     [InlineData(4476, FaultKind.CutPair, "a node without a view shows no outage")]
     [InlineData(4730, FaultKind.CutPair, "a failure that began while clients were served is an upper bound")]
     [InlineData(11542, FaultKind.GracefulStop, "an isolated node that shuts down releases when its authority ends")]
+    [InlineData(2651, FaultKind.CutPair, "an owner stops accepting when its last peer joins another view")]
+    [InlineData(4074, FaultKind.Deaf, "a successor behind a closed gate does not serve")]
     public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, new SeedOptions { Mix = ClusterMix.Outages });

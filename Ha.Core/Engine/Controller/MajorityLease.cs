@@ -59,7 +59,10 @@ internal sealed class MajorityLease
         : running.Active.EarlyTakeover.Lease is not null && !nodes.Peers.Any(nodes.IsMember) ? EarlyObstacle.SlowVoter
         : own.Obstacle;
 
-    public ImmutableArray<string>? Closed => own.Closed;
+    /// <inheritdoc cref="EarlyTakeoverSnapshot.Closed"/>
+    public ImmutableArray<string>? Closed =>
+        own.Closed.Concat(successions.SelectMany(static one => one.Closed)).ToArray() is [_, ..] closed
+            ? [.. closed.Select(static resource => resource.Definition.Id)] : null;
 
     private LeaseVoter Voter => voter ??= new(step.At);
 

@@ -46,9 +46,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
 
     public MonotonicTime NextDeadline { get; private set; } = MonotonicTime.Never;
 
-    /// <inheritdoc cref="EarlyTakeoverSnapshot.Closed"/>
-    public ImmutableArray<string>? Closed =>
-        closedAt == MonotonicTime.Never ? null : [.. gated.Select(static resource => resource.Definition.Id)];
+    public IEnumerable<LocalResource> Closed => closedAt == MonotonicTime.Never ? [] : gated;
 
     private EarlyTakeoverScope Scope => running.Active.EarlyTakeover;
 

@@ -18,6 +18,7 @@ internal sealed class SuccessorLease(EngineStep step, NodeTable nodes, RunningCo
     private string terms = "";
     private int intervals;
     private TimeSpan asked;
+    private bool isClosed;
 
     public Peer Owner => owner;
 
@@ -30,6 +31,8 @@ internal sealed class SuccessorLease(EngineStep step, NodeTable nodes, RunningCo
 
     /// <summary>Whether a majority has just opened the gate, so that the offered addresses may be claimed.</summary>
     public bool HasWon => !HasClaims && ballot.IsOpen;
+
+    public IEnumerable<LocalResource> Closed => isClosed ? claims : [];
 
     public MonotonicTime OpenUntil => ballot.OpenUntil;
 
@@ -70,6 +73,12 @@ internal sealed class SuccessorLease(EngineStep step, NodeTable nodes, RunningCo
     public void Advance()
     {
         if (HasClaims) Follow();
+        if (isClosed != (HasClaims && !ballot.IsOpen))
+        {
+            isClosed = !isClosed;
+            step.RequestSnapshot();
+        }
+
         if (step.At < NextDeadline) return;
         NextDeadline = step.At + offer.Times.Interval;
         if (HasClaims) Send(ballot.IsOpen || ballot.HasContact ? LeaseVerb.Take : LeaseVerb.Poll);
@@ -116,5 +125,5 @@ internal sealed class SuccessorLease(EngineStep step, NodeTable nodes, RunningCo
         NextDeadline = MonotonicTime.Never;
     }
 
-    private void Send(LeaseVerb verb) => ballot.Send(offer with { Verb = verb }, isClosed: HasClaims && !ballot.IsOpen);
+    private void Send(LeaseVerb verb) => ballot.Send(offer with { Verb = verb }, isClosed);
 }

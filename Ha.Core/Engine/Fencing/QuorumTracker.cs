@@ -37,7 +37,9 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
     /// <summary>When enough peers for a quorum may have declared this node dead, however long it has stalled.</summary>
     public MonotonicTime FindOutvotedAt()
     {
-        static MonotonicTime GivesUpAt(Peer peer) => peer.Echo.ReallySentAt + peer.Deadtime;
+        // A peer in a newer view has gone on already, although it still echoes.
+        MonotonicTime GivesUpAt(Peer peer) =>
+            peer.AnnouncedView > nodes.ViewId ? MonotonicTime.LongAgo : peer.Echo.ReallySentAt + peer.Deadtime;
         var first = MonotonicTime.Never;
         if (Current.IsOverridden) return first;
         foreach (var last in nodes.Peers)

@@ -101,11 +101,12 @@ internal sealed class Timeline
         }
     }
 
-    // When a node knows that it has not served: it was isolated, or has run the resources only before and after.
+    // When a node knows that it has not served: it was isolated, or has run the resources before and not since.
     private static IEnumerable<Period> DeniedBy(Track track)
     {
         var ran = Period.Union(track.Periods(RunKind.Running, track.Observer));
-        return ran.Zip(ran.Skip(1), static (before, after) => new Period(before.To, after.From))
+        return ran.Zip(ran.Skip(1).Select(static run => run.From).Append(track.Until),
+                static (before, next) => new Period(before.To, Period.Later(before.To, next)))
             .SelectMany(pause => pause.Without(track.Periods(RunKind.Stalled)))
             .Concat(track.Periods(RunKind.Failed, track.Observer));
     }
