@@ -227,7 +227,7 @@ internal sealed class ClusterFencing
 
     /// <summary>From when the other nodes may start what this one runs, unless they hear from it again.</summary>
     public MonotonicTime FindReplaceableAt() =>
-        authority.IsProven ? authority.ProvenUntil(forgivesStalls: false) : Quorum.FindOutvotedAt();
+        authority.IsProven ? authority.ProvenUntil(forgivesStalls: false) : Quorum.FindOutvotedAt(membership);
 
     public void ExtendForLease(MonotonicTime until) => authority.ExtendForLease(until);
 

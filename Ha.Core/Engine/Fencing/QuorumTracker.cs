@@ -1,3 +1,4 @@
+using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
 using Ha.Core.Policy.Model;
 
@@ -35,11 +36,11 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
         .Sum(peer => Current.VotesOf(peer.Index)) >= Current.Needed;
 
     /// <summary>When enough peers for a quorum may have declared this node dead, however long it has stalled.</summary>
-    public MonotonicTime FindOutvotedAt()
+    public MonotonicTime FindOutvotedAt(ClusterMembership membership)
     {
-        // A peer in a newer view has gone on already, although it still echoes.
+        // A peer in a view without this node has gone on already, although it still echoes.
         MonotonicTime GivesUpAt(Peer peer) =>
-            peer.AnnouncedView > nodes.ViewId ? MonotonicTime.LongAgo : peer.Echo.ReallySentAt + peer.Deadtime;
+            membership.HasLeftUs(peer) ? MonotonicTime.LongAgo : peer.Echo.ReallySentAt + peer.Deadtime;
         var first = MonotonicTime.Never;
         if (Current.IsOverridden) return first;
         foreach (var last in nodes.Peers)

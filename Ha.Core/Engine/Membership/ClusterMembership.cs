@@ -128,6 +128,8 @@ internal sealed class ClusterMembership
         Served.Advance();
     }
 
+    public bool HasLeftUs(Peer peer) => views.HasLeftUs(peer);
+
     public void Greet() => heartbeats.Greet();
 
     /// <summary>This machine is the node. No peer was reachable before, so initdead starts again.</summary>
