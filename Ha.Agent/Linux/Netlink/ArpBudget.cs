@@ -24,8 +24,8 @@ internal sealed class ArpBudget
     /// <summary>A frame that must not be lost is offered again after this time.</summary>
     public static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
 
-    // A little more than a second, because frames do not travel at a constant speed.
-    private static readonly TimeSpan Window = TimeSpan.FromMilliseconds(1020);
+    /// <summary>A little more than a second, because frames do not travel at a constant speed.</summary>
+    public static readonly TimeSpan Window = TimeSpan.FromMilliseconds(1020);
 
     // After a boot, the kernel resolves all its neighbours at once, and needs more room.
     private const int StartReserve = 1;

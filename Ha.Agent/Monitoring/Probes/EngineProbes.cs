@@ -101,7 +101,8 @@ internal sealed class EngineProbes : IDisposable
         if (!vip.ReliesOnArp(copy) || (node is null && map.KnowsHardware && reply.Hardware != vip.VirtualMac)) return;
         view.Post(new AddressServed(vip.Resource, node ?? copy.Peer.Node)
         {
-            Validity = SearchInterval * ProbeSeries.MaxMisses,
+            // The rate limit can hold back the next request for its whole window.
+            Validity = ArpBudget.Window + SearchInterval,
         });
     }
 
