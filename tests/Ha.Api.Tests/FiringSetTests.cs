@@ -42,6 +42,22 @@ public sealed class FiringSetTests
         });
 
     [Fact]
+    public void IncidentsThatEndTogether_AreResolvedUnderTheWorstOfThem()
+    {
+        var site = new Site(WebhookFormat.Slack);
+        site.Show(site.Failure("node", "node/s1", EventSeverity.Warning));
+        site.Run(1);
+        site.Show(site.Failure("split", "group/vip", EventSeverity.Critical));
+        site.Run(20);
+        site.Close("node");
+        site.Close("split");
+        site.Run(20);
+
+        Assert.Equal(2, site.Bodies.Count);
+        Assert.All(site.Bodies, static body => Assert.Contains("/split", body));
+    }
+
+    [Fact]
     public void FailoverAndItsNode_ShareOneMessage_AndAResolutionNamesWhatIsStillOpen()
     {
         var site = new Site(WebhookFormat.Slack);

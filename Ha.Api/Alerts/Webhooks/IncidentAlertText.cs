@@ -18,6 +18,7 @@ internal static class IncidentAlertText
         var changes = group.Alerts.GroupBy(static alert => alert.Incident.Id)
             .Select(static same => new Change(same.First(), same.Last().Stage == AlertStage.Resolved))
             .OrderByDescending(static change => (change.Severity, change.IsNews, !change.IsResolved))
+            .ThenByDescending(static change => change.Alert.Severity)
             .GroupBy(static change => (change.Label, change.Title), static (_, same) => same.ToList()).ToList();
         var (worst, others) = (changes[0][0], changes[1..]);
         var incident = worst.Alert.Incident;
