@@ -90,7 +90,7 @@ public sealed class SideBySideTests : IDisposable
         Step("Heartbeat's address is gone, which it does not see", () => TakeAddresses(Other));
         Step("hb_standby local", () => Pair.Report(() => Pair.Heartbeat(Other).Standby("local"),
             () => HasOwn(Other, Ours), "Heartbeat's groups do not come"), without: Other);
-        Step("ha-agent online", () => Pair.Command(Ours, "online", Other.Name, "--wait"), returns: true);
+        Step("ha-agent online", () => Pair.Command(Ours, "online", Other.Name), returns: true);
         foreach (var node in (LabNode[])[Ours, Other])
         {
             Step($"{node.Name} is stopped", () => Pair.Stop(node), without: node);

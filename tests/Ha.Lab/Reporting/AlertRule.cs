@@ -28,7 +28,11 @@ internal static class AlertRule
         var isRepeated = openings.Index().Any(later =>
             openings.Take(later.Index).Any(earlier => !AreFromTwoSides(earlier, later.Item, health)));
         if (openings.Count == 0 || isRepeated)
-            yield return $"the receiver got {openings.Count} openings of incident {incident.Id}";
+        {
+            yield return $"the receiver got {openings.Count} openings of incident {incident.Id}: " + string.Join(", ",
+                openings.Select(static alert => $"{alert.MessageId} from {alert.Sender} at {alert.At:HH:mm:ss.fff}"));
+        }
+
         // A resolution that falls due during a partition is sent by each side.
         var resolved = received[ReceivedAlert.Resolved].OrderBy(alert => alert.At).ToList();
         var resolutions = resolved.Index().Count(later => later.Index == 0
