@@ -6,8 +6,8 @@ using Ha.Agent.Linux.Programs;
 namespace Ha.Agent.Monitoring.Probes;
 
 /// <summary>
-/// Keeps the table of <see cref="ProbeRules"/> installed while this host filters its input. Without the table, the
-/// peers still see what the firewall drops on this node's own address. Belongs to one thread.
+/// Keeps the table of <see cref="ProbeRules"/> installed while this host filters its input or has an IPv6 virtual IP.
+/// Without the table, the peers still see what the firewall drops on this node's own address. Belongs to one thread.
 /// </summary>
 internal sealed class ProbeFilter(KeptTables kept) : IDisposable
 {
@@ -25,7 +25,8 @@ internal sealed class ProbeFilter(KeptTables kept) : IDisposable
         var isDamaged = isInstalled && !kept.IsInstalled(KeptTables.Probes);
         if (host.Tables is null || (ReferenceEquals(host, followed) && !isDamaged)) return;
         var filter = ReadFilter(host);
-        var addresses = filter == InputFilter.None ? [] : AddressesOf(host, managed);
+        var addresses = AddressesOf(host, managed)
+            .FindAll(one => filter != InputFilter.None || one.Vip.AddressFamily == AddressFamily.InterNetworkV6);
         var wanted = addresses is [] ? null : ProbeRules.Of(addresses, disguises: filter == InputFilter.ByAddress);
         if (wanted != attempted || isDamaged) Replace(wanted);
         followed = host;

@@ -15,6 +15,7 @@ internal static class ProbeRules
     {
         const int First = ProbeSegment.FirstPort, Last = First + ProbeSegment.PortCount - 1;
         var (hide, restore, replies) = (new List<string>(), new List<string>(), new List<string>());
+        var resets = new List<string>();
         foreach (var (vip, own) in addresses)
         {
             var ip = vip.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6";
@@ -22,6 +23,8 @@ internal static class ProbeRules
             var request = $"tcp sequence {tag}-{tag + ProbeSegment.Slots - 1}";
             var reply = $"tcp ackseq {tag + 1}-{tag + ProbeSegment.Slots}";
             replies.Add($"{reply} tcp flags & rst != 0 tcp dport . tcp sport != @admitted drop");
+            // To reset a probe's SYN-ACK, the kernel would solicit the address, and OVN takes that for a claim.
+            if (ip == "ip6") resets.Add($"ip6 daddr {vip} drop");
             if (!disguises) continue;
             hide.Add($"{request} {ip} daddr {own} {ip} daddr set {vip} accept");
             restore.Add($"{request} {ip} daddr {vip} {ip} daddr set {own} accept");
@@ -35,10 +38,12 @@ internal static class ProbeRules
             chain hide { {{Lines(hide)}} }
             chain restore { update @admitted { tcp sport . tcp dport }; {{Lines(restore)}} }
             chain replies { {{Lines(replies)}} }
+            chain resets { {{Lines(resets)}} }
             chain early { type filter hook input priority -500; {{probe}} jump hide; }
             chain late { type filter hook input priority 500; {{probe}} jump restore; }
             chain outgoing { type filter hook output priority -500;
-              tcp dport {{First}}-{{Last}} tcp window 0 jump replies; }
+              tcp dport {{First}}-{{Last}} tcp window 0 jump replies;
+              tcp sport {{First}}-{{Last}} tcp flags == rst jump resets; }
             """);
     }
 
