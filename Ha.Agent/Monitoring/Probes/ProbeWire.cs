@@ -1,5 +1,6 @@
 using Ha.Agent.Linux.Netlink;
 using Ha.Core.Configuration.LoadBalancer;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Monitoring.Probes;
 
@@ -47,7 +48,9 @@ internal sealed class ProbeWire(FrameSocket frames)
     public bool Connect(ProbedAddress vip, AddressCopy copy, ProbePurpose purpose, int others)
     {
         if (Aim(vip, copy, purpose) is not { Ports: var ports } probe) return false;
-        if (Array.IndexOf(vip.Ports, ports.Port) < 0) ports.Port = ports.NextPort(vip.Ports);
+        // The answers of the former port do not show that a firewall admits this node to the next.
+        if (Array.IndexOf(vip.Ports, ports.Port) < 0)
+            (ports.Port, ports.SegmentAt) = (ports.NextPort(vip.Ports), MonotonicTime.LongAgo);
         for (var i = 0; i <= Math.Min(others, vip.Ports.Length - 1); i++)
         {
             var port = ports.Port;
