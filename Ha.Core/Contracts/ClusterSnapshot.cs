@@ -200,6 +200,10 @@ public sealed record NodeSnapshot
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? HostRespondedAt { get; init; }
 
+    /// <summary>Whether its heartbeats are missing, and its kernel accepts connections that no service takes.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHung { get; init; }
+
     /// <summary>
     /// After an early takeover from this node, when its host or agent last responded. Omitted once it responds again.
     /// </summary>

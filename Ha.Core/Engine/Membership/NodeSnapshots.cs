@@ -69,6 +69,7 @@ internal sealed class NodeSnapshots(EngineOptions options, NodeTable nodes, Clus
         DeadtimeMs = (long)peer.Deadtime.TotalMilliseconds,
         LastHeardAt = Wall(peer.Heartbeats.LastUnixMs),
         HostRespondedAt = stalled.ServedAt,
+        IsHung = stalled.IsServiceHung,
         ClockOffsetSeconds = peer.Heartbeats.ClockOffset,
         Hardware = peer.Hardware,
         DefaultRouteSources = peer.Report?.DefaultRouteSources,

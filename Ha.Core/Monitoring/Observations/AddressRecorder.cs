@@ -210,9 +210,11 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
             clients.Refute(subject, cluster.Node, Period.Of(lostAt, to: null));
             // A quick takeover comes before the prober's result, and after one the former holder is not judged. Any
             // success refutes this if only the heartbeats were lost.
-            if (lostAt <= stoppedAt && stoppedAt < now && !IsCutOff(cluster)
-                && log.Find(subject)!.Periods(RunKind.Running, peer.Name).Any())
-                log.Put(subject, new(RunKind.Replaced, peer.Name, stoppedAt.Value, now));
+            if (!(lostAt <= stoppedAt && stoppedAt < now) || IsCutOff(cluster)
+                || !log.Find(subject)!.Periods(RunKind.Running, peer.Name).Any()) continue;
+            log.Put(subject, new(RunKind.Replaced, peer.Name, stoppedAt.Value, now));
+            // The prober's successes were only handshakes of the peer's kernel.
+            if (peer.IsHung) log.Put(subject, new(RunKind.Broken, peer.Name, stoppedAt.Value, now));
         }
     }
 
