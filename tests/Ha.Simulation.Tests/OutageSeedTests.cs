@@ -41,6 +41,7 @@ public sealed class OutageSeedTests
     [InlineData(11542, FaultKind.GracefulStop, "an isolated node that shuts down releases when its authority ends")]
     [InlineData(2651, FaultKind.CutPair, "an owner stops accepting when its last peer joins another view")]
     [InlineData(4074, FaultKind.Deaf, "a successor behind a closed gate does not serve")]
+    [InlineData(1111, FaultKind.Isolate, "an observer that was cut off at first still sees the rest of a failure")]
     public void KnownCase_IsRecordedAsClientsSawIt(ulong seed, FaultKind fault, string expected)
     {
         var result = SimulationRun.Seed(seed, new SeedOptions { Mix = ClusterMix.Outages });

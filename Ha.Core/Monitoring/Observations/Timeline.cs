@@ -116,6 +116,11 @@ internal sealed class Timeline
         failure.Length > Blip && served.Exists(new Period(failure.From + Blip, failure.To).Meets)
             ? failure with { To = served.Find(success => success.To >= failure.From + Blip).From } : failure;
 
+    // An observer may learn only later that it was cut off itself. Its results lag behind such a cut at both ends.
+    private static IEnumerable<Period> SeenBy(Track observer, Period failure) => failure
+        .Without(observer.Periods(RunKind.Failed, observer.Observer))
+        .Where(part => part == failure || part.Length > 2 * Blip);
+
     /// <param name="isProbed">False for those that only the loss of heartbeats dates.</param>
     private List<Period> Failures(string node, bool isProbed, List<Period> served) =>
     [
@@ -123,9 +128,7 @@ internal sealed class Timeline
         from run in track.Runs
         where run.On == node && run.Kind is RunKind.Failed or RunKind.Refused or RunKind.Replaced
         where isProbed == (run.Kind == RunKind.Refused || (run.Kind == RunKind.Failed && node != track.Observer))
-        let failure = track.PeriodOf(run)
-        // An observer may learn only later that it was cut off itself.
-        where node == track.Observer || !track.Periods(RunKind.Failed, track.Observer).Any(failure.Meets)
+        from failure in node == track.Observer ? [track.PeriodOf(run)] : SeenBy(track, track.PeriodOf(run))
         let standing = Unrefuted(failure, served)
         where standing.From < standing.To
         select standing,
