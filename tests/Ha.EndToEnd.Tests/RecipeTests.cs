@@ -41,6 +41,13 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
         Undisturbed("Change the key");
         Assert.DoesNotContain("md5", S1.Node.Read("/etc/ha.d/authkeys"), StringComparison.Ordinal);
         Assert.Equal(S1.Node.Read("/etc/ha.d/authkeys"), S2.Node.Read("/etc/ha.d/authkeys"));
+        // The agent looks for ha-api only where a package installs it. This mount is private to the node.
+        foreach (var node in (HaNode[])[S1, S2])
+        {
+            node.Node.Run("mount", "-t", "tmpfs", "tmpfs", "/usr/local/sbin");
+            node.Node.Run("ln", "-s", "/run/lab/ha-api/ha-api", "/usr/local/sbin");
+        }
+
         Undisturbed("Renew the API token");
         Undisturbed("Investigate an incident");
 
@@ -166,7 +173,7 @@ public sealed class RecipeTests(ITestOutputHelper output) : ClusterScenario(outp
     {
         Print($"== {title}");
         var runner = new RecipeRunner(
-            (node, line) => Node(node).Node.Start("bash", "-c", $"export PATH=/run/lab/ha-api:$PATH; {line}"),
+            (node, line) => Node(node).Node.Start("bash", "-c", line),
             node => Reboot(Node(node)), Print);
         runner.Run(Recipe.Read(Manual, title));
     }
