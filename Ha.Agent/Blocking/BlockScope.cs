@@ -6,6 +6,7 @@ using Ha.Agent.Node.Features;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Blocking;
 
@@ -32,8 +33,8 @@ internal sealed class BlockScopeReader(AgentContext agent, HaproxyInstances hapr
     {
         var (active, document) = (agent.Configuration, agent.Store.Current.Current?.Document ?? new());
         if (nodes.Count > MaxRemembered) nodes.Clear();
-        nodes.UnionWith(addresses.FindAll().Select(static address => BlockNetwork.Of(address).Address));
-        nodes.UnionWith(Parse((agent.Cluster?.Nodes ?? []).SelectMany(static node => node.DefaultRouteSources ?? [])
+        nodes.AddRange(addresses.FindAll().Select(static address => BlockNetwork.Of(address).Address));
+        nodes.AddRange(Parse((agent.Cluster?.Nodes ?? []).SelectMany(static node => node.DefaultRouteSources ?? [])
             .Concat(new ServiceTopology(document).VirtualIps.Keys)).Select(static host => host.Address));
         List<ServedPort> ports =
         [

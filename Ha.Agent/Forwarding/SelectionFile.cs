@@ -14,7 +14,7 @@ internal sealed class SelectionFile
     {
         (this.path, saved) = (path, File.Exists(path) ? File.ReadAllText(path) : "");
         foreach (var (line, ids) in saved.Split('\n').Zip([Selection.InUse, Selection.Excluded]))
-            ids.UnionWith(line.Split(' ').Select(static word => Unsigned.Parse<uint>(word)).OfType<uint>());
+            ids.AddRange(line.Split(' ').Select(static word => Unsigned.Parse<uint>(word)).OfType<uint>());
     }
 
     public ServerSelection Selection { get; } = new();

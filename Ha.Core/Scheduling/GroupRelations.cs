@@ -37,7 +37,7 @@ internal sealed class GroupRelations
         foreach (var group in groups)
         {
             if (!relation.TryGetValue(group, out var known)) relation.Add(group, known = new(StringComparer.Ordinal));
-            known.UnionWith(others);
+            known.AddRange(others);
         }
     }
 }

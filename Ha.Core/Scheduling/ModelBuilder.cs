@@ -89,7 +89,7 @@ internal static class ModelBuilder
         var ties = configuration.Model.Colocations.Where(static tie => tie.Score >= Score.Infinity)
             .Select(tie => (Dependent: TopOf(tie.Dependent), Primary: TopOf(tie.Primary))).ToList();
         var needed = Reach(ties.ToLookup(static tie => tie.Dependent, static tie => tie.Primary));
-        needed.UnionWith(Reach(ties.ToLookup(static tie => tie.Primary, static tie => tie.Dependent)));
+        needed.AddRange(Reach(ties.ToLookup(static tie => tie.Primary, static tie => tie.Dependent)));
         return needed;
 
         string TopOf(string id) => configuration.GroupNamed(id)?.Id ?? id;

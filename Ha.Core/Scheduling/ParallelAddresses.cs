@@ -50,7 +50,7 @@ internal static class ParallelAddresses
             if (run.Count > 0 && !relations.FollowedBy(group.Id).Where(other => other != group.Id)
                 .SelectMany(other => configuration.GroupNamed(other)!.Resources).Any(IsChanged))
             {
-                undisturbed.UnionWith(run.Select(resource => (node, resource.Id)));
+                undisturbed.AddRange(run.Select(resource => (node, resource.Id)));
             }
 
             bool IsChanged(ResourceDefinition one) =>

@@ -1,3 +1,5 @@
+using Ha.Core.Primitives;
+
 using static Ha.Web.Model.ConfigurationTree;
 
 namespace Ha.Web.Model;
@@ -12,10 +14,10 @@ public static class ConfigurationRemoval
         var root = tree.Root;
         root.RemoveItems(Resources, resource => IdOf(resource) == id);
         HashSet<string?> gone = [id];
-        gone.UnionWith(RemoveFromLists(root, Groups, "/members", gone).Select(IdOf));
+        gone.AddRange(RemoveFromLists(root, Groups, "/members", gone).Select(IdOf));
         // A group may have the id of its first member, and references then mean the group.
         if (tree.Find(Groups, id) is not null) gone.Remove(id);
-        gone.UnionWith(root.RemoveItems(Clones, clone => gone.Contains(clone.TextAt("/resource"))).Select(IdOf));
+        gone.AddRange(root.RemoveItems(Clones, clone => gone.Contains(clone.TextAt("/resource"))).Select(IdOf));
 
         foreach (var list in new[] { Locations, Colocations, Orders })
         {

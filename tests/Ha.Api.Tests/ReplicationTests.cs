@@ -1,6 +1,7 @@
 using Ha.Api.Access.Users;
 using Ha.Api.Alerts.Webhooks;
 using Ha.Api.Infrastructure.Sharing;
+using Ha.Core.Primitives;
 
 namespace Ha.Api.Tests;
 
@@ -225,7 +226,7 @@ public sealed class ReplicationTests
                 foreach (var node in nodes)
                 {
                     AssertRevoked(node, all);
-                    revokedOn[node].UnionWith(all);
+                    revokedOn[node].AddRange(all);
                     Assert.Distinct(node.Users.Select(static user => user.Name));
                 }
             }
@@ -272,7 +273,7 @@ public sealed class ReplicationTests
             }
 
             var after = Credentials(node);
-            revokedOn[node].UnionWith(before.Except(after));
+            revokedOn[node].AddRange(before.Except(after));
             foreach (var granted in after.Except(before)) Restore(node, granted);
         }
 

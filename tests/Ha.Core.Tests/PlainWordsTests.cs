@@ -5,6 +5,7 @@ using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using Ha.Core.Scheduling.WhatIf;
 using Ha.Core.Tests.Catalog;
 using Ha.Core.Tests.Engine;
@@ -37,7 +38,7 @@ public sealed partial class PlainWordsTests
             for (var second = 0; second < 8; second++)
             {
                 cluster.Run(Second);
-                texts.UnionWith(TextsOf(cluster));
+                texts.AddRange(TextsOf(cluster));
             }
         }
 

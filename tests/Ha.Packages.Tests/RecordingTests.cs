@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
@@ -270,7 +271,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         foreach (var text in topic.OrderBy(static text => text.Length))
         {
             var known = seen.Count;
-            seen.UnionWith(isJson ? JsonShape.OfSample(JsonNode.Parse(text), "$") : [text.Split(' ')[0]]);
+            seen.AddRange(isJson ? JsonShape.OfSample(JsonNode.Parse(text), "$") : [text.Split(' ')[0]]);
             if (seen.Count > known) yield return text.ReplaceLineEndings(" ");
         }
     }

@@ -214,7 +214,7 @@ internal sealed class ClientWatch : IDisposable
         served = [.. held.Keys, .. addresses().Where(static vip => vip.Phase == AddressPhase.Draining)
             .Select(static vip => RawSocketAddress.AddressOf(vip.Settings.Address))];
         servedBefore.ExceptWith(served);
-        departed.UnionWith(servedBefore);
+        departed.AddRange(servedBefore);
         departed.ExceptWith(served);
         HashSet<UInt128> arrived = [.. held.Keys.Where(address => !heldBefore.ContainsKey(address))];
         if (arrived.Count == 0) return;

@@ -50,7 +50,7 @@ internal sealed class ConnectionFinder(ConnectionPublisher publisher) : IDisposa
     public void Watch(HashSet<UInt128> addresses, IEnumerable<UInt128> released)
     {
         if (watched.SetEquals(addresses)) return;
-        left.UnionWith(released.Where(watched.Contains));
+        left.AddRange(released.Where(watched.Contains));
         left.ExceptWith(addresses);
         (watched, haveAddressesChanged) = ([.. addresses], true);
         (capture ??= new()).Watch(watched);

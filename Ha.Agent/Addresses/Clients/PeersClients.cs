@@ -40,7 +40,7 @@ internal sealed class PeersClients
     {
         if (!peers.TryGetValue(peer, out var known)) return;
         known.EndedAt = now;
-        if (known.Sets.Remove((address, IsCut: false), out var open)) known.SetOf(address, isCut: true).UnionWith(open);
+        if (known.Sets.Remove((address, IsCut: false), out var open)) known.SetOf(address, isCut: true).AddRange(open);
     }
 
     public IEnumerable<UInt128> ClientsOf(UInt128 address) => peers.Values

@@ -2,6 +2,7 @@ using Ha.Agent.Linux.Hosting;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.Linux.Netlink;
 using Ha.Agent.Linux.Programs;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Addresses.Vips;
 
@@ -108,7 +109,7 @@ internal sealed class ClientPaths(string marker, Func<string, string?>? nft = nu
     public void TakeOver(RouteSocket routes, HashSet<IPAddress> configured)
     {
         if (!File.Exists(marker)) return;
-        acceptingLocal.UnionWith(File.ReadAllLines(marker).Intersect(
+        acceptingLocal.AddRange(File.ReadAllLines(marker).Intersect(
             routes.ListInterfaces().Select(static link => link.Name), StringComparer.Ordinal));
         var tables = ((listing ??= new()).ListTables() ?? []).ToHashSet();
         foreach (var found in routes.ListAddresses())

@@ -2,6 +2,7 @@ using Ha.Agent.LoadBalancing.Haproxy;
 using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Administration.Backups;
 
@@ -23,7 +24,7 @@ internal sealed class TicketKeyFiles
     {
         (this.staging, store) = (staging, new(staging));
         var language = new ConfigurationTokenizer([]);
-        names.UnionWith(
+        names.AddRange(
             from name in SmallFiles()
             from line in File.ReadLines(staging.PathOf(name))
             where line.Contains(Keyword, StringComparison.Ordinal)

@@ -1,4 +1,5 @@
 using Ha.Agent.Linux.Interop;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Linux.Netlink;
 
@@ -108,7 +109,7 @@ internal sealed class ConnectionTable : IDisposable
             Visit(addresses, LocalIs, AllStates, (_, connection) => stranded.Remove(connection));
         }
 
-        remaining.UnionWith(stranded.Where(client => !TryAbort(client.Value)).Select(static client => client.Key));
+        remaining.AddRange(stranded.Where(client => !TryAbort(client.Value)).Select(static client => client.Key));
         translated.ReadMasqueraded(addresses, remaining, max);
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using Ha.Agent.Linux.Interop;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Model;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.LoadBalancing.Haproxy;
 
@@ -112,7 +113,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         if (NotRead.Contains(before))
         {
             var path = Locate(word, "server-state-base");
-            written.UnionWith([path, path + ".bak"]);
+            written.AddRange([path, path + ".bak"]);
             if (before == "server-state-base") bases[before] = path;
             return;
         }

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization.Metadata;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.Node.State;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
@@ -73,10 +74,10 @@ internal sealed class RevisionStore(IStoreDisk disk)
         foreach (var set in Names())
         {
             var (head, installed) = (ReadHead(set), ReadInstallation(set));
-            keep.UnionWith(Blobs([installed.Manifest, installed.Attempt?.Before, installed.Attempt?.After]));
+            keep.AddRange(Blobs([installed.Manifest, installed.Attempt?.Before, installed.Attempt?.After]));
             if (head is null) continue;
-            keep.UnionWith(head.UnusedBlobs.Append(head.Hash));
-            keep.UnionWith(Blobs(head.History.Select(static entry => entry.Manifest))
+            keep.AddRange(head.UnusedBlobs.Append(head.Hash));
+            keep.AddRange(Blobs(head.History.Select(static entry => entry.Manifest))
                 .Except(erasesSecrets ? RetiredSecrets.ToErase(head, this) : []));
         }
 

@@ -2,6 +2,7 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.Rehearsals;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
@@ -143,7 +144,7 @@ internal sealed class SetInstaller(string name, RolloutContext context)
     {
         var before = previous?.Files ?? [];
         var paths = Differing(target, target.Files.Except(before));
-        paths.UnionWith(before.Where(static file => file.Origin != FileOrigin.User).Select(static file => file.Path)
+        paths.AddRange(before.Where(static file => file.Origin != FileOrigin.User).Select(static file => file.Path)
             .Except(target.Files.Select(static file => file.Path)));
         paths.ExceptWith(Matching(target, [.. before.Where(file => paths.Contains(file.Path))]));
         return [.. paths.Where(Store.Disk.Exists).Order(StringComparer.Ordinal)];

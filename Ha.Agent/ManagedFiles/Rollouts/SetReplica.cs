@@ -65,7 +65,7 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
         context.Store.WriteHead(name, revision);
         (Head, Content) = (revision, content);
         _backfilled.RemoveWhere(done => !revision.History.Any(entry => entry.Manifest == done.Manifest));
-        _backfilled.UnionWith(context.Peers.Select(peer => (peer, revision.Manifest)));
+        _backfilled.AddRange(context.Peers.Select(peer => (peer, revision.Manifest)));
     }
 
     /// <summary>Fetches the committed files again, if the store has discarded one as damaged.</summary>
@@ -162,7 +162,7 @@ internal sealed class SetReplica(string name, RolloutContext context, NoticeBoar
                 .Where(manifest => !_backfilled.Contains((peer, manifest))).ToList();
             if (manifests.Count == 0) continue;
             if (!transfer.Fetch(peer, $"history {Head.Hash}", HistoryBlobs(Head, manifests), isOptional: true)) return;
-            _backfilled.UnionWith(manifests.Select(manifest => (peer, manifest)));
+            _backfilled.AddRange(manifests.Select(manifest => (peer, manifest)));
         }
     }
 

@@ -76,7 +76,7 @@ internal sealed class WatchedUnits : IAgentClass, IDisposable
         {
             if (closed) return;
             wanted.RemoveWhere(process => process.Resource == resource);
-            wanted.UnionWith(units.Where(static unit => unit.MainProcess > 0)
+            wanted.AddRange(units.Where(static unit => unit.MainProcess > 0)
                 .Select(unit => new MainProcess(resource, unit.Name, unit.MainProcess)));
             LoopCalls.Signal(wake);
         }

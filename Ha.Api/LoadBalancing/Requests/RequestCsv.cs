@@ -1,6 +1,7 @@
 using Ha.Api.Rest.Requests;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Api.LoadBalancing.Requests;
 
@@ -24,7 +25,7 @@ internal static class RequestCsv
         {
             page = await search(query with { Limit = Math.Min(left, RequestLogQuery.MaxLimit) });
             foreach (var request in page.Items) await output.WriteLineAsync(Line(request));
-            notes.UnionWith(page.Warnings);
+            notes.AddRange(page.Warnings);
             (left, skipped) = (left - page.Items.Length, skipped + page.Skipped);
             query = query with { To = page.Items.LastOrDefault()?.At };
         }

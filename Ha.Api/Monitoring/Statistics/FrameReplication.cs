@@ -1,6 +1,7 @@
 using Ha.Api.Infrastructure.Agent;
 using Ha.Api.Infrastructure.Storage;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 
 namespace Ha.Api.Monitoring.Statistics;
 
@@ -32,7 +33,7 @@ internal sealed class FrameReplication(AgentClient agent, FrameExchange exchange
             var messages = listener.Take().Messages;
             if (!recorder.IsRecording || agent.State.Snapshot is not { } cluster) continue;
             var round = Tier.Finest.Floor((clock.GetUtcNow() - PullOffset).ToUnixTimeSeconds());
-            if (round != lastRound) due.UnionWith(Sources(cluster));
+            if (round != lastRound) due.AddRange(Sources(cluster));
             lastRound = round;
             try
             {

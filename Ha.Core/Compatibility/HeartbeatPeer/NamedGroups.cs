@@ -19,10 +19,10 @@ internal sealed class NamedGroups
     public void Begin(IEnumerable<string> ours, IEnumerable<string> theirs)
     {
         Awaited.Clear();
-        Awaited.UnionWith(ours);
+        Awaited.AddRange(ours);
         Requested.Clear();
         Ungranted.Clear();
-        Ungranted.UnionWith(theirs);
+        Ungranted.AddRange(theirs);
     }
 
     public void GrantRequested()

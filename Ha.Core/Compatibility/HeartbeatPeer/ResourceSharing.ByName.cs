@@ -21,7 +21,7 @@ internal sealed partial class ResourceSharing
         if (!IsByName || phase == Phase.Leaving) return;
         Hold(HeldSets.None, HeldSets.All);
         phase = Phase.Querying;
-        named.Awaited.UnionWith(seen.OwnGroups);
+        named.Awaited.AddRange(seen.OwnGroups);
         nextRequest = seen.Now + RequestInterval;
     }
 
@@ -47,7 +47,7 @@ internal sealed partial class ResourceSharing
 
         if (MayGrantUnasked)
         {
-            named.Requested.UnionWith(named.Ungranted);
+            named.Requested.AddRange(named.Ungranted);
             Hold(Ours & ~HeldSets.Foreign, Theirs);
         }
 

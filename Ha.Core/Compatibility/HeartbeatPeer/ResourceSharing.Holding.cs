@@ -65,7 +65,7 @@ internal sealed partial class ResourceSharing
         unserved = new Unserved(seen.Now + (2 * unserved.Pause), 2 * unserved.Pause);
         Warn(HandoverMessages.HandoverOfUnservedGroups(peer, Describe(idle)));
         if (!IsByName) Give(idle, operation: null);
-        else if (idle.HasFlag(HeldSets.Foreign)) named.Requested.UnionWith(seen.TheirGroups);
+        else if (idle.HasFlag(HeldSets.Foreign)) named.Requested.AddRange(seen.TheirGroups);
     }
 
     private sealed record Unserved(MonotonicTime GiveAt, TimeSpan Pause);

@@ -25,7 +25,7 @@ internal sealed class Statement(string file, int line, ImmutableArray<string> to
 
     public List<Statement> All(params string[] keywords)
     {
-        queried.UnionWith(keywords);
+        queried.AddRange(keywords);
         return Children.FindAll(child => keywords.Contains(child.Keyword));
     }
 

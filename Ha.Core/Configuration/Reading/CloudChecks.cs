@@ -128,7 +128,7 @@ internal sealed class CloudChecks(ConfigurationDocument document, DocumentNames 
     {
         const string Advice = "give each Elastic IP its own network interface (`eni-…`) on every node, or use only one";
         var shared = targets.Find(elasticIpTargets.Contains);
-        elasticIpTargets.UnionWith(targets);
+        elasticIpTargets.AddRange(targets);
         if (shared is null) return;
         var problem = $"two Elastic IPs would displace each other on {Quote(shared)}";
         if (heldBefore) findings.Warning(at, problem, Advice);

@@ -51,7 +51,7 @@ internal sealed class ChangeSelection(ConfigurationObjects? basis, Configuration
         if (names.Length == 0 || validations++ >= MaxValidations) return false;
         if (!isValid(With(names).ToDocument()))
             return names.Length > 1 && (TryTake(names[..(names.Length / 2)]) | TryTake(names[(names.Length / 2)..]));
-        taken.UnionWith(names);
+        taken.AddRange(names);
         return true;
     }
 

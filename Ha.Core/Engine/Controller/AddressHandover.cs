@@ -44,7 +44,7 @@ internal sealed class AddressHandover(EngineOptions options, RunningConfiguratio
                 && !IsSecondCopy(action))
                 later.Add(action.Number);
             else
-                needed.UnionWith(action.After.Concat(action.With));
+                needed.AddRange(action.After.Concat(action.With));
         }
 
         return later.Count == 0 ? planned : planned.Where(action => !later.Contains(action.Number));

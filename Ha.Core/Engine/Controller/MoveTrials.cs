@@ -119,7 +119,7 @@ internal sealed class MoveTrials(EngineStep step, NodeTable nodes, EventLog even
         {
             Pins = wanted.Pins.SetItems(trial.Groups.Select(group => KeyValuePair.Create(group, trial.From))),
         });
-        returning.UnionWith(trial.Groups);
+        returning.AddRange(trial.Groups);
         step.NoteCause(MoveMessages.MoveUndoneCause(trial.To, failure));
         events.Emit(EventKind.TransitionAborted, EventSeverity.Error, "cluster",
             MoveMessages.MoveUndone(trial.Groups, trial.From, trial.To, failure));

@@ -14,7 +14,7 @@ public sealed partial class Fencer
     public void SetIsolatingAgents(ImmutableArray<string> agents)
     {
         isolatingAgents.Clear();
-        isolatingAgents.UnionWith(agents);
+        isolatingAgents.AddRange(agents);
     }
 
     /// <summary>Whether a fenced node is only isolated, and may still be running.</summary>

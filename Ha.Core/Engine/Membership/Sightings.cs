@@ -35,7 +35,7 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
             .ToDictionary(static seen => (seen.Resource, seen.Node));
         var served = Latest.Where(static seen => seen.Address == Sight.Served).Select(static seen => seen.Resource)
             .ToHashSet(StringComparer.Ordinal);
-        everServed.UnionWith(served);
+        everServed.AddRange(served);
         foreach (var key in latest.Keys) tracks.TryAdd(key, new Track());
         foreach (var (key, track) in tracks)
         {

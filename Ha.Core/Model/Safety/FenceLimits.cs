@@ -15,7 +15,7 @@ internal readonly record struct FenceLimits(ImmutableArray<string> Isolating, Im
             var stages = FenceTopology.Of(safety, node);
             if (!stages.IsEmpty && !stages.Any(IsUsable)) unfenceable.Add(node);
             foreach (var stage in stages.Where(stage => IsUsable(stage) && stage.OnlyIsolates(isolates)))
-                isolating.UnionWith(stage.Devices.Where(isolates).Select(static device => device.Id));
+                isolating.AddRange(stage.Devices.Where(isolates).Select(static device => device.Id));
         }
 
         return new([.. isolating], [.. unfenceable]);

@@ -22,7 +22,7 @@ internal sealed class Prerequisites(int[] numbers)
             if (!Sequence.Applies(ordering)) continue;
             if (numbers[first.Number] >= 0) found.Add(numbers[first.Number]);
             else if (inherited is null || !IsBeginning(first, inherited, action.Kind))
-                found.UnionWith(known[first.Number]);
+                found.AddRange(known[first.Number]);
         }
 
         if (action.IsEnd) RemoveImplied(action);

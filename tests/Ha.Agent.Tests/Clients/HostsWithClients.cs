@@ -7,6 +7,7 @@ using Ha.Agent.Node.Loop;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
+using Ha.Core.Primitives;
 
 namespace Ha.Agent.Tests.Clients;
 
@@ -254,7 +255,7 @@ internal sealed class ServingNode : IDisposable
         if (updates.Change == ClientChange.Cut) Interlocked.Add(ref cutCount, updates.Connections.Count);
         lock (Told)
         {
-            if (updates.Change == ClientChange.Opened) Told.UnionWith(updates.Connections);
+            if (updates.Change == ClientChange.Opened) Told.AddRange(updates.Connections);
             else Told.ExceptWith(updates.Connections);
         }
 

@@ -1,5 +1,6 @@
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 
 namespace Ha.Agent.Tests.LoadBalancer;
@@ -137,7 +138,7 @@ public sealed class ReturningServerTests : IDisposable
         HashSet<string?> seen = [];
         Wait.Until(() =>
         {
-            seen.UnionWith(Ports());
+            seen.AddRange(Ports());
             return seen.Contains("9003");
         }, "clients on the new server");
         Assert.DoesNotContain("9001", seen);

@@ -11,6 +11,7 @@ using Ha.Core.Compatibility.ProxyManager;
 using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using Ha.Tests;
 using static Ha.Agent.Tests.LoadBalancer.ServiceCluster;
 
@@ -69,7 +70,7 @@ public sealed class NginxComparisonTests : HaproxyScenario
                 // It lies within the location /admin, but not within that path rule.
                 : request.Path == "/admin.php" ? actual[..3] != "200" || expected[..3] == "200"
                 : actual == expected || (actual[..3] == "403" && outcomes[NpmOutcome.Changed].Contains(subject));
-            if (!agrees) differences.UnionWith([$"{request}: nginx: {expected}; HAProxy: {actual}", BlockOf(host)]);
+            if (!agrees) differences.AddRange([$"{request}: nginx: {expected}; HAProxy: {actual}", BlockOf(host)]);
             if (!closed.Contains(subject)) seen.Add(expected[..3]);
         }
 

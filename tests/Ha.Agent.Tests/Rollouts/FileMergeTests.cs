@@ -2,6 +2,7 @@ using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using Ha.Tests;
 
 namespace Ha.Agent.Tests.Rollouts;
@@ -173,7 +174,7 @@ public sealed class FileMergeTests
 
         private void Observe(SimulatedMachine machine)
         {
-            acknowledged.UnionWith(
+            acknowledged.AddRange(
                 changes.Keys.Where(id => machine.Agent!.Recent.Find(id)?.State == RolloutState.Succeeded));
             if (machine.Set.Head?.History is not [var newest, var previous, ..]
                 || !changes.TryGetValue(newest.RolloutId, out var change)

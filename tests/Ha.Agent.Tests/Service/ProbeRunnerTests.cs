@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using Ha.Agent.Monitoring.Probes;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Agent.Tests.Service.ProbedCluster;
 
 namespace Ha.Agent.Tests.Service;
@@ -187,7 +188,7 @@ public sealed class ProbeRunnerTests : IDisposable
         while (now < Start + TimeSpan.FromSeconds(15))
         {
             Step(PortProbe.RetryInterval);
-            failed.UnionWith(runner.Results.Where(static r => r.Problem is not null).Select(static r => r.Port));
+            failed.AddRange(runner.Results.Where(static r => r.Problem is not null).Select(static r => r.Port));
         }
 
         servers.ForEach(static server => server.Dispose());

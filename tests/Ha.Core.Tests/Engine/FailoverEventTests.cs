@@ -1,5 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using static Ha.Core.Tests.Engine.ServingPair;
 
 namespace Ha.Core.Tests.Engine;
@@ -147,7 +148,7 @@ public sealed class FailoverEventTests
         cluster["s1"].PowerOff();
         cluster.Run(5 * Second);
         Events.Clear();
-        unplugged.UnionWith(stillDown);
+        unplugged.AddRange(stillDown);
         cluster["s1"].Start();
         cluster.Run(5 * Second);
     }

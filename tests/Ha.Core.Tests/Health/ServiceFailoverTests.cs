@@ -1,4 +1,5 @@
 using Ha.Core.Contracts;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.Health;
@@ -118,7 +119,7 @@ public sealed class ServiceFailoverTests
     public void BothNodesFail_AndOnlyTheStandbyRecovers_FailsOver()
     {
         var cluster = new ProbedCluster();
-        cluster.Broken.UnionWith([("s1", 80), ("s2", 80)]);
+        cluster.Broken.AddRange([("s1", 80), ("s2", 80)]);
         cluster.Run(30);
         Assert.Equal("s1", cluster.Holders);
 
@@ -133,8 +134,8 @@ public sealed class ServiceFailoverTests
     public void DifferentFaultsOnTheTwoNodes_NothingMoves(bool areBackends)
     {
         var cluster = new ProbedCluster();
-        if (areBackends) cluster.Down.UnionWith([("s1", "app"), ("s2", "api")]);
-        else cluster.Broken.UnionWith([("s1", 80), ("s2", 443)]);
+        if (areBackends) cluster.Down.AddRange([("s1", "app"), ("s2", "api")]);
+        else cluster.Broken.AddRange([("s1", 80), ("s2", 443)]);
 
         cluster.Run(40);
 
@@ -270,7 +271,7 @@ public sealed class ServiceFailoverTests
     public void ProbesFailInBothDirections_NothingMoves()
     {
         var cluster = new ProbedCluster();
-        cluster.Firewalled.UnionWith(["s1", "s2"]);
+        cluster.Firewalled.AddRange(["s1", "s2"]);
         cluster.Run(30);
 
         Assert.Equal(("s1", 0), (cluster.Holders, cluster.FailedChecks));

@@ -4,6 +4,7 @@ using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Monitoring.Incidents;
 using Ha.Core.Monitoring.Observations;
+using Ha.Core.Primitives;
 using Ha.Core.Tests.Engine;
 
 namespace Ha.Core.Tests.Incidents;
@@ -245,7 +246,7 @@ internal sealed class TrackedCluster
         if (node.Halted is not null) agents.Remove(name);
         if (agent.Tracker.IsWriter && !unplugged.Contains(name))
         {
-            Alerts.UnionWith(agent.Tracker.Own.Incidents.Where(static incident => incident.AlertSeverity is not null)
+            Alerts.AddRange(agent.Tracker.Own.Incidents.Where(static incident => incident.AlertSeverity is not null)
                 .Select(static incident => (incident.Id, incident.AlertSeverity!.Value)));
         }
     }

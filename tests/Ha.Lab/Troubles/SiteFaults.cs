@@ -85,7 +85,7 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
     private void SiteBlocked()
     {
         var port = Pick(SiteCluster.Sites).Port;
-        Struck.UnionWith(SiteCluster.Sites.Where(site => site.Port == port).Select(static site => site.Id));
+        Struck.AddRange(SiteCluster.Sites.Where(site => site.Port == port).Select(static site => site.Id));
         using (new Undo(at.Lab.Switch.Disturb($"tcp dport {port} drop"))) Last(15, 25);
         // The service check may have moved the group, and cannot see that the old node is reachable again.
         at.Active.Node.Run("ha-agent", "cleanup", "--wait");
@@ -130,7 +130,7 @@ internal sealed class SiteFaults(SiteCluster at, SplitMix64 random)
 
     private void Reboot(bool isClean)
     {
-        Struck.UnionWith(SiteCluster.Sites.Select(static site => site.Id));
+        Struck.AddRange(SiteCluster.Sites.Select(static site => site.Id));
         HasStoppedAllNodes = true;
         Parallel.ForEach(at.Cluster.Nodes, node => PowerOff(node, isClean));
         Last(10, 30);
