@@ -58,6 +58,7 @@ internal sealed class ProbedAddress(string resource, VirtualIpSettings settings,
     public ulong HardwareOf(AddressCopy copy) =>
         VirtualMac != 0 && copy.IsHolder && !IsHeld ? VirtualMac : copy.Peer.Hardware;
 
-    public override bool ReliesOnArp(AddressCopy copy) =>
-        link.Source == 0 || (!HasPorts && copy.Address.SegmentAt == MonotonicTime.LongAgo);
+    // Clients use a link-local address as their router, so they only resolve it.
+    public override bool ReliesOnArp(AddressCopy copy) => link.Source == 0 || settings.Address.IsIPv6LinkLocal
+        || (!HasPorts && copy.Address.SegmentAt == MonotonicTime.LongAgo);
 }
