@@ -50,7 +50,10 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
             Files, .. Examples("../concepts/guarantees"), .. Examples("troubleshooting"), .. Examples("sign-in"),
             .. Examples("security"), .. Examples("services"),
             .. Examples("certificates")[1..], Sites, .. Examples("forward-authentication"),
-            "ha-agent service set wiki --unset forward-auth --yes", .. Examples("routing-and-access"),
+            "ha-agent service set wiki --unset forward-auth --yes",
+            // The lab's own haproxy.cfg has port 80.
+            .. Examples("routing-and-access").Select(static one => one.Replace(
+                " --redirect-to-https on", "", StringComparison.Ordinal)),
             .. Examples("request-log"),
             .. databases.SelectMany(static add => new[] { add, $"ha-agent service remove {add.Split(' ')[3]}" }),
             .. Examples("forwarded-services"), .. files[..^3].Select(static one => one.Replace(

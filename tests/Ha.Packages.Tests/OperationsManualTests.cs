@@ -55,7 +55,7 @@ public sealed class OperationsManualTests : PackageScenario
         // Each check gets a function that runs the recipe's commands and returns their output.
         (string Title, string[] NewOwners, Action<Func<string>> Check)[] recipes =
         [
-            ("Publish a site", ["s2", "s1"], PublishSite),
+            ("Publish a site", [], PublishSite),
             ("Change HAProxy's files", [], ChangeHaproxyFiles),
             ("Update HAProxy", [], UpdateHaproxy),
             ("Apply ha.cf", [], ApplyHaCf),

@@ -24,7 +24,7 @@ public sealed class OutcomeTests : PackageScenario
         FencingTokenIsValidOnBothNodes();
         DifferingFilesAreAWarning_AndTheLineIsShown();
         MissingFrontendIsAWarning();
-        StandbyIsRefused_WhenTheOtherNodeCannotStartHaproxy();
+        StandbyIsRolledBack_WhenTheOtherNodeCannotStartHaproxy();
         NodeFailureIsNotListed_OnceTheNodeIsBack();
     }
 
@@ -60,17 +60,19 @@ public sealed class OutcomeTests : PackageScenario
         WaitUntilHealthy();
     }
 
-    // The files are valid and equal, so only the start itself and the closed ports reveal the fault.
-    private void StandbyIsRefused_WhenTheOtherNodeCannotStartHaproxy()
+    // The files are valid and equal, so only the start itself reveals the fault.
+    private void StandbyIsRolledBack_WhenTheOtherNodeCannotStartHaproxy()
     {
         S2.Shell($"mkdir -p {DropIns}; printf '[Service]\\nExecStartPre=/bin/false\\n' >{DropIns}/fail.conf");
         S2.Shell("systemctl daemon-reload; kill -KILL $(pidof haproxy)");
         WaitForWarning("s2");
         Eventually(() => S1.Events().Exists(static raised => raised.Kind == EventKind.GroupTriedAgain), S1.StatusText);
 
+        var began = LabClock.Now;
         var standby = S1.Try("ha-agent", "standby", "--wait");
 
-        Assert.True(standby.ExitCode == 4, standby.ToString());
+        Assert.True(standby.ExitCode == 1, standby.ToString());
+        Assert.DoesNotContain(Lab.Vip.Ownership.Changes, change => change.At >= began);
         Assert.Contains("s2", standby.Error, Ordinal);
         WaitUntilServedBy(S1);
         S2.Shell($"rm -r {DropIns}; systemctl daemon-reload");
