@@ -54,7 +54,8 @@ public sealed class FiringSetTests
         site.Run(20);
 
         Assert.Equal(2, site.Bodies.Count);
-        Assert.All(site.Bodies, static body => Assert.Contains("/split", body));
+        Assert.All(site.Bodies, static body =>
+            Assert.Contains("title of split", ((string)JsonNode.Parse(body)!["text"]!).Split('\n')[0]));
     }
 
     [Fact]

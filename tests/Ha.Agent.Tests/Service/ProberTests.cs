@@ -82,7 +82,8 @@ public sealed class ProberTests : IDisposable
     [InlineData(Four, "meta l4proto tcp reject with tcp reset")]
     [InlineData(Six, "ct state new meta l4proto tcp reject with tcp reset")]
     [InlineData(Four, "fib daddr type local meta l4proto tcp reject with tcp reset")]
-    public void StandbyThatWouldBlockClients_FailsWithItsPorts_AndKeepsNoTableAfterwards(string address, string rule)
+    public void StandbyThatWouldBlockClients_FailsWithItsPorts_AndThenKeepsATableOnlyForIpv6(
+        string address, string rule)
     {
         Start(address, Port, 81);
 
@@ -92,7 +93,7 @@ public sealed class ProberTests : IDisposable
         holder.AwaitClosed("s2", 81, Port);
         standby.Change("nft", "delete table inet wall");
         AwaitHealth();
-        Assert.Empty(standby.Host.Execute("nft", "list", "tables"));
+        Assert.Equal(address == Six ? "table inet ha_probe" : "", standby.Host.Execute("nft", "list", "tables"));
     }
 
     [Theory]
