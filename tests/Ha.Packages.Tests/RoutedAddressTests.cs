@@ -149,7 +149,8 @@ public sealed class RoutedAddressTests(ITestOutputHelper output) : IDisposable
 
         Assert.Equal(before, DaemonFiles());
         pair.Await(() => Snapshot(S1)?.View?.Members.Length == 2);
-        Follow("Add an address, or IPv6");
+        // The change is stored, but its command fails, because the address cannot start without a session.
+        Assert.Throws<InvalidOperationException>(() => Follow("Add an address, or IPv6"));
         Follow("Use an existing BIRD or FRR");
         foreach (var server in pair.Both) pair.Await(() => server.Try("ha-agent", "bgp").ExitCode == 0);
         pair.AwaitHealthy(S1);
