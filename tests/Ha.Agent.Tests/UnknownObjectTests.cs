@@ -111,7 +111,7 @@ public sealed class UnknownObjectTests
             ["NODE"] = "one", ["GROUP"] = "lb", ["BACKEND/SERVER"] = "app/a", ["WEIGHT"] = "1", ["A"] = "1.0",
             ["PATH"] = config, ["FILE"] = document, ["KIND"] = "move", ["NAME"] = Unknown, ["SERVER"] = "192.0.2.1:80",
             ["ADDRESS"] = "192.0.2.1", ["NEW"] = "192.0.2.1", ["--reason"] = "test", ["--allow"] = "192.0.2.1",
-            ["--witness-dir"] = node.Root,
+            ["--witness-dir"] = node.Root, ["ROLE"] = "viewer",
         };
     }
 }
