@@ -17,6 +17,9 @@ public sealed class UnknownObjectTests
         "files add", "files put",
     ];
 
+    // The objects of these commands belong to ha-api, which this node lacks.
+    private static readonly string[] OfTheApi = ["doctor", "receiver", "token", "user"];
+
     private static readonly string[] Objects =
     [
         "NODE", "GROUP", "ID", "ID[@NODE]", "RESOURCE", "NAME", "SERVER", "BACKEND/SERVER", "VERSION", "A", "B", "PATH",
@@ -34,6 +37,7 @@ public sealed class UnknownObjectTests
         var known = Populate(node);
         var lines = from place in CommandTreeTests.Commands()
                     where !Creating.Contains(string.Join(' ', place.Words))
+                    where !OfTheApi.Contains(place.Words.FirstOrDefault())
                     from symbol in place.Command.Arguments.Concat<Symbol>(place.Command.Options)
                     where Objects.Contains(Placeholder(symbol)) && !NeedsAService(place.Words, symbol)
                     select (string[])[.. place.Words, .. Line(place.Command, symbol, known)];
@@ -111,7 +115,7 @@ public sealed class UnknownObjectTests
             ["NODE"] = "one", ["GROUP"] = "lb", ["BACKEND/SERVER"] = "app/a", ["WEIGHT"] = "1", ["A"] = "1.0",
             ["PATH"] = config, ["FILE"] = document, ["KIND"] = "move", ["NAME"] = Unknown, ["SERVER"] = "192.0.2.1:80",
             ["ADDRESS"] = "192.0.2.1", ["NEW"] = "192.0.2.1", ["--reason"] = "test", ["--allow"] = "192.0.2.1",
-            ["--witness-dir"] = node.Root, ["ROLE"] = "viewer",
+            ["--witness-dir"] = node.Root,
         };
     }
 }

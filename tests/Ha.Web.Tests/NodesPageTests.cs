@@ -28,8 +28,8 @@ public sealed class NodesPageTests(Browser browser, DashboardSite site) : Dashbo
         Assert.Contains(cluster.Warnings[0].Split('\'')[0], html, StringComparison.Ordinal);
         Assert.Contains("No health checks are configured", html, StringComparison.Ordinal);
         Assert.Equal(0, Count(html, "Clear failures …"));
-        // Standby on both, takeover on one, results of two resources, maintenance.
-        Assert.Equal(6, Count(html, "<button"));
+        // Standby and reboot on both, takeover on one, results of two resources, maintenance.
+        Assert.Equal(8, Count(html, "<button"));
     }
 
     [Fact]
