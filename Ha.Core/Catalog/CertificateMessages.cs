@@ -8,7 +8,7 @@ public static class CertificateMessages
         Message.Of($"the ACME order for certificate {certificate}{More(others)} failed, and {served}"
             + $"{(output.Length > 0 ? $"; output: {output}" : "")}");
 
-    public static Message CertificatePlaceholderServed() => Message.Of($"clients receive a self-signed placeholder");
+    public static Message CertificatePlaceholderServed() => Message.Of($"it is still a self-signed placeholder");
 
     public static Message CertificateCurrentServed(Message validity) => Message.Of($"the current one {validity}");
 
@@ -18,6 +18,9 @@ public static class CertificateMessages
     /// <summary>A health problem: the certificate that expires first, and the number of others.</summary>
     public static Message CertificateExpiring(string certificate, Message validity, int others) =>
         Message.Of($"certificate {certificate}{More(others)} {validity}");
+
+    public static Message CertificateValidity(Message validity, bool endsWithIssuer) =>
+        endsWithIssuer ? Message.Of($"{validity}, with its issuer's certificate") : Message.Of($"{validity}");
 
     public static Message CertificateExpiryRemedy(string certificate, bool isUploaded) => isUploaded
         ? Message.Of($"run 'ha-agent certificate add {certificate} --replace --file FILE', or remove the certificate")

@@ -24,7 +24,7 @@ public sealed record ManagedCertificate
     /// <summary>The start of its validity.</summary>
     public required DateTimeOffset NotBefore { get; init; }
 
-    /// <summary>The end of its validity.</summary>
+    /// <summary>The end of its validity, or that of its issuer's certificate if that is earlier.</summary>
     public required DateTimeOffset NotAfter { get; init; }
 
     /// <summary>SHA-256 of the certificate, in hexadecimal.</summary>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Ha.Core.Contracts;
+using static Ha.Agent.LoadBalancing.Haproxy.CertificateChain;
 
 namespace Ha.Agent.LoadBalancing.Certificates;
 
@@ -80,9 +81,10 @@ internal static class CertificateBundle
                         ? $"the key or the certificate has {UnsupportedFormats.EcEncoding}, and have a certificate "
                             + "with that encoding reissued"
                         : "the private key does not match the certificate; use the key with which it was requested");
-            if (Defect(leaf, key, now) is { } defect) throw new CertificateException(pointer, defect);
-            return string.Concat(Chain(leaf, certificates).Select(static link => link.ExportCertificatePem() + "\n"))
-                + key.ExportPkcs8PrivateKeyPem() + "\n";
+            var chain =
+                string.Concat(Chain(leaf, certificates).Select(static link => link.ExportCertificatePem() + "\n"));
+            return Defect(chain, key, now) is { } defect ? throw new CertificateException(pointer, defect)
+                : chain + key.ExportPkcs8PrivateKeyPem() + "\n";
         }
         catch (Exception error) when (error is CryptographicException or NotSupportedException)
         {
@@ -96,12 +98,13 @@ internal static class CertificateBundle
         }
     }
 
-    private static string? Defect(X509Certificate2 leaf, AsymmetricAlgorithm key, DateTimeOffset now)
+    private static string? Defect(string chain, AsymmetricAlgorithm key, DateTimeOffset now)
     {
         // Whatever is stored must be readable for the list.
-        var facts = CertificateFacts.Of(leaf);
+        var facts = CertificateFacts.Parse(Encoding.ASCII.GetBytes(chain));
+        var first = facts.OutlivesIssuer ? "certificate of its issuer" : "certificate";
         if (facts.NotAfter <= now)
-            return $"the certificate expired on {facts.NotAfter:yyyy-MM-dd HH:mm} UTC; use a current one";
+            return $"the {first} expired on {facts.NotAfter:yyyy-MM-dd HH:mm} UTC; use a current one";
         if (facts.NotBefore > now + ClockTolerance)
             return $"the certificate is not valid before {facts.NotBefore:yyyy-MM-dd HH:mm} UTC; check the clock";
         return key is RSA { KeySize: < MinRsaBits }
@@ -118,7 +121,4 @@ internal static class CertificateBundle
             chain.Add(issuer);
         return chain;
     }
-
-    private static bool Issues(X509Certificate2 issuer, X509Certificate2 subject) =>
-        string.Equals(issuer.Subject, subject.Issuer, StringComparison.OrdinalIgnoreCase);
 }

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Ha.Agent.LoadBalancing.Haproxy;
 
 namespace Ha.Agent.LoadBalancing.Certificates;
 
@@ -24,7 +25,10 @@ internal sealed record CertificateFacts(
     /// <summary>Whether its extended key usage omits TLS servers.</summary>
     public bool ExcludesServers { get; init; }
 
-    public TimeSpan Lifetime => NotAfter - NotBefore;
+    /// <summary>That of the certificate itself, even if its issuer expires earlier.</summary>
+    public TimeSpan Lifetime { get; } = NotAfter - NotBefore;
+
+    public bool OutlivesIssuer => NotAfter < NotBefore + Lifetime;
 
     public static CertificateFacts Parse(byte[] file)
     {
@@ -32,6 +36,7 @@ internal sealed record CertificateFacts(
         using var leaf = X509Certificate2.CreateFromPem(text);
         return Of(leaf) with
         {
+            NotAfter = CertificateChain.EndOf(leaf, file),
             IsSelfSigned = text.StartsWith(SelfSignedMark, StringComparison.Ordinal),
             IsPlaceholder = text.StartsWith(PlaceholderMark, StringComparison.Ordinal),
             LacksIssuer = leaf.Subject != leaf.Issuer && text.AsSpan().Count("-----BEGIN CERTIFICATE-----") == 1,
@@ -40,7 +45,7 @@ internal sealed record CertificateFacts(
         };
     }
 
-    public static CertificateFacts Of(X509Certificate2 leaf)
+    private static CertificateFacts Of(X509Certificate2 leaf)
     {
         var names = leaf.Extensions.OfType<X509SubjectAlternativeNameExtension>()
             .SelectMany(static extension => extension.EnumerateDnsNames()

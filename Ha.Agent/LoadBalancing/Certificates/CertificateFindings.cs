@@ -60,13 +60,14 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
         if (rejected is not null) yield return rejected;
         if (FindUncovered(set, inUse.ExceptBy(rejected?.Services ?? [], static service => service.Id), warnings) is
             { } uncovered) yield return uncovered;
-        if (FindPending(inventory) is { } pending) yield return pending;
+        if (FindPending(inventory, inUse, warnings) is { } pending) yield return pending;
 
         StoredCertificate[] ByExpiry(Func<StoredCertificate, bool> filter) =>
             [.. inventory.All.Where(filter).OrderBy(static stored => stored.Facts.NotAfter)];
 
-        Message Validity(StoredCertificate stored) =>
-            CertificateEnds.Validity(new(stored.File.Path, stored.Name, stored.Facts.NotAfter), now);
+        Message Validity(StoredCertificate stored) => CertificateMessages.CertificateValidity(
+            CertificateEnds.Validity(new(stored.File.Path, stored.Name, stored.Facts.NotAfter), now),
+            stored.Facts.OutlivesIssuer);
     }
 
     public ServiceFinding OfStorage(string cause) => Finding(sources.Committed()?.Name ?? "", Storage,
@@ -102,16 +103,21 @@ internal sealed class CertificateFindings(CertificateSources sources, Renewals r
             with { Services = [.. affected.Select(static service => service.Id)] };
 
         // Until the first order has failed, its placeholder is a normal step of setting up a service.
-        (string, string?)? FindUnissued(ServiceDefinition service) => service.Certificates.All(name =>
-            inventory.Find(name) is { Facts.IsPlaceholder: true } unissued && renewals.ProblemOf(unissued) is not null)
-            ? (service.Certificates[0], null) : null;
+        (string, string?)? FindUnissued(ServiceDefinition service) =>
+            GetsOnlyPlaceholders(inventory, warnings, service, hasFailed: true)
+                ? (service.Certificates[0], null) : null;
     }
 
-    private ServiceFinding? FindPending(CertificateInventory inventory)
+    private bool GetsOnlyPlaceholders(
+        CertificateInventory inventory, ServiceWarnings warnings, ServiceDefinition service, bool hasFailed) =>
+        service.Certificates.Concat(warnings.ServedTo(service)).All(name =>
+            inventory.Find(name) is { Facts.IsPlaceholder: true } unissued
+            && renewals.ProblemOf(unissued) is not null == hasFailed);
+
+    private ServiceFinding? FindPending(
+        CertificateInventory inventory, List<ServiceDefinition> services, ServiceWarnings warnings)
     {
-        var waiting = sources.Services().Where(service => service is { Maintenance: not true, Certificates: [_, ..] }
-            && service.Certificates.All(name => inventory.Find(name) is { Facts.IsPlaceholder: true } unissued
-                && renewals.ProblemOf(unissued) is null)).ToList();
+        var waiting = services.FindAll(service => GetsOnlyPlaceholders(inventory, warnings, service, hasFailed: false));
         return waiting is not [var first, ..] ? null : Finding(inventory.Content.Name,
             ServiceFinding.CertificatePending,
             CertificateMessages.CertificateAwaited(first.Id, first.Certificates[0], waiting.Count - 1),

@@ -49,7 +49,7 @@ internal sealed class CertificateEnds
                 {
                     using var one = X509CertificateLoader.LoadCertificate(rest[found.Location]);
                     return new HaproxyCertificate(path, one.GetNameInfo(X509NameType.DnsName, forIssuer: false),
-                        new DateTimeOffset(one.NotAfter.ToUniversalTime()));
+                        CertificateChain.EndOf(one, rest));
                 }
 
                 rest = rest[found.Location.End..];

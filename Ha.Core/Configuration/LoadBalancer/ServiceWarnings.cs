@@ -62,11 +62,16 @@ public sealed class ServiceWarnings(
             ForwardedService.ParseNetwork(network).Contains(ForwardedService.ParseNetwork(proxy).BaseAddress));
     }
 
+    /// <summary>The certificates that the service's clients get, which another service may have selected.</summary>
+    public IEnumerable<string> ServedTo(ServiceDefinition service) => service.Hosts.IsEmpty ? service.Certificates
+        : ServiceListener.Of(service).Where(static listener => listener.IsTls).SelectMany(listener =>
+            service.Hosts.SelectMany(host => choices[listener.Address].For(host.ToLowerInvariant()))).Distinct();
+
     /// <summary>A certificate of the service that has expired, or one for which no host name works.</summary>
     /// <returns>With a name that it lacks, unless it has expired; null if there is no such certificate.</returns>
     public (string Certificate, string? UncoveredHost)? FindRejected(ServiceDefinition service)
     {
-        if (service.Certificates.FirstOrDefault(name =>
+        if (ServedTo(service).FirstOrDefault(name =>
             certificates.GetValueOrDefault(name) is { IsPlaceholder: false } known && known.NotAfter <= now)
             is { } expired) return (expired, null);
         return CheckHosts(service).ToList() is [var first, ..] all && !all.Contains(null) ? first : null;
@@ -116,9 +121,14 @@ public sealed class ServiceWarnings(
         {
             var served = choice.For(host)[0];
             if (!choice.Covers(served, host))
-                yield return $"Certificate {served} does not cover {host}, so clients will reject it. Select another.";
+            {
+                yield return $"Certificate {served} does not cover {host}, so clients will reject it. Select another, "
+                    + $"or replace it by one with all names (`ha-agent certificate add {served} --replace`).";
+            }
             else if (!service.Certificates.Contains(served))
+            {
                 yield return $"Clients of {host} get the certificate {served}, which another service selects.";
+            }
         }
     }
 

@@ -64,6 +64,22 @@ public sealed class RenewalTests : IDisposable
         Assert.Equal(["site"], S1.Problems.SelectMany(static finding => finding.Services));
     }
 
+    [Fact]
+    public void ClientsGetTheCertificateOfAnotherService_ThePlaceholderRejectsNone()
+    {
+        S1.Send(CertificateAction.Add, new() { Source = CertificateSource.Upload, Pem = cluster.Issue(90) }, "bought");
+        cluster.Services.Add(new() { Id = "other", Listen = ["192.0.2.1:443"], Certificates = ["bought"] });
+        cluster.Services.Add(new()
+        {
+            Id = "site", Listen = ["192.0.2.1:443"], Certificates = ["shop"], Hosts = ["shop.example.test"],
+        });
+        Assert.Empty(S1.Findings);
+
+        End(Failure);
+
+        Assert.Equal([ServiceFinding.CertificateOrder], S1.Findings);
+    }
+
     [Theory]
     [InlineData("shop.example.test", null)]
     [InlineData("shop.example.test store.example.test", ServiceFinding.HostUncovered)]

@@ -147,6 +147,23 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
         Assert.Equal(("escape?[2J", "escape?[2J"), (selfSigned.Names[0], selfSigned.Issuer));
     }
 
+    [Theory]
+    [InlineData(5, 30, 5)]
+    [InlineData(60, 5, 30)]
+    public void IssuerExpiresFirst_SoDoesTheCertificate_ButNotWithOneFurtherUp(int issuerDays, int topDays, int days)
+    {
+        const string key = "ec -pkeyopt ec_paramgen_curve:P-256";
+        files.Create("top", $"{key} -days {topDays} -CA root.crt -CAkey root.key");
+        files.Create("issuer", $"{key} -days {issuerDays} -CA top.crt -CAkey top.key");
+        files.Create("leaf", $"{key} -CA issuer.crt -CAkey issuer.key");
+        var text = files["leaf.crt"] + files["issuer.crt"] + files["top.crt"] + files["leaf.key"];
+
+        var facts = CertificateFacts.Parse(Encoding.ASCII.GetBytes(CertificateBundle.FromPem(text, null, Now)));
+
+        Assert.Equal((days, 30), (Math.Round((facts.NotAfter - Now).TotalDays), facts.Lifetime.TotalDays));
+        Assert.Equal("/pem", Field(() => CertificateBundle.FromPem(text, null, Now.AddDays(days + 1))));
+    }
+
     [Fact]
     public void DamagedPem_NeverThrowsAnythingButARejection()
     {
