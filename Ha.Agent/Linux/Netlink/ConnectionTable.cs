@@ -41,6 +41,12 @@ internal sealed class ConnectionTable : IDisposable
     private const int ConditionBytes = 12;
     private const int JumpBytes = 4;
 
+    // idiag_retrans and idiag_uid of inet_diag_msg.
+    private const int RetransmissionsAt = 3, UserAt = 64;
+
+    /// <summary>After as many, RFC 1122 (4.2.3.5) doubts the path.</summary>
+    private const int MaxRetransmissions = 3;
+
     /// <summary>With more addresses, connections are filtered here instead of in the kernel.</summary>
     private const int MaxFiltered = 64;
 
@@ -123,6 +129,20 @@ internal sealed class ConnectionTable : IDisposable
         Visit(addresses, LocalIs, ClientWaits | LocalClientWaits, (entry, connection) =>
         {
             if (requests.Count < max && isChosen(connection)) requests.Add(AbortRequest(entry));
+        });
+        foreach (var request in requests) TryAbort(request);
+    }
+
+    /// <summary>Aborts a user's sockets to these servers, if the kernel's retransmissions get no answer.</summary>
+    /// <remarks>A server that is slow, or does not read, still acknowledges them.</remarks>
+    public void AbortUnanswered(IReadOnlySet<(UInt128 Address, int Port)> servers, uint user, int max)
+    {
+        var requests = new List<byte[]>();
+        Visit(servers.Select(static server => server.Address).ToHashSet(), RemoteIs, ClientWaits, (entry, local) =>
+        {
+            if (requests.Count < max && servers.Contains((local.Client, local.ClientPort))
+                && entry[RetransmissionsAt] >= MaxRetransmissions && MemoryMarshal.Read<uint>(entry[UserAt..]) == user)
+                requests.Add(AbortRequest(entry));
         });
         foreach (var request in requests) TryAbort(request);
     }

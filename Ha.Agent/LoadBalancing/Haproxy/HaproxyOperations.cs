@@ -16,6 +16,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state)
     private static readonly TimeSpan CheckPollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock operations = new();
+    private readonly OtherAddresses addresses = new();
     private MonotonicTime nextUnitRead;
     private volatile bool reloading;
     private int? observed;
@@ -91,6 +92,8 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state)
             select HashCode.Combine(server.Name, server.Address, server.UserWeight, server.Status, server.Admin))
             .Aggregate(worker, HashCode.Combine);
         if (observed != states && ReconcileServersIfIdle()) observed = states;
+        foreach (var command in addresses.Advance(status, Servers.NameOf, LoopClocks.Monotonic))
+            host.Control(state.Settings).Query(command);
     }
 
     /// <returns>False if an operation is in progress, or the worker has not followed.</returns>

@@ -32,10 +32,15 @@ internal sealed class ServerKeeper(Action<ImmutableArray<Message>> report)
     public bool AwaitsPrimary { get; private set; }
 
     /// <summary>Writes the file for a start without an agent, which has no intents.</summary>
-    public static void PrepareAlone(ServerStateFile file) =>
-        new ServerKeeper(static _ => { }).Prepare(file, ServerTable.Restore([]), shown: null);
+    public static void PrepareAlone(ServerStateFile file) => new ServerKeeper(static _ => { }).Prepare(
+        file, ServerTable.Restore(file.Read()) with { Settings = new Dictionary<ServerKey, ServerSetting>() },
+        shown: null);
 
     public void Want(IEnumerable<ServerIntent> intents) => Volatile.Write(ref wanted, [.. intents]);
+
+    /// <summary>The DNS name of a generated server; null for any other. Thread-safe.</summary>
+    public string? NameOf(ServerKey server) =>
+        table?.Entries.GetValueOrDefault(server)?.Definition.Address is { IsName: true, Host: var name } ? name : null;
 
     public void NoteNewWorker() => isBehind = true;
 

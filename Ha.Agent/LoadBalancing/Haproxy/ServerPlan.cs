@@ -51,7 +51,7 @@ internal sealed record ServerPlan(ServerTable Table, List<ServerState> File, Lis
             || (server.HasRole && health != ServerHealth.Up) ? ServerState.Stopped
             : !isServed || health is ServerHealth.Up or ServerHealth.Unknown ? ServerState.Running
             : health == ServerHealth.Waiting ? ServerState.Stopping : ServerState.Stopped;
-        var address = (server.Address.IsName ? last?.Address : null) ?? ServerState.None;
+        var address = (server.Address.IsName ? entry.Address : null) ?? ServerState.None;
         if (operational == ServerState.Running && address == ServerState.None && !setting.TakesOut
             && setting.Weight is null) return null;
         var checkedLast = health is ServerHealth.Up or ServerHealth.Down ? last : null;

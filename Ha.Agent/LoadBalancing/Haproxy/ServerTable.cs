@@ -17,7 +17,11 @@ internal enum ServerHealth
 }
 
 /// <param name="Last">The worker's last report of it; null if there is none.</param>
-internal sealed record ServerEntry(ServerDefinition Definition, ServerHealth Health, ServerState? Last = null);
+internal sealed record ServerEntry(ServerDefinition Definition, ServerHealth Health, ServerState? Last = null)
+{
+    /// <summary>The last address of its name. It outlasts HAProxy, which may start while DNS is down.</summary>
+    public string? Address { get; init; } = Last?.Address;
+}
 
 /// <summary>What the agent sets in a server. Ready and <paramref name="ResetsWeight"/> last until they are observed.
 /// </summary>
@@ -36,12 +40,15 @@ internal sealed record ServerTable(
     IReadOnlyDictionary<ServerKey, ServerSetting> Settings, IReadOnlyDictionary<ServerKey, ServerEntry> Entries)
 {
     /// <summary>The table of a new agent. The state file has the intents that its predecessor has applied.</summary>
-    public static ServerTable Restore(IEnumerable<ServerState> file) => new(
+    public static ServerTable Restore(List<ServerState> file) => new(
         file.DistinctBy(static line => line.Key).Select(static line => KeyValuePair.Create(line.Key, new ServerSetting(
                 line.Admin == HaproxyServerAdmin.Ready ? null : line.Admin,
                 line.Weight == line.InitialWeight ? null : line.Weight)))
             .Where(static pair => pair.Value != ServerSetting.None).ToDictionary(),
-        new Dictionary<ServerKey, ServerEntry>());
+        new Dictionary<ServerKey, ServerEntry>()) { Restored = file.ToLookup(static line => line.Key) };
+
+    /// <summary>The state file, until the first observation.</summary>
+    private ILookup<ServerKey, ServerState>? Restored { get; init; }
 
     public ServerSetting SettingOf(ServerKey key) => Settings.GetValueOrDefault(key, ServerSetting.None);
 
@@ -75,7 +82,8 @@ internal sealed record ServerTable(
     public ServerTable Forget(Func<ServerEntry, bool> isOutdated) => this with
     {
         Entries = Entries.ToDictionary(static pair => pair.Key,
-            pair => isOutdated(pair.Value) ? new(pair.Value.Definition, ServerHealth.Unknown) : pair.Value),
+            pair => isOutdated(pair.Value) ? pair.Value with { Health = ServerHealth.Unknown, Last = null }
+                : pair.Value),
     };
 
     /// <summary>Takes in the generated file and the worker's report, and drops the settings that are undone.</summary>
@@ -92,6 +100,7 @@ internal sealed record ServerTable(
         var next = this with
         {
             Entries = defined.DistinctBy(static server => server.Key).ToDictionary(static server => server.Key, Enter),
+            Restored = null,
         };
         return shown is null ? next : next with
         {
@@ -102,10 +111,15 @@ internal sealed record ServerTable(
 
         ServerEntry Enter(ServerDefinition server) => before.GetValueOrDefault(server.Key) switch
         {
-            null => Update(new(server, Inherit(server, isNew: true)), shown?.GetValueOrDefault(server.Key)),
+            null => Update(
+                new(server, Inherit(server, isNew: true)) { Address = Restored?[server.Key].FirstOrDefault()?.Address },
+                shown?.GetValueOrDefault(server.Key)),
             var same when (same.Definition.Settings, same.Definition.HasRole) == (server.Settings, server.HasRole) =>
                 same with { Definition = server },
-            _ => new(server, Inherit(server, isNew: false)),
+            var changed => new(server, Inherit(server, isNew: false))
+            {
+                Address = changed.Definition.Address.Host == server.Address.Host ? changed.Address : null,
+            },
         };
 
         ServerHealth Inherit(ServerDefinition server, bool isNew) => server switch

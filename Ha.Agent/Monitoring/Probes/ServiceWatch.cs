@@ -158,6 +158,7 @@ internal sealed class ServiceWatch : IDisposable
         backends.Publish(cluster, backendSearch.In(started, prober.Now()));
         servers.Publish(cluster, serverSearch.Update(cluster.Node, started, prober.Now()));
         findings.Publish(cluster, history.Update(sources.FindProblems(cluster, statuses)));
+        foreach (var haproxy in started) DeadServers.Disconnect(haproxy);
     }
 
     private void Publish(Observations next)

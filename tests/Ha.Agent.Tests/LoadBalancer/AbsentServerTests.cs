@@ -20,6 +20,18 @@ public sealed class AbsentServerTests
         Assert.Contains("127.0.0.1:9099", Assert.Single(reply.Rollout!.Warnings!.Value), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void HaproxyStartsAfterABoot_OrAgain_ANameKeepsItsLastAddress()
+    {
+        var (defined, _) = ServerDefinition.Read(["backend ha.shop", "    server a app.test:80 check"]);
+        var table = ServerTable.Restore([new(defined[0].Key) { Address = "192.0.2.7" }]);
+
+        var first = ServerPlan.Of(table, defined, shown: null);
+        var second = ServerPlan.Of(first.Table.Forget(static _ => true), defined, shown: null);
+
+        Assert.Equal(["192.0.2.7", "192.0.2.7"], first.File.Concat(second.File).Select(static line => line.Address));
+    }
+
     [Theory]
     [InlineData("ha.shop", 0)]
     [InlineData("handwritten", 1)]
