@@ -9,6 +9,8 @@ internal readonly record struct CheckFinding(bool IsGood, string Text)
 {
     public bool IsTimeout { get; init; }
 
+    public bool IsConclusive { get; init; }
+
     public static CheckFinding Good(Message result) => new(true, result.Text);
 
     public static CheckFinding Bad(Message result) => new(false, result.Text);

@@ -36,9 +36,9 @@ internal sealed class PingCheck : ICheckKind
     }
 
     /// <summary>An echo request with a unique mark.</summary>
-    internal static byte[] Request(bool isV4)
+    internal static byte[] Request(bool isV4, int length = HeaderLength + MarkLength)
     {
-        var request = new byte[HeaderLength + MarkLength];
+        var request = new byte[length];
         RandomNumberGenerator.Fill(request.AsSpan(4));
         FinishRequest(request, isV4);
         return request;

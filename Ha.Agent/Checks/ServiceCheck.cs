@@ -22,7 +22,8 @@ internal sealed class ServiceCheck(
 
     public CheckFinding Probe(CheckAttempt attempt) =>
         FindFault(attempt.Check.Group!) is var (fault, history) && !IsOverloaded(history)
-            ? CheckFinding.Bad(fault) : CheckFinding.Good(ServiceCheckMessages.ServiceCheckPassed());
+            ? CheckFinding.Bad(fault) with { IsConclusive = history.Comparison.IsConclusive }
+            : CheckFinding.Good(ServiceCheckMessages.ServiceCheckPassed());
 
     // An overload would follow the virtual IP to the idle standby. Requests that wait for unreachable servers also
     // exhaust the connection limit, but are no overload.

@@ -18,6 +18,7 @@ internal sealed class ConnectivityFeature : Feature
     private readonly PingNodes pings;
     private readonly ClientTrafficWatch traffic;
     private readonly GatewayWatch gateway = new();
+    private readonly LargePacketWatch largePackets = new();
     private readonly VirtualIpKeeper keeper;
     private readonly ProbeFilter filter;
     private readonly OnDemandThread thread;
@@ -45,6 +46,8 @@ internal sealed class ConnectivityFeature : Feature
 
     public override void Observe(ClusterSnapshot snapshot) => traffic.Observe(MayBePartitioned(snapshot));
 
+    public override IEnumerable<ServiceFinding> FindProblems() => largePackets.Finding is { } lost ? [lost] : [];
+
     public override void Dispose()
     {
         pings.Dispose();
@@ -52,6 +55,7 @@ internal sealed class ConnectivityFeature : Feature
         thread.Dispose();
         filter.Dispose();
         gateway.Dispose();
+        largePackets.Dispose();
     }
 
     private TimeSpan Poll()
@@ -64,6 +68,7 @@ internal sealed class ConnectivityFeature : Feature
 
         if (gateway.Uplink is var state && state != uplink && agent.Inputs.TryPost(new GatewayChanged(state)))
             uplink = state;
+        if (agent.Cluster is { } current) largePackets.Step(current, gateway.Gateway);
         filter.Follow(keeper.Host, keeper.Managed);
         return LoopClocks.UntilPoll(PollInterval);
     }

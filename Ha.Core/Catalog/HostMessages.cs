@@ -31,6 +31,12 @@ public static class HostMessages
 
     public static Message HostAlignMtu() => Message.Of($"set the same MTU on all nodes");
 
+    public static Message HostLosesLargePackets(string node, string gateway, int bytes) => Message.Of(
+        $"packets of {bytes} bytes between {node} and its gateway {gateway} are lost, so large transfers may hang");
+
+    public static Message HostCheckPathMtu(string node) => Message.Of(
+        $"check the MTU of the switch port of {node}; if the gateway only filters large pings, run `ha-agent cleanup`");
+
     public static TransitionCause HostRouteLostCause(string node) =>
         new(CauseKind.ConditionMissing, node, Message.Of($"node {node} has lost its default route"));
 

@@ -112,6 +112,9 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>The kernel's table of tracked connections is at its limit, or close to it.</summary>
     public const string ConntrackFull = "conntrackFull";
 
+    /// <summary>The gateway replies to small pings, and no longer to those of full size.</summary>
+    public const string LargePacketsLost = "largePacketsLost";
+
     /// <summary>A peer is silent, and a heartbeat interface of this node is missing, down or without its address.
     /// </summary>
     public const string HeartbeatInterface = "heartbeatInterface";

@@ -35,6 +35,9 @@ public sealed class CheckCompleted : ClusterInput
 
     public required bool IsGood { get; init; }
 
+    /// <summary>Whether this failure makes the check unhealthy, whatever its <c>fall</c> is.</summary>
+    public bool IsConclusive { get; init; }
+
     /// <summary>One line for operators, at most 2 KiB.</summary>
     public required string Output { get; init; }
 

@@ -72,13 +72,13 @@ public sealed class HealthCheck
     /// <summary>Call after a stall of this node, which invalidates a failure of the probe in progress.</summary>
     public void IgnoreProbeAfterStall() => isVoid = isProbing;
 
-    public CheckChange? Complete(bool isGood, string output, MonotonicTime now)
+    public CheckChange? Complete(bool isGood, string output, MonotonicTime now, bool isConclusive = false)
     {
         isProbing = false;
         nextProbe = MonotonicTime.Max(begun + definition.Interval, now);
         if (!onDuty || (isVoid && !isGood)) return null;
         if (!isGood || State != CheckState.Healthy) Detail = Truncate(output);
-        return isGood ? Rise(now) : Fall(now);
+        return isGood ? Rise(now) : Fall(now, isConclusive);
     }
 
     /// <summary>Sets whether the target should be running on this node (<see cref="CheckPlace.Active"/>).</summary>
@@ -134,7 +134,7 @@ public sealed class HealthCheck
             static check => HealthCheckMessages.HealthCheckRecovered(check.rises, check.Detail));
     }
 
-    private CheckChange? Fall(MonotonicTime now)
+    private CheckChange? Fall(MonotonicTime now, bool isConclusive)
     {
         rises = 0;
         falls = Math.Min(falls + 1, definition.Fall);
@@ -145,7 +145,7 @@ public sealed class HealthCheck
                 static check => HealthCheckMessages.HealthCheckFailingAgain(check.Detail));
         }
 
-        if (falls >= definition.Fall) return Collapse(now);
+        if (falls >= definition.Fall || isConclusive) return Collapse(now);
         return State == CheckState.Unknown ? null
             : Become(CheckState.Failing, static check => HealthCheckMessages.HealthCheckFailing(check.Detail));
     }

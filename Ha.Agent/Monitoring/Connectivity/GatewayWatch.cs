@@ -25,6 +25,8 @@ internal sealed class GatewayWatch : IDisposable
     private (Socket Socket, byte[] Request)? attempt;
     private IPAddress? gateway;
 
+    public IPAddress? Gateway => gateway;
+
     public Uplink Uplink => pings.UplinkAt(LoopClocks.Monotonic);
 
     /// <summary>Whether an address is a virtual IP. As a gateway, it falls silent when its holder fails.</summary>

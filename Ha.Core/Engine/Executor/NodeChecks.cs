@@ -75,7 +75,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         if (all.Find(other => other.UnderWay == probed.Number) is not { } check) return;
         check.UnderWay = 0;
         var detail = check.Machine.Detail;
-        if (check.Machine.Complete(probed.IsGood, probed.Output, step.At) is { } change)
+        if (check.Machine.Complete(probed.IsGood, probed.Output, step.At, probed.IsConclusive) is { } change)
             ReportChange(check, change, probed);
         else if (check.Machine.Detail != detail) DetailChanged();
         // A node whose first probe fails takes no group from one that has failed: the coordinator must know in time.

@@ -9,12 +9,18 @@ internal sealed class BlockedPorts
     /// <summary>A shorter failure is not the reason why the group has left.</summary>
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
+    /// <summary>The same while another port answers, which rules out a pause or a fault of the link.</summary>
+    private static readonly TimeSpan MinPartialDuration = TimeSpan.FromSeconds(2);
+
     private readonly CleanupDetector cleanups = new();
     private Dictionary<(string Address, int Port), Entry> entries = [];
 
     /// <summary>The first failure that is not known to be repaired; null if none.</summary>
     public ServiceProbe? First =>
         entries.Values.FirstOrDefault(static entry => entry is { HasLasted: true, IsOnTrial: false })?.Failure;
+
+    /// <summary>Whether this node is active, and its firewall has closed only some of its ports.</summary>
+    public bool IsPartlyClosed { get; private set; }
 
     /// <summary>Records the confirmed results while this node is active.</summary>
     public void RecordActive(ClusterSnapshot cluster, List<ServiceProbe> results, bool isStarting, MonotonicTime now)
@@ -24,18 +30,23 @@ internal sealed class BlockedPorts
             || results.Exists(port => port.Problem is not null && entry.Key == (port.Address, port.Port)))
             .ToDictionary();
         cleanups.HasNew(cluster);
+        var isPartial = results.Exists(static port => port.Problem is null);
         foreach (var port in results.Where(port => ConfirmedPorts.IsBlocked(cluster, port)))
         {
             var entry = entries.GetValueOrDefault((port.Address, port.Port));
             if (entry is null or { IsOnTrial: true })
                 entry = new Entry(port, now) { HasFailedTrial = entry is not null };
-            entries[(port.Address, port.Port)] = entry with { HasLasted = now - entry.At >= MinDuration };
+            entries[(port.Address, port.Port)] =
+                entry with { HasLasted = now - entry.At >= (isPartial ? MinPartialDuration : MinDuration) };
         }
+
+        IsPartlyClosed = isPartial && First is not null;
     }
 
     /// <summary>Looks for a sign of repair while this node is a standby.</summary>
     public void RecordStandby(ClusterSnapshot cluster)
     {
+        IsPartlyClosed = false;
         if (cleanups.HasNew(cluster)) entries.Clear();
         foreach (var (key, entry) in entries.ToList())
         {

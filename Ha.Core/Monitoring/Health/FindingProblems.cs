@@ -11,11 +11,11 @@ internal static class FindingProblems
     /// <summary>The full conntrack table of a group's node, as the cause of an outage; null if it is not full.
     /// </summary>
     public static VerdictProblem? FullConntrack(ClusterSnapshot cluster, GroupSnapshot group) =>
-        group.ActiveOn.Select(node => FindFullConntrack(cluster, node)).OfType<ServiceFinding>()
+        group.ActiveOn.Select(node => Find(cluster, ServiceFinding.ConntrackFull, node)).OfType<ServiceFinding>()
             .Select(finding => Of(finding) with { Level = VerdictLevel.Down, Group = group.Id }).FirstOrDefault();
 
-    public static ServiceFinding? FindFullConntrack(ClusterSnapshot cluster, string node) => cluster.ServiceFindings
-        .FirstOrDefault(finding => finding.Kind == ServiceFinding.ConntrackFull && finding.Node == node);
+    public static ServiceFinding? Find(ClusterSnapshot cluster, string kind, string node) =>
+        cluster.ServiceFindings.FirstOrDefault(finding => finding.Kind == kind && finding.Node == node);
 
     // With a peer, a lost configuration is about to be replaced.
     private static bool IsOutage(ClusterSnapshot cluster, ServiceFinding finding) =>

@@ -23,6 +23,9 @@ public sealed class ServiceComparison
     private Message? lastFault;
     private bool hasLostBackendWhileActive;
 
+    /// <summary>Whether the last fault needs no repetition: the nodes see a firewall rule at the same time.</summary>
+    public bool IsConclusive => blocked.IsPartlyClosed;
+
     /// <summary>Why the group should not run on the snapshot's node; null if there is no reason.</summary>
     /// <param name="cluster">The current snapshot, with the results of the service probes.</param>
     /// <param name="groupId">The group that contains the virtual IPs.</param>
@@ -31,7 +34,10 @@ public sealed class ServiceComparison
         var group = cluster.Groups.FirstOrDefault(candidate => candidate.Id == groupId);
         hidden.RecordBackends(cluster);
         if (group is { State: GroupState.Active, ActiveOn: [var active] } && !cluster.Maintenance)
-            return lastFault = Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster);
+        {
+            return lastFault =
+                Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster) ?? FindLargePacketLoss(cluster);
+        }
 
         // A node that recovered during a slow move would attract the group again.
         hidden.Extend(now);
@@ -40,10 +46,16 @@ public sealed class ServiceComparison
 
     // A full conntrack table admits a connection now and then, which is no recovery.
     private Message? KeepWhileTableIsFull(ClusterSnapshot cluster) =>
-        lastFault is not null && FindingProblems.FindFullConntrack(cluster, cluster.Node) is { } full
-        && cluster.Nodes.Any(node =>
-            node.State == NodeState.Online && FindingProblems.FindFullConntrack(cluster, node.Name) is null)
-            ? ServiceCheckPortFailed(full.Sentence) : null;
+        lastFault is null ? null : FindOnlyHere(cluster, ServiceFinding.ConntrackFull);
+
+    // Every probe of a port is a small packet.
+    private static Message? FindLargePacketLoss(ClusterSnapshot cluster) =>
+        FindOnlyHere(cluster, ServiceFinding.LargePacketsLost);
+
+    private static Message? FindOnlyHere(ClusterSnapshot cluster, string kind) =>
+        FindingProblems.Find(cluster, kind, cluster.Node) is { } own && cluster.Nodes.Any(node =>
+            node.State == NodeState.Online && FindingProblems.Find(cluster, kind, node.Name) is null)
+            ? ServiceCheckPortFailed(own.Sentence) : null;
 
     private Message? Compare(ClusterSnapshot cluster, GroupSnapshot group, string active, MonotonicTime now)
     {

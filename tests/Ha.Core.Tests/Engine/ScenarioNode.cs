@@ -69,6 +69,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>What a look of a health check finds; null: all is well.</summary>
     public Func<RunCheck, string?> Trouble { get; set; } = _ => null;
 
+    public Func<bool> IsTroubleConclusive { get; set; } = () => false;
+
     public List<(MonotonicTime At, string Check)> Looks { get; } = [];
 
     public MonotonicTime AuthorityUntil { get; private set; }

@@ -79,6 +79,7 @@ internal sealed class ProbedCluster
         var comparison = new ServiceComparison();
         Cluster[node].Trouble = _ =>
             comparison.FindFault(Distort(Observe(Cluster[node].Snapshot)), group, Cluster.Now)?.Text;
+        Cluster[node].IsTroubleConclusive = () => comparison.IsConclusive;
         Cluster[node].Start();
     }
 

@@ -30,6 +30,24 @@ public sealed class ServiceFailoverTests
         Assert.Equal((failback ? "s1 s2 s1" : "s1 s2", CheckState.Healthy), (cluster.Holders, cluster.StateOn("s1")));
     }
 
+    [Theory]
+    [InlineData("s1", "s1 s2")]
+    [InlineData("s2", "s1")]
+    [InlineData("s1 s2", "s1")]
+    public void LargePacketsAreLost_FailsOverOnlyToANodeThatGetsThem(string nodes, string holders)
+    {
+        var cluster = new ProbedCluster();
+        cluster.Distort = snapshot => snapshot with
+        {
+            ServiceFindings = [.. nodes.Split(' ').Select(static node =>
+                new ServiceFinding(node, node, ServiceFinding.LargePacketsLost, "lost", ""))],
+        };
+
+        cluster.Run(20);
+
+        Assert.Equal(holders, cluster.Holders);
+    }
+
     [Fact]
     public void FullConntrackTableAdmitsOneProbe_TheFailoverIsNotDelayed()
     {
@@ -247,7 +265,7 @@ public sealed class ServiceFailoverTests
     {
         var cluster = new ProbedCluster(failback: failback);
         cluster.Firewalled.Add("s1");
-        cluster.Run(17);
+        cluster.Run(4);
         Assert.Equal("s1 s2", cluster.Holders);
         cluster.Run(120);
         Assert.Equal(("s1 s2", CheckState.Unhealthy), (cluster.Holders, cluster.StateOn("s1")));

@@ -27,18 +27,22 @@ internal sealed class HoldingClients : IDisposable
 
     private static readonly TimeSpan RequestInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromMilliseconds(900);
-    private static readonly byte[] Request = "GET / HTTP/1.1\r\nHost: site.test\r\n\r\n"u8.ToArray();
 
     private readonly CancellationTokenSource stop = new();
     private readonly ConcurrentQueue<HeldConnection> held = new(), served = new();
     private readonly IPEndPoint service;
+    private readonly byte[] request;
     private readonly TimeSpan interval;
     private readonly int maxHeld;
     private readonly Thread thread;
 
     /// <param name="service">Port 443 gets TLS.</param>
-    internal HoldingClients(LabHost client, IPEndPoint service, int perSecond = 20, int maxHeld = MaxAttempts)
+    /// <param name="padding">The bytes of a cookie in each request.</param>
+    internal HoldingClients(
+        LabHost client, IPEndPoint service, int perSecond = 20, int maxHeld = MaxAttempts, int padding = 0)
     {
+        request = Encoding.ASCII.GetBytes(
+            $"GET / HTTP/1.1\r\nHost: site.test\r\nCookie: a={new string('a', padding)}\r\n\r\n");
         (this.service, interval, this.maxHeld) = (service, TimeSpan.FromSeconds(1) / perSecond, maxHeld);
         thread = new(() => Task.WaitAll(NetworkNamespace.Run(client.Namespace, Open))) { IsBackground = true };
         thread.Start();
@@ -115,10 +119,10 @@ internal sealed class HoldingClients : IDisposable
     }
 
     // The response is small enough for one segment.
-    private static async Task<HeldConnection> Ask(Stream stream, CancellationToken timeout)
+    private async Task<HeldConnection> Ask(Stream stream, CancellationToken timeout)
     {
         var buffer = new byte[1024];
-        await stream.WriteAsync(Request, timeout);
+        await stream.WriteAsync(request, timeout);
         var lines = Encoding.ASCII.GetString(buffer, 0, await stream.ReadAsync(buffer, timeout)).Split("\r\n");
         return Array.Find(lines, static line => line.StartsWith("x-peer: ", StringComparison.Ordinal)) is { } via
             ? new(via.Split(' ')[1], lines[^1], LabClock.Now) : throw new IOException($"response: {lines[0]}");

@@ -24,9 +24,16 @@ internal sealed record HostFault(
         Change("wrong gateway", "ip route replace default via ${gateway%.*}.77", Restore)
             with { Heartbeats = Heartbeats.Pass };
 
+    internal static HostFault OnePort { get; } = Wall("one of two ports blocked", $"tcp dport {ServicePort} drop", 6);
+
+    internal static HostFault LargePackets { get; } = Wall("large packets dropped", "meta length > 1400 drop", 27);
+
+    /// <summary>How much longer than the failure of a host this may take to move the address.</summary>
+    internal double ExtraSeconds { get; init; }
+
     internal static IReadOnlyList<HostFault> Firewalls { get; } =
     [
-        Ufw, .. Directions.Select(Arp),
+        Ufw, OnePort, LargePackets, .. Directions.Select(Arp),
         .. from direction in Directions
            from tracks in (bool[])[false, true]
            from fault in Filters(direction, tracks)
@@ -74,6 +81,11 @@ internal sealed record HostFault(
                 Table("inet", direction, $"iif lo accept; {state} {input}", $"oif lo accept; {state} {output}")),
             static on => on.Run("nft", "delete table inet wall"));
     }
+
+    private static HostFault Wall(string name, string rule, double extraSeconds) =>
+        new(name, SparesClients: false, Heartbeats.Pass,
+            on => on.Run("nft", Table("inet", "inbound", $"iif lo accept; udp dport 694 accept; {rule}", "")),
+            static on => on.Run("nft", "delete table inet wall")) { ExtraSeconds = extraSeconds };
 
     private static HostFault Arp(string direction) =>
         new($"ARP blocked {direction}", SparesClients: false, Heartbeats.MayFail, on =>

@@ -26,6 +26,13 @@ public sealed class ReachabilityTests(ITestOutputHelper output) : PackageScenari
         new(HostFault.WrongGateway, StrikesOwner: true), new(HostFault.WrongGateway, StrikesOwner: true, AtBoot: true),
     ]);
 
+    [Fact]
+    public void FirewallAdmitsSomeClients_OnlyThatOfTheOwnerMovesTheAddress() => Check(ClusterShape.Pair,
+    [
+        new(HostFault.OnePort, StrikesOwner: false), new(HostFault.OnePort, StrikesOwner: true),
+        new(HostFault.LargePackets, StrikesOwner: true),
+    ]);
+
     [Theory]
     [InlineData(nameof(ClusterShape.Pair))]
     [InlineData(nameof(ClusterShape.Witness))]

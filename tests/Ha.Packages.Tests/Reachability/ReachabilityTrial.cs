@@ -12,7 +12,7 @@ using Ha.Lab.Watching;
 namespace Ha.Packages.Tests.Reachability;
 
 /// <summary>Applies one fault to a cluster that is ready, undoes it, and judges by what the clients have got.</summary>
-/// <param name="clientHosts">One on the link, and one behind the gateway.</param>
+/// <param name="clientHosts">One on the link, and one with large requests behind the gateway.</param>
 internal sealed class ReachabilityTrial(
     ClusterShape shape, IReadOnlyList<Server> nodes, IReadOnlyList<LabHost> clientHosts, MachinePauses pauses)
 {
@@ -48,7 +48,7 @@ internal sealed class ReachabilityTrial(
         var owner = nodes.Single(node => Lab.Vip.IsOnlyOn(node.Host));
         var victim = plan.StrikesOwner ? owner : nodes.First(node => node != owner);
         using HoldingClients near = new(clientHosts[0], Service, perSecond: 10, maxHeld: 1),
-            far = new(clientHosts[1], Service, perSecond: 10, maxHeld: 1);
+            far = new(clientHosts[1], Service, perSecond: 10, maxHeld: 1, padding: 2000);
         HoldingClients[] clients = [near, far];
         LabClock.WaitUntil(() => near.Held.Count > 0 && far.Held.Count > 0, Recovery,
             static () => "the clients are not served before the fault");
@@ -76,7 +76,7 @@ internal sealed class ReachabilityTrial(
         var undone = LabClock.Now;
         if (!BecomesReady()) broken.Add("the cluster does not recover");
         var gaps = Array.ConvertAll(clients, client => client.LongestOutage(began));
-        var limit = stays ? 0 : FailoverSeconds;
+        var limit = stays ? 0 : FailoverSeconds + plan.Fault.ExtraSeconds;
         if (gaps.Any(gap => Exceeds(gap, limit)))
             broken.Add(stays ? "new clients had to wait" : $"new clients waited more than {limit:0} s");
         if (stays) broken.AddRange(CheckUndisturbed(owner, clients, began, undone));
@@ -100,7 +100,7 @@ internal sealed class ReachabilityTrial(
     private void Last(ReachabilityCase plan, HoldingClients[] clients)
     {
         var isSlow = plan.AtBoot || (shape == ClusterShape.Pair && plan.Fault.Heartbeats != Heartbeats.Pass);
-        LabClock.Pause(TimeSpan.FromSeconds(isSlow ? LongSeconds : ShortSeconds));
+        LabClock.Pause(TimeSpan.FromSeconds((isSlow ? LongSeconds : ShortSeconds) + plan.Fault.ExtraSeconds));
         // So that a late failover is measured too.
         var now = LabClock.Now;
         LabClock.Holds(() => Array.TrueForAll(clients, client => client.Served.Any(one => one.OpenedAt > now)),
