@@ -200,6 +200,10 @@ public sealed record NodeSnapshot
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? HostRespondedAt { get; init; }
 
+    /// <summary>Whether the local node of a pair has lost its neighbours too. Only its own agent knows that.</summary>
+    [JsonIgnore]
+    public bool IsCutOff { get; init; }
+
     /// <summary>Whether its heartbeats are missing, and its kernel accepts connections that no service takes.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsHung { get; init; }

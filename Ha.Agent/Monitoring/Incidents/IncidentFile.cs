@@ -16,6 +16,9 @@ internal sealed class IncidentFile : IDisposable
     private const int MaxBytes = 16 << 20;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    /// <summary>The time of a file that lacks later observations. Setting it needs no free space.</summary>
+    private static readonly DateTime Outdated = DateTime.UnixEpoch;
+
     private readonly string path;
     private readonly string bootMark;
     private readonly ManualResetEvent closed = new(initialState: false);
@@ -48,6 +51,9 @@ internal sealed class IncidentFile : IDisposable
             var file = new FileInfo(path);
             if (file is not { Exists: true, Length: <= MaxBytes }) return null;
             var stored = JsonSerializer.Deserialize(File.ReadAllBytes(path), IncidentJson.Default.StoredIncidents);
+            // Incomplete observations would withdraw the outages that the peers have recorded since.
+            if (stored is not null && file.LastWriteTimeUtc == Outdated)
+                stored = stored with { State = stored.State with { Tracks = [] } };
             return stored is null ? null : (stored, new DateTimeOffset(file.LastWriteTimeUtc));
         }
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException)
@@ -95,6 +101,7 @@ internal sealed class IncidentFile : IDisposable
             {
                 // The journal reports a disk that cannot be written. The next round retries.
                 Interlocked.CompareExchange(ref unwritten, stored, null);
+                FileErrors.Ignore(() => File.SetLastWriteTimeUtc(path, Outdated));
             }
         }
     }

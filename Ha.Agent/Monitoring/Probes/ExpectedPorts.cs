@@ -29,8 +29,9 @@ internal sealed class ExpectedPorts
     /// <param name="found">The ports that this node offers now.</param>
     /// <param name="isRetired">Whether the missing ports of an origin are no longer wanted.</param>
     /// <param name="isConfigured">Whether an origin runs and has a readable configuration, even without ports.</param>
+    /// <param name="isRequired">Whether a load-balanced service has the port, whatever HAProxy's files say.</param>
     public void Update(IReadOnlyList<FoundPort> found, Func<PortOrigin, bool> isRetired, DateTimeOffset now,
-        Func<PortOrigin, bool>? isConfigured = null)
+        Func<PortOrigin, bool>? isConfigured = null, Func<int, bool>? isRequired = null)
     {
         var next = new SortedDictionary<int, Entry>();
         foreach (var (port, process) in found)
@@ -53,6 +54,8 @@ internal sealed class ExpectedPorts
 
         foreach (var (number, missing) in entries)
         {
+            if (isRequired?.Invoke(number) == true)
+                next.TryAdd(number, missing with { Port = missing.Port with { IsListening = false } });
             if (next.ContainsKey(number) || isRetired(missing.Port.Origin)) continue;
             var others = found.Where(other => other.Port.Origin == missing.Port.Origin).ToList();
             var hasConfiguration = isConfigured?.Invoke(missing.Port.Origin) == true;

@@ -46,7 +46,8 @@ internal sealed class ProbePlanner(
                 if (holder == cluster.Node)
                 {
                     (known ??= new()).Update(search.Find(round.Configuration, group, address, round.Listeners, now),
-                        round.IsRetired, now, origin => round.Running(origin) is { } one && search.IsConfigured(one));
+                        round.IsRetired, now, origin => round.Running(origin) is { } one && search.IsConfigured(one),
+                        port => round.ServicePorts.Contains((text, port)));
                     own.Add(new ServicePorts(cluster.Node, text, known.Ports));
                 }
                 else if (holder is not null && announced[(holder, text)].FirstOrDefault() is { } theirs)
@@ -98,6 +99,13 @@ internal sealed class ProbePlanner(
     private sealed record Round(ClusterSnapshot Cluster, ActiveConfiguration Configuration, List<Listener> Listeners,
         bool HasCleanup)
     {
+        /// <summary>The ports of load-balanced services, except those that a running change closes.</summary>
+        public HashSet<(string Address, int Port)> ServicePorts { get; } =
+        [
+            .. Cluster.Services.SelectMany(static service => service.TcpPorts()).Select(KeyOf)
+                .Except(Cluster.Operations.SelectMany(static change => change.ClosingPorts ?? []).Select(KeyOf)),
+        ];
+
         // With a cleanup, an operator confirms that the missing ports are gone for good.
         public bool IsRetired(PortOrigin origin) => HasCleanup || origin switch
         {
@@ -137,6 +145,8 @@ internal sealed class ProbePlanner(
         public IEnumerable<ProbeTarget> OnPeers(ProbeTarget target, string? holder) => Cluster.View!.Members
             .Where(peer => peer != Cluster.Node && (holder == Cluster.Node || holder == peer))
             .Select(peer => target with { Route = ProbeRoute.Peer, Peer = peer });
+
+        private static (string, int) KeyOf(ServiceEndpoint port) => (port.Address, port.Port);
 
         private ResourceOnNode? StateOf(string id, string? node) =>
             Cluster.Groups.SelectMany(static group => group.Resources).Where(resource => resource.Id == id)

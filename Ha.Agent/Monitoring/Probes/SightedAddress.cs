@@ -131,7 +131,9 @@ internal sealed class AddressCopy(LinkPeer peer)
         MayHaveResumed = IsDraining && !isOnline;
         var wasHolder = IsHolder;
         IsHolder = isStarted || (!isOnline && wasHolder && !runsElsewhere && !IsDraining);
-        IsProbed = isStarted || (!isOnline && !IsDraining);
+        // The peer of a node whose lease has ended takes the address, and its report may not arrive.
+        var isShutOut = cluster.EarlyTakeover?.Closed?.Contains(resource.Id) == true;
+        IsProbed = isStarted || ((!isOnline || isShutOut) && !IsDraining);
         // The misses of a node without the address say nothing about it as the holder.
         if (!IsProbed || (IsHolder && !wasHolder && Address.Series.Misses > 0))
             Address.Series.Restart();

@@ -292,7 +292,8 @@ internal sealed class ClusterFencing
     public ClusterSnapshot AddTo(ClusterSnapshot snapshot, ClusterTime now) => snapshot with
     {
         View = snapshot.View is { } view ? view with { HasQuorum = HasQuorum, Authority = status.Read() } : null,
-        Nodes = [.. snapshot.Nodes.Select((node, index) => node with { Loss = LossOf(index) })],
+        Nodes = [.. snapshot.Nodes.Select((node, index) =>
+            node with { Loss = LossOf(index), IsCutOff = node.IsLocal && membership.Network.IsCutOff })],
         Warnings = [.. snapshot.Warnings, .. Warnings(), .. arbiter.Warnings()],
         Fencing = Read(),
         Arbiter = arbiter.Read(),

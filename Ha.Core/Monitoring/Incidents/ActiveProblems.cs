@@ -19,13 +19,17 @@ internal sealed class ActiveProblems
     private ClusterSnapshot? evaluated;
     private ClusterVerdict? health;
 
+    /// <summary>Whether the node's failures say nothing about clients, which another node may serve.</summary>
+    public static bool KnowsOnlyItself(ClusterSnapshot cluster) =>
+        AddressRecorder.IsCutOff(cluster) || cluster.Nodes.Any(static node => node.IsCutOff);
+
     /// <summary>The problems of a snapshot that can be a part of an incident.</summary>
     /// <param name="isOrdered">Whether planned work is interrupting a group.</param>
     public List<ActiveProblem> Update(ClusterSnapshot cluster, Predicate<string> isOrdered, DateTimeOffset now)
     {
         if (!ReferenceEquals(cluster, evaluated))
             (evaluated, health) = (cluster, VerdictRules.Of(cluster with { TakenAt = now, ProblemStarts = [] }, now));
-        var (isCutOff, before, active) = (AddressRecorder.IsCutOff(cluster), starts, new List<ActiveProblem>());
+        var (isCutOff, before, active) = (KnowsOnlyItself(cluster), starts, new List<ActiveProblem>());
         starts = [];
         foreach (var found in health!.Problems.Where(IsRecorded).DistinctBy(static problem => problem.Id))
         {

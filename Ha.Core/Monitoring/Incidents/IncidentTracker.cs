@@ -260,7 +260,7 @@ public sealed class IncidentTracker
         {
             var horizon = Period.IsFuture(store.EvictedUntil, now) ? default : store.EvictedUntil;
             revision.Apply(outages.BySubject(clocksDiffered ? Period.Later(horizon, now - Activity) : horizon),
-                mayLast: !AddressRecorder.IsCutOff(cluster));
+                mayLast: !ActiveProblems.KnowsOnlyItself(cluster));
             foreach (var problem in unassigned) revision.Add(problem);
             foreach (var split in SplitBrains.Of(outages, cluster, now)) revision.AddSplit(split);
             foreach (var reset in resets.Due(now)) revision.AddReset(reset);

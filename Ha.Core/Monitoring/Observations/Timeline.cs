@@ -49,7 +49,7 @@ internal sealed class Timeline
                 .OrderBy(static period => period.From).ToList();
             var (probed, inferred) = (Failures(node, isProbed: true, served), Failures(node, isProbed: false, served));
             var failed = failures[node] = Period.Union(probed.Concat(inferred));
-            List<Period> away = [.. stopped, .. Displacements(node, probed, served)];
+            List<Period> away = [.. stopped, .. Displacements(node, probed, served), .. FatalStalls(node, served)];
             var running = own.SelectMany(track => track.Periods(RunKind.Running, node))
                 .Concat(Of(RunKind.Running, node).Concat(Of(RunKind.Resolved, node))
                     .SelectMany(period => period.Without(denied)))
@@ -58,8 +58,8 @@ internal sealed class Timeline
                 .SelectMany(period => period.Without(broken)).Select(period => (node, period)));
             evidence.AddRange(failed.Concat(broken));
             // An observer that failed while clients were still served cannot say when they ceased to be.
-            measured.AddRange(broken.Concat(
-                probed.Where(failure => !served.Exists(success => success.Contains(failure.From + (Blip / 2))))));
+            measured.AddRange(broken.Concat(probed.Where(failure => !IsDisowned(node, failure, served)
+                && !served.Exists(success => success.Contains(failure.From + (Blip / 2))))));
             // An observer that has not seen the node fail may be cut off from it, and a stalled agent refutes nothing.
             var witnessed = probed.FindAll(failure => served.Exists(success => success.Contains(failure.From)));
             unattended.AddRange(Of(RunKind.Stalled, node).SelectMany(stall => stall.Without(witnessed)));
@@ -152,9 +152,26 @@ internal sealed class Timeline
             Period.Open,
         ];
         return from start in starts
-               where start.On != node && absences.Concat(failed).Any(period => period.Contains(start.From))
+               where start.On != node && absences.Concat(failed).Concat(SeenReplaced(node, start.On))
+                   .Any(period => period.Contains(start.From))
                select new Period(start.From, returns.Where(at => at >= start.From).Min());
     }
+
+    // A takeover can come before a probe has failed. It has moved the clients if a third node has seen it succeed.
+    private IEnumerable<Period> SeenReplaced(string node, string? successor) => tracks
+        .Where(track => track.Observer != successor).SelectMany(track => track.Periods(RunKind.Replaced, node))
+        .Where(takeover => Of(RunKind.Served, successor)
+            .Exists(success => success.From >= takeover.From && success.From - takeover.To < Blip));
+
+    // Nothing probes a routed address. A node that loses it as soon as it resumes has lost its route during the stall.
+    private IEnumerable<Period> FatalStalls(string node, List<Period> served) => served is not [] ? []
+        : Of(RunKind.Stalled, node).Where(stall => tracks.Any(track => track.Observer == node
+            && track.Periods(RunKind.Running, node).Any(run => run.To >= stall.To && run.To - stall.To < Blip)));
+
+    // An observer that has never noticed the node's return was cut off from it, perhaps from the start.
+    private bool IsDisowned(string node, Period failure, List<Period> served) =>
+        served.Exists(success => success.From == failure.To) && !tracks.Any(track => track.Observer != node
+            && track.Periods(RunKind.Served, node).Any(seen => seen.Meets(new(failure.To, failure.To + (2 * Blip)))));
 
     private bool HasReported(string node, DateTimeOffset at) =>
         tracks.Any(track => track.Observer == node && track.Until >= at);

@@ -43,6 +43,19 @@ public sealed class IncidentFileTests : IDisposable
         Assert.True(rebooted.HasRebooted);
     }
 
+    [Fact]
+    public void WriteHasFailed_TheNextRunKeepsTheIncidents_ButNoObservations()
+    {
+        Store();
+        using (var failing = new IncidentFile(state.FullName, "/proc/none")) failing.Write(Stored);
+        Assert.True(SpinWait.SpinUntil(() => File.GetLastWriteTimeUtc(Path).Year < 2000, TimeSpan.FromSeconds(30)));
+
+        using var restarted = new IncidentFile(state.FullName, runtime.FullName);
+
+        var read = restarted.Read()!.Value.Stored.State;
+        Assert.Equal((Open.Id, 0), (Assert.Single(read.Incidents).Id, read.Tracks.Length));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData("{\"node\":\"s1\"")]

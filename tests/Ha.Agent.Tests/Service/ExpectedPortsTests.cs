@@ -29,6 +29,16 @@ public sealed class ExpectedPortsTests
     }
 
     [Fact]
+    public void ReloadLosesThePortOfAService_ItStaysExpected()
+    {
+        Update(TimeSpan.Zero, process: 7, 80, 443);
+
+        ports.Update([], static _ => false, Start, isConfigured: static _ => true, static port => port == 443);
+
+        Assert.Equal([(443, false)], ports.Ports.Select(static port => (port.Number, port.IsListening)));
+    }
+
+    [Fact]
     public void ServiceDies_ItsPortsStay_UntilItIsRetired()
     {
         Update(TimeSpan.Zero, process: 7, 80, 443);

@@ -265,6 +265,26 @@ public sealed class IsolationIncidentTests
         }
     }
 
+    [Theory]
+    [InlineData("pair")]
+    [InlineData("witness")]
+    [InlineData("three")]
+    public void IsolatedOwnerLosesItsServers_NoServiceGetsAnIncident(string shape)
+    {
+        var tracked = Serving(shape, "s1");
+        tracked.Isolate("s1");
+        tracked.Run(4);
+
+        tracked.Observations = static cluster => cluster with
+        {
+            Services = [new("site", "haproxy", [new(TrackedCluster.Vip, 80, ScenarioCluster.Group)], 1)],
+            EmptyBackends = cluster is { Node: "s1", View.Members: [_] } ? [new("s1", "haproxy", "ha.site")] : [],
+        };
+        Isolate(tracked, 4);
+
+        Assert.Empty(tracked.IncidentsOf("s2", "service/site"));
+    }
+
     private static TrackedCluster Serving(string shape, string owner, bool takesOverEarly = true)
     {
         var document = EarlyPair.Document with
