@@ -15,7 +15,9 @@ internal sealed partial class ServiceFileJson : JsonSerializerContext
     /// <summary>Reads the definition of a service from a file, which may omit the id.</summary>
     public static ServiceDefinition Read(string file, string id)
     {
-        var fields = Parse(file);
+        var whole = Parse(file);
+        // With --json, 'service show' prints the state around the definition.
+        var fields = whole["service"] as JsonObject ?? whole;
         fields["id"] ??= id;
         try
         {

@@ -192,6 +192,16 @@ public sealed class ServiceCommandTests
     }
 
     [Fact]
+    public void OutputOfShowAsJson_IsReadAsItsDefinition()
+    {
+        using var folder = new TemporaryFolder();
+        var file = folder.File("shop.json");
+        File.WriteAllText(file, $$"""{ "service": {{ServiceFileJson.Write(Shop)}}, "tag": "1" }""");
+
+        Assert.Equal(ServiceFileJson.Write(Shop), ServiceFileJson.Write(ServiceFileJson.Read(file, Shop.Id)));
+    }
+
+    [Fact]
     public async Task ConfigurationWithOtherServices_FailsWithItsRollout_EvenIfItIsRevertedAlready()
     {
         await using var agent = new ScriptedAgent(new() { Id = 0, History = [View(3), View(2, Shop), View(1)] },

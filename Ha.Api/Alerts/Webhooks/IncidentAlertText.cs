@@ -79,8 +79,12 @@ internal static class IncidentAlertText
         ?? incident.Problems.FirstOrDefault(entry => entry.EndedAt is null && entry.Problem.Title == incident.Title)
             ?.Problem.Sentence;
 
-    private static string DefaultRemedy(Incident incident) => incident is { Kind: IncidentKind.Failure, EndedAt: null }
-        ? "run 'ha-agent status'" : "No action is needed.";
+    private static string DefaultRemedy(Incident incident) => incident switch
+    {
+        { Kind: not IncidentKind.Failure } => "No action is needed.",
+        { EndedAt: null } => "run 'ha-agent status'",
+        _ => "its effect has ended; run 'ha-agent status' to see whether its cause remains",
+    };
 
     /// <summary>What a message reports about one incident, which may have opened and closed since the last.</summary>
     private sealed record Change(IncidentAlert Alert, bool IsResolved)

@@ -278,7 +278,10 @@ internal sealed class ServiceFieldChecks(string pointer, ServiceDefinition servi
             if (service.Mode == ServiceMode.Passthrough && server.Tls is not (null or ServerTls.Off))
                 Error(at + "/tls", "the traffic is already encrypted", "remove it; `check.tls` encrypts the checks");
             else if (server is { Tls: ServerTls.Verified, TlsName: null } && !address.IsName)
-                Error(at + "/tlsName", "verification needs a name", "add the name in the server's certificate");
+            {
+                Error(at + "/tlsName", "verification needs a name",
+                    "give the name in the server's certificate as `tls-name`, or use `tls=unverified`");
+            }
         }
     }
 
