@@ -234,6 +234,10 @@ public sealed class IncidentTracker
             writer.NoteStall();
             hasInput = true;
         }
+        else if (latest is not null && now - aliveAt > Stall / 2)
+        {
+            addresses.NoteShortStall(latest, new(aliveAt!.Value, now));
+        }
 
         aliveAt = Period.Later(aliveAt ?? now, now);
     }

@@ -91,6 +91,16 @@ internal sealed class AddressRecorder(ObservationLog log, AnsweredClients client
         }
     }
 
+    /// <summary>The agent has stalled for less than a deadtime, which is enough to end a BGP session.</summary>
+    public void NoteShortStall(ClusterSnapshot cluster, Period stall)
+    {
+        foreach (var (subject, vip) in Subjects.Groups(cluster).SelectMany(Subjects.Of))
+        {
+            if (vip?.Vip?.IsRouted == true && log.OpenRun(subject, RunKind.Running)?.On == cluster.Node)
+                log.Put(subject, new(RunKind.Stalled, cluster.Node, stall.From, stall.To));
+        }
+    }
+
     /// <summary>A node without a view knows only what it runs itself.</summary>
     public void ObserveAlone(ClusterSnapshot cluster, DateTimeOffset now)
     {

@@ -55,7 +55,9 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     {
         outage += SimulatedClients.Interval;
         if (SparesActive) Fail("G1 outage", now, "a new client is not served");
+        // A node that is back before the early takeover makes it an ordinary failover.
         if (profile.IsLeased && fault is { Kind: FaultKind.PowerLost }
+            && fault.End - fault.At >= Micros.From(profile.EarlyTakeover!.Value)
             && outage > Micros.From(profile.EarlyTakeover!.Value) + (2 * Latency))
             Fail("L11 lease", now, "no successor serves");
         if (IsOfHost && outage > MaxOutage) Fail("G11 outage", now, "a new client is not served");
