@@ -276,9 +276,9 @@ public sealed class AlertRuleTests
 
     [Theory]
     [InlineData(IncidentKind.Failure, false, true)]
-    [InlineData(IncidentKind.Failure, true, false)]
+    [InlineData(IncidentKind.Failure, true, true)]
     [InlineData(IncidentKind.Drill, false, false)]
-    public void IncidentWithoutARemedy_NamesACommandWhileAFailureLasts(IncidentKind kind, bool hasEnded, bool isNamed)
+    public void IncidentWithoutARemedy_NamesACommandIfItIsAFailure(IncidentKind kind, bool hasEnded, bool isNamed)
     {
         var incident = (hasEnded ? Ended : Open) with { Kind = kind, Remedy = null };
 
