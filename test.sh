@@ -193,11 +193,13 @@ build_with_oldest_sdk() (
     version=$(sed -n 's/.*"version": "\([^"]*\)".*/\1/p' global.json)
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT
-    export DOTNET_ROOT=$folder/sdk/lib/dotnet
-    step "installing the SDK $version" micromamba create --yes --prefix "$folder/sdk" --override-channels \
-        --channel conda-forge "dotnet-sdk=$version" dotnet-aspnetcore || return
+    if [ "$(dotnet --version 2>/dev/null)" != "$version" ]; then
+        export DOTNET_ROOT=$folder/sdk/lib/dotnet PATH=$folder/sdk/lib/dotnet:$PATH
+        step "installing the SDK $version" micromamba create --yes --prefix "$folder/sdk" --override-channels \
+            --channel conda-forge "dotnet-sdk=$version" dotnet-aspnetcore || return
+    fi
     git clone --quiet "$root" "$folder/source" || return
-    PATH=$DOTNET_ROOT:$PATH step "building with it" compile build "$folder/source" --disable-build-servers
+    step "building with the SDK $version" compile build "$folder/source" --disable-build-servers
 )
 
 update_golden_files() {
