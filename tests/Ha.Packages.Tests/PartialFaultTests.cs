@@ -22,7 +22,7 @@ public sealed class PartialFaultTests : PackageScenario
 
         Lab.Switch.Disturb($"ip daddr {WebServers.Host(2)} drop");
 
-        // Each request is balanced anew, so every client soon sends one on an idle connection to that server.
+        // HAProxy balances each request, so a client soon sends one on an idle connection to that server.
         LabClock.WaitUntil(() => clients.Held.Any(static one => one.CutAt is not null), HalfTheTimeout, S1.StatusText);
         var since = LabClock.Now;
         LabClock.WaitUntil(() => clients.Held.All(one => one.CutAt is not null || one.RespondedAt > since),

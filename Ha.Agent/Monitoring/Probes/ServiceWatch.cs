@@ -25,7 +25,8 @@ internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haprox
 
 /// <summary>
 /// Observes what clients experience and shares it, so that all members report the same health: service probes, empty
-/// backends, backend servers that are down, and <see cref="ServiceFinding"/>s. None of it affects decisions.
+/// backends, backend servers that are down, and <see cref="ServiceFinding"/>s. It also ends the connections to
+/// <see cref="DeadServers"/>, because it reads the servers' states anyway.
 /// </summary>
 internal sealed class ServiceWatch : IDisposable
 {
