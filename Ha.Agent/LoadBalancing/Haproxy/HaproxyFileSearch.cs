@@ -36,6 +36,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     private readonly ConfigurationTokenizer language = new(environment);
     private readonly SortedDictionary<string, FileStatus?> found = new(StringComparer.Ordinal);
     private readonly SortedSet<string> certificates = new(StringComparer.Ordinal);
+    private readonly HashSet<string> absent = new(StringComparer.Ordinal);
     private readonly HashSet<string> read = new(StringComparer.Ordinal);
     private readonly HashSet<string> written = new(StringComparer.Ordinal);
     private Dictionary<string, string> bases = new(StringComparer.Ordinal);
@@ -55,11 +56,12 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         found.Remove(main.Path);
         foreach (var path in written) found.Remove(path);
         var generated = GeneratedLayout.Beside(main.Path);
+        if (!paths.Contains(generated.Directory)) absent.Add(generated.ServicesFile);
         return new HaproxyFiles(
             [main, .. found.Take(MaxCount).Select(static pair => new SeenFile(pair.Key, pair.Value))],
             [.. certificates.Where(found.ContainsKey)])
         {
-            Absent = paths.Contains(generated.Directory) ? null : generated.ServicesFile,
+            Absent = [.. absent.Except(written)],
         };
     }
 
@@ -161,7 +163,7 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
     {
         if (text.StartsWith("opt@", StringComparison.Ordinal)) text = text[4..];
         else if (text.StartsWith("file@", StringComparison.Ordinal)) text = text[5..];
-        if (text.StartsWith('/') || text.AsSpan().ContainsAny('.', '/')) TakeFile(Locate(text, null));
+        if (text.AsSpan().ContainsAny('.', '/')) TakeFile(Locate(text, null), isGuess: !text.StartsWith('/'));
     }
 
     private string Locate(string word, string? directory)
@@ -173,11 +175,15 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         return FileStatus.Of(below) is null && FileStatus.Of(plain) is not null ? plain : below;
     }
 
-    private bool TakeFile(string path)
+    // A guess is not watched while it is missing, because there are several for each certificate.
+    private bool TakeFile(string path, bool isGuess = false)
     {
         if (found.ContainsKey(path)) return true;
         if (path.StartsWith("/dev/", StringComparison.Ordinal) || path.StartsWith("/proc/", StringComparison.Ordinal)
-            || found.Count > MaxCount || FileStatus.Of(path) is not { IsFile: true } status) return false;
+            || found.Count > MaxCount) return false;
+        var status = FileStatus.Of(path);
+        if (status is null && !isGuess && absent.Count < MaxCount) absent.Add(path);
+        if (status is not { IsFile: true }) return false;
         found.Add(path, status);
         return true;
     }
@@ -213,8 +219,8 @@ internal sealed class HaproxyFileSearch(IEnumerable<string> environment)
         certificates.Add(path);
         foreach (var kind in Beside)
         {
-            TakeFile(path + kind);
-            if (path.EndsWith(".crt", StringComparison.Ordinal)) TakeFile(path[..^4] + kind);
+            TakeFile(path + kind, isGuess: true);
+            if (path.EndsWith(".crt", StringComparison.Ordinal)) TakeFile(path[..^4] + kind, isGuess: true);
         }
 
         return true;

@@ -64,8 +64,8 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
         }
     }
 
-    /// <summary>The generated file, if it did not exist. It becomes part of the configuration by appearing.</summary>
-    public string? Absent { get; init; }
+    /// <summary>The files that did not exist, and become part of the configuration by appearing.</summary>
+    public ImmutableArray<string> Absent { get; init; } = [];
 
     public IEnumerable<string> Paths => All.Select(static file => file.Path);
 
@@ -79,7 +79,7 @@ internal sealed record HaproxyFiles(ImmutableArray<SeenFile> All, ImmutableArray
                 if (FileStatus.Of(one.Path) != one.Status) return true;
             }
 
-            return Absent is not null && FileStatus.Of(Absent) is not null;
+            return Absent.Any(static path => FileStatus.Of(path) is not null);
         }
     }
 

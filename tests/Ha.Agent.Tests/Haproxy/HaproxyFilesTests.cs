@@ -154,6 +154,26 @@ public sealed class HaproxyFilesTests : IDisposable
         Assert.True(files.HaveChanged);
     }
 
+    [Theory]
+    [InlineData("bind :1 ssl crt {0}")]
+    [InlineData("bind :1 ssl crt-list {0}")]
+    [InlineData("bind :1 ssl crt-list {1}")]
+    [InlineData("bind :1 ssl ca-file {0}")]
+    [InlineData("errorfile 503 {0}")]
+    [InlineData("acl a src -f {0}")]
+    public void MissingFileThatReturns_IsAChange(string line)
+    {
+        File.WriteAllText(Config, "frontend f\n  " + string.Format(
+            CultureInfo.InvariantCulture, line, folder.File("late"), Write("all.list", folder.File("late"))));
+        var files = Find();
+        Assert.False(files.HaveChanged);
+
+        Write("late");
+
+        Assert.True(files.HaveChanged);
+        Assert.NotEqual(files.Hash(), Find().Hash());
+    }
+
     private HaproxyFiles Find() => HaproxyFiles.Find(Config, ["PATH=/usr/bin"]);
 
     private string Write(string name, string text = "x\n")
