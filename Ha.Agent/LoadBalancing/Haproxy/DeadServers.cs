@@ -16,8 +16,15 @@ internal static class DeadServers
     {
         var servers = Find(haproxy.Backends);
         if (servers.Count == 0 || FileStatus.Of($"/proc/{haproxy.Process?.Pid}") is not { } worker) return;
-        using var connections = new ConnectionTable();
-        connections.AbortUnanswered(servers, worker.Owner, MaxAtOnce);
+        try
+        {
+            using var connections = new ConnectionTable();
+            connections.AbortUnanswered(servers, worker.Owner, MaxAtOnce);
+        }
+        catch (NetlinkException)
+        {
+            // The requests then end with their timeout, and the server's failure must still be reported.
+        }
     }
 
     // Without another server, a client gains nothing, and the fault may be in this node's own network.

@@ -82,7 +82,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state)
         }
     }
 
-    /// <summary>Reconciles the servers if their states have changed, unless an operation is in progress.</summary>
+    /// <summary>Reconciles the servers if their states have changed, and leads clients away from dead ones.</summary>
     public void ObserveServers(HaproxyStatus status)
     {
         if (status.Process is not { Pid: var worker }) return;
@@ -94,6 +94,7 @@ internal sealed class HaproxyOperations(HaproxyHost host, HaproxyState state)
         if (observed != states && ReconcileServersIfIdle()) observed = states;
         foreach (var command in addresses.Advance(status, Servers.NameOf, LoopClocks.Monotonic))
             host.Control(state.Settings).Query(command);
+        DeadServers.Disconnect(status);
     }
 
     /// <returns>False if an operation is in progress, or the worker has not followed.</returns>

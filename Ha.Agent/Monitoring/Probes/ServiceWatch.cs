@@ -25,8 +25,7 @@ internal sealed record ServiceSources(Func<ImmutableArray<HaproxyStatus>> Haprox
 
 /// <summary>
 /// Observes what clients experience and shares it, so that all members report the same health: service probes, empty
-/// backends, backend servers that are down, and <see cref="ServiceFinding"/>s. It also ends the connections to
-/// <see cref="DeadServers"/>, because it reads the servers' states anyway.
+/// backends, backend servers that are down, and <see cref="ServiceFinding"/>s.
 /// </summary>
 internal sealed class ServiceWatch : IDisposable
 {
@@ -159,7 +158,6 @@ internal sealed class ServiceWatch : IDisposable
         backends.Publish(cluster, backendSearch.In(started, prober.Now()));
         servers.Publish(cluster, serverSearch.Update(cluster.Node, started, prober.Now()));
         findings.Publish(cluster, history.Update(sources.FindProblems(cluster, statuses)));
-        foreach (var haproxy in started) DeadServers.Disconnect(haproxy);
     }
 
     private void Publish(Observations next)
