@@ -51,19 +51,19 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
 
     private bool IsDecisive => nodes.IsPair && running.Active.Protection == ProtectionMode.Unprotected;
 
-    // The peer with the latest heartbeat: if that one is silent, all are.
+    // The peer with the best contact: if that one is lost, all are.
     private Peer? Watched
     {
         get
         {
-            Peer? latest = null;
+            Peer? best = null;
             foreach (var peer in nodes.Peers)
             {
                 if (peer is { Product: NodeProduct.HaAppliance, State: not NodeState.Left }
-                    && (latest is null || peer.Heartbeats.Last > latest.Heartbeats.Last)) latest = peer;
+                    && (best is null || ContactOf(peer).CompareTo(ContactOf(best)) > 0)) best = peer;
             }
 
-            return running.Active.Vrrp.IsEmpty ? latest : null;
+            return running.Active.Vrrp.IsEmpty ? best : null;
         }
     }
 
@@ -107,6 +107,10 @@ internal sealed class OwnNetwork(EngineStep step, NodeTable nodes, RunningConfig
         if (PossiblyServing is not null) step.RequestPlan();
         isTrusted = doubtedAt != MonotonicTime.Never;
     }
+
+    // The latest heartbeat may come from a peer that receives none.
+    private (bool IsMutual, long LastAt) ContactOf(Peer peer) =>
+        (peer.HasContact(step.At, work.MaxDeadtime), peer.Heartbeats.Last.Microseconds);
 
     private void EndDoubt()
     {

@@ -125,6 +125,34 @@ public sealed class IsolatedStandbyScenarios
         Assert.Equal(isPartitioned ? standby : null, failed.Data.GetValueOrDefault("unreachable"));
     }
 
+    // These requests would use up the ARP rate limit, which the probes of the owner need.
+    [Theory]
+    [InlineData("s1", "s2")]
+    [InlineData("s1", "s3")]
+    [InlineData("s2", "s1")]
+    [InlineData("s2", "s3")]
+    [InlineData("s3", "s1")]
+    [InlineData("s3", "s2")]
+    public void OneOfTwoPeersReceivesNoHeartbeats_TheNeighboursAreAskedNoMoreOften(string from, string to)
+    {
+        int Probes(bool isCut)
+        {
+            var cluster = New(names: ["s1", "s2", "s3"]);
+            foreach (var name in cluster.Names)
+            {
+                cluster[name].Start();
+                cluster.Run(cluster.Keepalive / 3);
+            }
+
+            cluster.Run(5 * Deadtime);
+            if (isCut) cluster.Cut(from, to);
+            cluster.Run(5 * Deadtime);
+            return cluster[from].NeighbourProbes;
+        }
+
+        Assert.Equal(Probes(isCut: false), Probes(isCut: true));
+    }
+
     private static ScenarioCluster OwnerFailsDuringIsolation()
     {
         var cluster = Serving();

@@ -23,6 +23,7 @@ internal sealed partial class ScenarioNode
                 Inspect(probe);
                 break;
             case ProbeHost { Aim: ProbeAim.Neighbour }:
+                NeighbourProbes++;
                 if (!HasNeighbour) break;
                 cluster.At(cluster.Now + TimeSpan.FromMicroseconds(300),
                     () => Step(new ProbeAnswered(ProbeAim.Neighbour)));

@@ -87,6 +87,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     /// <summary>How many such requests its engine has sent.</summary>
     public int HostProbes { get; private set; }
 
+    public int NeighbourProbes { get; private set; }
+
     public List<FenceNode> Fencings { get; } = [];
 
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(10);

@@ -87,7 +87,7 @@ internal sealed record HostFault(
             on => on.Run("nft", Table("inet", "inbound", $"iif lo accept; udp dport 694 accept; {rule}", "")),
             static on => on.Run("nft", "delete table inet wall")) { ExtraSeconds = extraSeconds };
 
-    private static HostFault Arp(string direction) =>
+    internal static HostFault Arp(string direction) =>
         new($"ARP blocked {direction}", SparesClients: false, Heartbeats.MayFail, on =>
         {
             on.Run("nft", Table("arp", direction, "drop", "drop"));

@@ -33,6 +33,13 @@ public sealed class ReachabilityTests(ITestOutputHelper output) : PackageScenari
         new(HostFault.LargePackets, StrikesOwner: true),
     ]);
 
+    // The owner then announces its address instead of asking for its peers, so one of them cannot send to it.
+    [Fact]
+    public void OwnerOfThreeAnswersNoArp_JustAfterAStandbyHasReturned_TheAddressMoves() => Check(ClusterShape.Three,
+        Enumerable.Repeat<ReachabilityCase[]>(
+            [new(HostFault.Arp("inbound"), StrikesOwner: false), new(HostFault.Arp("outbound"), StrikesOwner: true)], 4)
+            .SelectMany(static pair => pair));
+
     [Theory]
     [InlineData(nameof(ClusterShape.Pair))]
     [InlineData(nameof(ClusterShape.Witness))]
