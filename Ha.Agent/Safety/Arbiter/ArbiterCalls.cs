@@ -151,6 +151,8 @@ internal sealed class ArbiterCalls : IDisposable
 
         var limit = query.Timeout < MaxRequestTime ? query.Timeout : MaxRequestTime;
         deadline = LoopClocks.Monotonic + limit;
+        // A client that is still starting would otherwise find a long queue of outdated requests.
+        if (missed >= MaxMissed) return;
         var verb = query.Want ? ArbiterVerb.Take : ArbiterVerb.GiveBack;
         // A failed send is handled as a missed reply.
         client.Dialog.Send(new(query.Number, verb, (long)(limit.TotalMilliseconds * PartForClient), query.Uplink),
@@ -181,7 +183,9 @@ internal sealed class ArbiterCalls : IDisposable
     {
         missed++;
         Respond(Unknown("the arbiter client is not responding"));
-        if (missed >= MaxMissed) Restart("it stopped responding and was killed");
+        // A busy machine may need longer to start it, so each attempt gets as much time as its backoff.
+        if (missed >= MaxMissed && LoopClocks.Monotonic >= startAt + pause)
+            Restart("it stopped responding and was killed");
     }
 
     // Backs off, so that a permanent fault does not waste CPU time.

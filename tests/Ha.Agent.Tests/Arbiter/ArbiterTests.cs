@@ -135,6 +135,18 @@ public sealed class ArbiterTests
     }
 
     [Fact]
+    public void ClientNeedsLongerToStartThanThreeQuestionsMayTake_GetsTheGrantInTheEnd()
+    {
+        using var etcd = new EtcdServers();
+        using var seat = new ArbiterSeat("s1", etcd.Settings(Lease),
+            new("/bin/sh", "-c", "sleep 2; exec \"$0\" \"$1\"", AgentProgram.Path, ArbiterClient.Verb));
+
+        var response = seat.AskUntil(true, static one => one.Grant != ArbiterGrant.Unknown, seconds: 0.5);
+
+        Assert.Equal(ArbiterGrant.Mine, response.Grant);
+    }
+
+    [Fact]
     public void DocumentNamesAnArbiter_WhoseClientCannotRunIsRefused_OneThatDoesNotAnswerIsAWarning()
     {
         using var etcd = new EtcdServers();
