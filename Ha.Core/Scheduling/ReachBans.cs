@@ -85,12 +85,14 @@ internal sealed class ReachBans(ActiveConfiguration configuration, ClusterState 
         HostOf(address, node.Name) == Sight.Served && !Fails(address, node);
 
     // The node's own responses show that clients still reach it. Without ARP, only those do that know it already.
+    // The first report of a failure asks the other members for theirs, and any of those may refute it.
     private bool Fails(string address, NodeSituation node)
     {
         var seen = sightings[(address, node.Name)].ToLookup(one => one.Observer == node.Name, static one => one.Seen);
-        return Best(seen[false].Select(static one => one.Address)) == Sight.Failed
-            && (seen[false].Any(static one => one.IsUnresolved) || !Holds(address, node)
-                || !seen[true].Any(static one => one.Address == Sight.Served));
+        if (Best(seen[false].Select(static one => one.Address)) != Sight.Failed) return false;
+        return !Holds(address, node) || (members.TrueForAll(static member => member.Sightings is not null)
+            && (seen[false].Any(static one => one.IsUnresolved)
+                || !seen[true].Any(static one => one.Address == Sight.Served)));
     }
 
     private Sight HostOf(string address, string node) =>

@@ -74,8 +74,9 @@ internal sealed class Sightings(EngineOptions options, EngineStep step, NodeTabl
     /// <summary>Compares a peer's new report with the one that it is about to replace.</summary>
     public void Compare(Peer peer, NodeReport report)
     {
-        if ((peer.Report?.Sightings ?? []).SequenceEqual(report.Sightings ?? [])) return;
-        if (NewlyFailed(peer.Report?.Sightings, report.Sightings) is { } failed) step.NoteCause(CauseOf(failed));
+        var (before, now) = (peer.Report?.Sightings, report.Sightings);
+        if (before.HasValue == now.HasValue && (before ?? []).SequenceEqual(now ?? [])) return;
+        if (NewlyFailed(before, now) is { } failed) step.NoteCause(CauseOf(failed));
         step.RequestPlan();
         step.RequestSnapshot();
     }

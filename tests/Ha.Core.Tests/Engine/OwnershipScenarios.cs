@@ -120,6 +120,28 @@ public sealed class OwnershipScenarios
         Assert.Equal(["s1"], cluster.HoldersOf(Address));
     }
 
+    [Theory]
+    [InlineData("s2", "s3")]
+    [InlineData("s3", "s2")]
+    public void OwnerOfThreeFailsForOnePeer_IsNotStopped_WhileItServesTheOther(string first, string second)
+    {
+        var cluster = EarlyPair.New(names: ["s1", "s2", "s3"]);
+        cluster.StartAll();
+        cluster.Run(Long);
+        NodeSighting owner = new(ScenarioCluster.Group, "s1", Sight.Served, Sight.Served);
+        cluster[second].Observes(owner);
+        cluster["s1"].Carried.Clear();
+
+        cluster[first].Observes(owner with { Address = Sight.Failed, Host = Sight.Failed, IsUnresolved = true },
+            owner with { Node = second, Address = Sight.Blind });
+        cluster.Run(Long);
+        Assert.DoesNotContain($"Stop {ScenarioCluster.Group}", cluster["s1"].Carried);
+
+        cluster[second].Observes();
+        cluster.Run(Long);
+        Assert.Equal([second], cluster.HoldersOf(ScenarioCluster.Group));
+    }
+
     [Fact]
     public void OwnerThatAdmitsOnlyClients_KeepsTheAddress_UntilItAnswersNone()
     {
