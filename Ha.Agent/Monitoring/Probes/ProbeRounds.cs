@@ -143,7 +143,10 @@ internal sealed class ProbeRounds(ProbeMap map, ProbeWire wire)
             if (peer.Address == 0 || !((seeksEvidence && series.Misses == 0)
                 || series.IsDue(now, HostInterval * link.Peers.Count, FirewallInterval))) continue;
             // A broadcast finds a peer whose MAC address has changed.
-            if (wire.Resolve(link, peer.Address, series.Misses < ProbeSeries.MaxMisses - 1 ? peer.Hardware : 0)
+            var hardware = series.Misses < ProbeSeries.MaxMisses - 1 ? peer.Hardware : 0;
+            // If a holder answers everything but ARP, its failover waits for these requests alone.
+            var isAwaited = series.IsInDoubt && FindServedBy(peer) is { Copy.Address.Series.Misses: 0 };
+            if (wire.Resolve(link, peer.Address, hardware, isAwaited ? ArpPriority.Probe : ArpPriority.Repeat)
                 && (link.Source != 0 || ClientConnection.IsIPv4(peer.Address))) series.NoteSent(now, link.AnsweredAt);
         }
 

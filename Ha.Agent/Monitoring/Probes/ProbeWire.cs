@@ -89,13 +89,13 @@ internal sealed class ProbeWire(FrameSocket frames)
     /// <summary>Sends an ARP request or a neighbour solicitation.</summary>
     /// <param name="hardware">0 for all hosts. Most switches answer only broadcasts themselves.</param>
     /// <returns>False if the ARP rate limit has dropped it.</returns>
-    public bool Resolve(ProbedLink link, UInt128 address, ulong hardware)
+    public bool Resolve(ProbedLink link, UInt128 address, ulong hardware, ArpPriority priority = ArpPriority.Repeat)
     {
         var request = link.RequestFor(address);
         var frame = (stackalloc byte[MaxRequestBytes])[..request.Length];
         request.CopyTo(frame);
         if (hardware != 0) CapturedFrame.WriteHardware(frame, hardware);
-        return frames.Send(link.Device.Index, frame, ArpPriority.Repeat) != FrameSocket.OverBudget;
+        return frames.Send(link.Device.Index, frame, priority) != FrameSocket.OverBudget;
     }
 
     private static SentProbe? Aim(ProbedAddress vip, AddressCopy copy, ProbePurpose purpose)
