@@ -88,8 +88,9 @@ internal sealed class StepDown(EngineOptions options, EngineStep step, RunningCo
         if (!claims || membership.Network.IsCutOff) return;
         foreach (var resource in local.All)
         {
-            if (resource is { State: ResourceState.Started, IsUnmanaged: false, Definition.IsVip: true })
-                local.AnnounceAgain(resource, step.Effects);
+            // Behind a gate, the majority decides where the clients go.
+            if (resource is { State: ResourceState.Started, IsUnmanaged: false, Definition.IsVip: true }
+                && !resource.IsGated) local.AnnounceAgain(resource, step.Effects);
         }
     }
 

@@ -38,9 +38,10 @@ internal sealed class QuorumTracker(EngineOptions options, EngineStep step, Node
     /// <summary>When enough peers for a quorum may have declared this node dead, however long it has stalled.</summary>
     public MonotonicTime FindOutvotedAt(ClusterMembership membership)
     {
-        // A peer in a view without this node has gone on already, although it still echoes.
-        MonotonicTime GivesUpAt(Peer peer) =>
-            membership.HasLeftUs(peer) ? MonotonicTime.LongAgo : peer.Echo.ReallySentAt + peer.Deadtime;
+        // A peer in a view without this node has gone on already, although it still echoes. One that is still in
+        // the view that this node has just left has not.
+        MonotonicTime GivesUpAt(Peer peer) => membership.HasLeftUs(peer) && peer.AnnouncedView != lastQuorate?.Id
+            ? MonotonicTime.LongAgo : peer.Echo.ReallySentAt + peer.Deadtime;
         var first = MonotonicTime.Never;
         if (Current.IsOverridden) return first;
         foreach (var last in nodes.Peers)
