@@ -15,10 +15,19 @@ internal static class ConfirmedPorts
             .Select(port => IsBlocked(cluster, port) ? port with { Protocol = "tcp" } : port),
     ];
 
-    /// <summary>Whether a port fails for other hosts but works on the node itself, as behind a firewall rule.</summary>
+    /// <summary>Whether a port fails as it does behind a firewall rule, which may also stop the node itself.</summary>
     public static bool IsBlocked(ClusterSnapshot cluster, ServiceProbe port) => ProbeResults.IsFailure(port)
-        && ResultsOf(cluster, port).Any(local => local.From == port.On && local.Problem is null
+        && (WorksLocally(cluster, port) || IsDroppedAtBothAddresses(cluster, port));
+
+    private static bool WorksLocally(ClusterSnapshot cluster, ServiceProbe port) => ResultsOf(cluster, port).Any(
+        local => local.From == port.On && local.Problem is null
             && (port.Protocol == "tcp" || local.Protocol == port.Protocol));
+
+    // On the node's own address, the refusal of a port without a listener counts as a response.
+    private static bool IsDroppedAtBothAddresses(ClusterSnapshot cluster, ServiceProbe port) => cluster.ServiceProbes
+        .Where(probe => probe.On == port.On && probe.From != port.On && probe.Protocol == "tcp"
+            && NodeService.IsSamePort(probe, port) && ProbeResults.IsFailure(probe))
+        .DistinctBy(static probe => probe.IsStandby).Count() == 2;
 
     private static IEnumerable<ServiceProbe> ResultsOf(ClusterSnapshot cluster, ServiceProbe port) => cluster
         .ServiceProbes.Where(probe => !probe.IsStandby && probe.On == port.On && NodeService.IsSamePort(probe, port));

@@ -26,6 +26,12 @@ internal sealed record HostFault(
 
     internal static HostFault OnePort { get; } = Wall("one of two ports blocked", $"tcp dport {ServicePort} drop", 6);
 
+    internal static HostFault OnePortEverywhere { get; } = OnePort with
+    {
+        Name = "one of two ports blocked, also on loopback",
+        Apply = static on => on.Run("nft", Table("inet", "inbound", $"tcp dport {ServicePort} drop", "")),
+    };
+
     internal static HostFault LargePackets { get; } = Wall("large packets dropped", "meta length > 1400 drop", 27);
 
     /// <summary>How much longer than the failure of a host this may take to move the address.</summary>
@@ -33,7 +39,7 @@ internal sealed record HostFault(
 
     internal static IReadOnlyList<HostFault> Firewalls { get; } =
     [
-        Ufw, OnePort, LargePackets, .. Directions.Select(Arp),
+        Ufw, OnePort, OnePortEverywhere, LargePackets, .. Directions.Select(Arp),
         .. from direction in Directions
            from tracks in (bool[])[false, true]
            from fault in Filters(direction, tracks)

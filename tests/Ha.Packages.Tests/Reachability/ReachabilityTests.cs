@@ -30,6 +30,7 @@ public sealed class ReachabilityTests(ITestOutputHelper output) : PackageScenari
     public void FirewallAdmitsSomeClients_OnlyThatOfTheOwnerMovesTheAddress() => Check(ClusterShape.Pair,
     [
         new(HostFault.OnePort, StrikesOwner: false), new(HostFault.OnePort, StrikesOwner: true),
+        new(HostFault.OnePortEverywhere, StrikesOwner: false), new(HostFault.OnePortEverywhere, StrikesOwner: true),
         new(HostFault.LargePackets, StrikesOwner: true),
     ]);
 
