@@ -21,7 +21,7 @@ internal sealed class ReachabilityTrial(
     /// <summary>Beyond initdead, and beyond the 13 s for which a pair tolerates missing heartbeats.</summary>
     private const double LongSeconds = 16;
 
-    private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(45), MaxFlapping = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(200);
 
     private static readonly IPEndPoint Service = new(IPAddress.Parse(Laboratory.VirtualAddress), HostFault.ServicePort);
@@ -74,6 +74,8 @@ internal sealed class ReachabilityTrial(
         }
 
         var undone = LabClock.Now;
+        // A check that an earlier case has failed too is held back on purpose.
+        LabClock.Holds(() => !IsFlapping(victim), MaxFlapping, Pace);
         if (!BecomesReady()) broken.Add("the cluster does not recover");
         var gaps = Array.ConvertAll(clients, client => client.LongestOutage(began));
         var limit = stays ? 0 : FailoverSeconds + plan.Fault.ExtraSeconds;
@@ -83,6 +85,9 @@ internal sealed class ReachabilityTrial(
         return $"{(stays ? "must stay" : "may move")}; longest wait {gaps[0].Milliseconds / 1000:0.00} s on the link, "
             + $"{gaps[1].Milliseconds / 1000:0.00} s behind the gateway; owners [{Lab.Vip.Ownership.Since(began)}]";
     }
+
+    private static bool IsFlapping(Server node) => ControlClient.Snapshot(node.Host) is { } cluster
+        && cluster.Checks.SelectMany(static check => check.Nodes).Any(static on => on.State == CheckState.Flapping);
 
     private static IEnumerable<string> CheckHealth(Server owner, Server standby)
     {
