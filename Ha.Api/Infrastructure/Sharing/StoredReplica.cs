@@ -102,7 +102,6 @@ internal abstract class StoredReplica<T> : RecordReplicator<T> where T : class, 
             var next = Resolve(Union(known, theirs));
             var content = Serialize(next);
             var changed = !content.AsSpan().SequenceEqual(Serialize(known));
-            if (changed) known = next;
             try
             {
                 if (changed || unsaved) OwnerOnly.WriteFile(path, content);
@@ -114,6 +113,8 @@ internal abstract class StoredReplica<T> : RecordReplicator<T> where T : class, 
                 unsaved = true;
             }
 
+            // After the write, because root's commands read the file.
+            if (changed) known = next;
             return changed;
         }
     }
