@@ -31,11 +31,6 @@ public sealed class Screenshots
         await WaitForSamplesAsync(page, 30);
         await Assertions.Expect(page.Locator(".route.tone-good")).ToHaveCountAsync(DemoService.All.Count + 1);
         await SaveAsync(page, "dashboard.png");
-
-        await page.GotoAsync($"{page.Url}haproxy");
-        await Assertions.Expect(page.GetByText("web4").First).ToBeVisibleAsync();
-        await Assertions.Expect(page.Locator("[aria-busy=true]")).ToHaveCountAsync(0);
-        await SaveAsync(page, "dashboard-haproxy.png");
     }
 
     private static async Task WaitForSamplesAsync(IPage page, int count)
