@@ -30,7 +30,7 @@
 #                                  that many mistyped changes, rehearsed with HAProxy under a client's traffic
 #   ./test.sh keepalived [200] [--from N]
 #                                  that many generated pairs, whose owners are compared with keepalived's
-#   ./test.sh reachability [98] [--from N]
+#   ./test.sh reachability [100] [--from N]
 #                                  that many firewalls and network changes on each of three installed clusters
 #   ./test.sh applications         WordPress, Gitea and four more behind a default HTTPS service; needs micromamba
 #   ./test.sh oldest-sdk           builds the last commit with the oldest SDK that global.json accepts; needs micromamba
@@ -151,7 +151,7 @@ run_pairs() {
 
 # run_reachability [COUNT] [--from SEED] : by default, the whole matrix.
 run_reachability() {
-    local count=98 from=1
+    local count=100 from=1
     read_seeds "$@"
     need_dotnet
     need_root

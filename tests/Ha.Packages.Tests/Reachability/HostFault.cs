@@ -10,7 +10,7 @@ internal enum Heartbeats { Pass, MayFail, Blocked }
 internal sealed record HostFault(
     string Name, bool SparesClients, Heartbeats Heartbeats, Action<Server> Apply, Action<Server> Undo)
 {
-    internal const int ServicePort = 8081;
+    internal const int ServicePort = 8081, ForwardedPort = 8082;
 
     private const string Restore = "ip address replace $own brd + dev eth0; ip link set eth0 up; "
         + "ip route replace default via $gateway dev eth0";
@@ -34,12 +34,23 @@ internal sealed record HostFault(
 
     internal static HostFault LargePackets { get; } = Wall("large packets dropped", "meta length > 1400 drop", 27);
 
+    internal static HostFault ForwardChain { get; } = Wall("forward chain drops new clients", "", 12) with
+    {
+        Port = ForwardedPort,
+        Apply = static on => on.Run("nft",
+            "table inet wall { chain passing { type filter hook forward priority 0; ct state new drop; }; }"),
+    };
+
+    /// <summary>The port of the clients. The forwarded service exists only during the faults that name its port.
+    /// </summary>
+    internal int Port { get; init; } = ServicePort;
+
     /// <summary>How much longer than the failure of a host this may take to move the address.</summary>
     internal double ExtraSeconds { get; init; }
 
     internal static IReadOnlyList<HostFault> Firewalls { get; } =
     [
-        Ufw, OnePort, OnePortEverywhere, LargePackets, .. Directions.Select(Arp),
+        Ufw, OnePort, OnePortEverywhere, LargePackets, ForwardChain, .. Directions.Select(Arp),
         .. from direction in Directions
            from tracks in (bool[])[false, true]
            from fault in Filters(direction, tracks)

@@ -34,6 +34,10 @@ public sealed class ReachabilityTests(ITestOutputHelper output) : PackageScenari
         new(HostFault.LargePackets, StrikesOwner: true),
     ]);
 
+    [Fact]
+    public void ForwardChainDropsClients_OnlyThatOfTheOwnerMovesTheAddress() => Check(ClusterShape.Pair,
+        [new(HostFault.ForwardChain, StrikesOwner: false), new(HostFault.ForwardChain, StrikesOwner: true)]);
+
     // The owner then announces its address instead of asking for its peers, so one of them cannot send to it.
     [Fact]
     public void OwnerOfThreeAnswersNoArp_JustAfterAStandbyHasReturned_TheAddressMoves() => Check(ClusterShape.Three,

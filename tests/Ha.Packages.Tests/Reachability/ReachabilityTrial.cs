@@ -5,6 +5,7 @@ using Ha.Core.Monitoring.Health;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
+using Ha.Lab.LoadBalancing;
 using Ha.Lab.Probing;
 using Ha.Lab.Troubles;
 using Ha.Lab.Watching;
@@ -23,8 +24,6 @@ internal sealed class ReachabilityTrial(
 
     private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(45), MaxFlapping = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(200);
-
-    private static readonly IPEndPoint Service = new(IPAddress.Parse(Laboratory.VirtualAddress), HostFault.ServicePort);
 
     private Laboratory Lab => nodes[0].Host.Lab;
 
@@ -45,10 +44,26 @@ internal sealed class ReachabilityTrial(
     /// <summary>Returns what was measured, and adds each violated rule to <paramref name="broken"/>.</summary>
     internal string Run(ReachabilityCase plan, List<string> broken)
     {
+        var service = new IPEndPoint(IPAddress.Parse(Laboratory.VirtualAddress), plan.Fault.Port);
+        if (service.Port != HostFault.ForwardedPort) return Run(plan, service, broken);
+        nodes[0].Run("ha-agent", "service", "add", "forwarded", "--mode", "forward", "--listen", $"{service}",
+            "--server", WebServers.Address(1), "--wait");
+        try
+        {
+            return Run(plan, service, broken);
+        }
+        finally
+        {
+            nodes[0].Run("ha-agent", "service", "remove", "forwarded", "--wait");
+        }
+    }
+
+    private string Run(ReachabilityCase plan, IPEndPoint service, List<string> broken)
+    {
         var owner = nodes.Single(node => Lab.Vip.IsOnlyOn(node.Host));
         var victim = plan.StrikesOwner ? owner : nodes.First(node => node != owner);
-        using HoldingClients near = new(clientHosts[0], Service, perSecond: 10, maxHeld: 1),
-            far = new(clientHosts[1], Service, perSecond: 10, maxHeld: 1, padding: 2000);
+        using HoldingClients near = new(clientHosts[0], service, perSecond: 10, maxHeld: 1),
+            far = new(clientHosts[1], service, perSecond: 10, maxHeld: 1, padding: 2000);
         HoldingClients[] clients = [near, far];
         LabClock.WaitUntil(() => near.Held.Count > 0 && far.Held.Count > 0, Recovery,
             static () => "the clients are not served before the fault");
