@@ -63,9 +63,10 @@ internal sealed class AgentDaemon : IDisposable
         features.Add(EventHooks.Of(agent));
         features.Add(new RoleHooks(agent));
         features.Add(Director.Of(agent, checks.Kinds));
-        features.Add(new ForwardingFeature(agent, addresses, haproxy.Instances, checks.Kinds));
+        var probes = new ProbeFeature(agent, features, haproxy, addresses.Keeper);
+        features.Add(new ForwardingFeature(agent, addresses, haproxy.Instances, checks.Kinds, probes));
         features.Add(new BlockFeature(agent, haproxy.Instances));
-        var probes = features.Add(new ProbeFeature(agent, features, haproxy, addresses.Keeper));
+        features.Add(probes);
         features.Add(new ConnectivityFeature(agent, addresses.Keeper));
         features.Add(new IncidentFeature(agent, haproxy.Instances, probes.Readings));
         features.Add(new NodeDrills(agent, haproxy));

@@ -29,6 +29,7 @@ internal sealed class Forwarder : IDisposable
     private readonly OnDemandThread thread;
     private readonly DatagramChecks checks;
     private readonly ForwardedTraffic traffic = new();
+    private readonly ForwardProbes probes = new();
     private readonly ForwardingFindings findings;
     private readonly ConcurrentQueue<uint> followed = new();
     private volatile Situation? situation;
@@ -48,6 +49,9 @@ internal sealed class Forwarder : IDisposable
     }
 
     public required HeartbeatEntries Heartbeats { get; init; }
+
+    /// <summary>The peers' own addresses on the link of a virtual IP.</summary>
+    public required Func<IPAddress, IEnumerable<IPAddress>> PeersOf { get; init; }
 
     public ImmutableArray<ServiceFinding> Findings { get; private set; } = [];
 
@@ -175,7 +179,7 @@ internal sealed class Forwarder : IDisposable
             static (service, server) => KeyValuePair.Create(server.Id, service)).ToDictionary();
         Directory.CreateDirectory(directory);
         kernel.Choices.Save(byServer.Keys);
-        var hasChanged = kernel.Rules.Apply(selected, LinksOf(kernel.Routes, present), keeper.Host.RuleChanges, now);
+        var hasChanged = kernel.Rules.Apply(selected, LinksOf(kernel.Routes, present), now);
         if (hasChanged) keeper.Changed();
         situation = new(addresses, new(owned, own, byServer)
         {
@@ -194,9 +198,11 @@ internal sealed class Forwarder : IDisposable
         var serving = selected.FindAll(one => one.Service.Listeners.Select(AddressOf).Any(owned.Contains));
         if (rules.Error is null && (hasChanged || now >= countAt))
         {
-            var counters = rules.ReadCounters();
-            findings.Read(serving, traffic.Read(services, counters, now), rules.DroppingChain, now);
+            var (counters, ways) = (rules.ReadCounters(), ForwardProbe.Of(selected));
+            findings.Read(serving, traffic.Read(services, counters, now), now, DateTimeOffset.UtcNow);
             checks.ReadRejections(counters, now);
+            probes.Read(ways, counters, now);
+            probes.Send(ways, PeersOf);
             countAt = now + CountInterval;
         }
 
@@ -208,7 +214,7 @@ internal sealed class Forwarder : IDisposable
             judged = owned;
         }
 
-        Findings = [.. findings.Find(serving, rules.Error, rules.DroppingChain, kernel.Census.Open)];
+        Findings = [.. findings.Find(serving, rules.Error, probes.Dropped, kernel.Census.Open)];
     }
 
     // A standby deletes only its copies.

@@ -1,6 +1,7 @@
 using Ha.Agent.Addresses;
 using Ha.Agent.Checks;
 using Ha.Agent.LoadBalancing.Haproxy;
+using Ha.Agent.Monitoring;
 using Ha.Agent.Node.Features;
 using Ha.Agent.Node.Loop;
 using Ha.Core.Contracts;
@@ -14,12 +15,13 @@ internal sealed class ForwardingFeature : Feature
     private readonly Forwarder forwarder;
     private readonly MirrorThread mirror;
 
-    public ForwardingFeature(AgentContext agent, AddressFeature addresses, HaproxyInstances haproxies, CheckKinds kinds)
+    public ForwardingFeature(AgentContext agent, AddressFeature addresses, HaproxyInstances haproxies, CheckKinds kinds,
+        ProbeFeature probes)
     {
         view = agent.View;
         forwarder = new(view, agent.Paths.RuntimeDirectory, addresses.Keeper, haproxies, kinds, () => mirror!.Wake())
         {
-            Heartbeats = new(agent.Settings.Media),
+            Heartbeats = new(agent.Settings.Media), PeersOf = probes.PeersOf,
         };
         mirror = new(view, forwarder, agent.Publication.Renew);
         addresses.Operations.TryAwaitTarget = mirror.TryAwait;

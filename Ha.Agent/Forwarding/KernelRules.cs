@@ -20,29 +20,23 @@ internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action
     private NatAnchor? anchor;
     private List<SelectedServers> installed = [];
     private List<UnroutedLink> guarded = [];
-    private long inspected;
     private bool lacksTimeouts;
     private MonotonicTime retryAt;
 
     /// <summary>Why the last change has failed; null if the rules are current.</summary>
     public string? Error { get; private set; }
 
-    /// <summary>The firewall's chain that probably drops forwarded packets; null if there is none.</summary>
-    public string? DroppingChain { get; private set; }
-
     public Dictionary<string, (long Packets, long Bytes)> ReadCounters() => listing.CountersOf(ForwardRules.Table);
 
     /// <param name="links">The interfaces with an IPv4 address.</param>
-    /// <param name="ruleChanges">See <see cref="HostState.RuleChanges"/>.</param>
     /// <returns>Whether the rules have changed.</returns>
-    public bool Apply(
-        List<SelectedServers> services, IEnumerable<NetworkInterface> links, long ruleChanges, MonotonicTime now)
+    public bool Apply(List<SelectedServers> services, IEnumerable<NetworkInterface> links, MonotonicTime now)
     {
         if (now < retryAt) return false;
         try
         {
-            var hasChanged = Update(services, links, ruleChanges != inspected || Error is not null);
-            (Error, inspected) = (null, ruleChanges);
+            var hasChanged = Update(services, links);
+            Error = null;
             return hasChanged;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NetlinkException)
@@ -73,7 +67,7 @@ internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action
     }
 
     // The host must never forward without the rules that keep it from being a router.
-    private bool Update(List<SelectedServers> services, IEnumerable<NetworkInterface> links, bool hasEvents)
+    private bool Update(List<SelectedServers> services, IEnumerable<NetworkInterface> links)
     {
         var families = services.SelectMany(static one => one.Service.Listeners)
             .Select(static port => (byte)(port.Address.IsIPv6 ? Libc.InterNetwork6 : Libc.InterNetwork)).ToHashSet();
@@ -95,12 +89,6 @@ internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action
 
         if (isDamaged) restored();
         settings.Enable(wanted);
-        if (hasEvents || isOutdated)
-        {
-            DroppingChain = families.Append(RuleListing.Inet)
-                .Select(family => listing.FindDroppingChain(family, FlowMark.Prefix)).OfType<string>().FirstOrDefault();
-        }
-
         return isOutdated;
     }
 

@@ -48,6 +48,9 @@ internal sealed class ProbeFeature : Feature
 
     public SightReadings Readings => prober.Readings;
 
+    /// <inheritdoc cref="Prober.PeersOf"/>
+    public IEnumerable<IPAddress> PeersOf(IPAddress vip) => prober.PeersOf(vip);
+
     public override void Register(FeatureRoutes routes)
     {
         routes.OnEffect<ProbeHost>(prober.Request);

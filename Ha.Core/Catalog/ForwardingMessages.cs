@@ -28,8 +28,8 @@ public static class ForwardingMessages
         $"set the sysctls net.bridge.bridge-nf-call-iptables and -ip6tables to 0 on every node, because br_netfilter "
         + $"cannot send a packet back through its port; then check the firewall's forward chain");
 
-    public static Message ForwardingMayBeDropped(string node, string chain) =>
-        Message.Of($"the firewall of {node} may drop forwarded clients, because {chain} drops by default");
+    public static Message ForwardingProbesDropped(string node, string service) =>
+        Message.Of($"{node} may drop the clients of service {service}, because it does not forward its peers' probes");
 
     public static Message ForwardingFirewallRemedy() => Message.Of(
         $"on every node, begin the forward chain with 'ct mark & 0xff000000 == 0x4a000000 accept', or run "

@@ -179,13 +179,17 @@ public sealed record ServiceFinding(string Node, string Resource, string Kind, s
     /// <summary>For <see cref="CertificateExpiry"/>, whether HAProxy has loaded an expired certificate.</summary>
     public bool HasExpired { get; init; }
 
+    /// <summary>When clients began to fail, by the reporting node's clock; null if that is unknown.</summary>
+    public DateTimeOffset? Since { get; init; }
+
     /// <summary>The load-balanced services whose clients fail.</summary>
     public ImmutableArray<string> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>Compares the content of <see cref="Services"/> too.</summary>
     public bool Equals(ServiceFinding? other) => other is not null && Services.SequenceEqual(other.Services)
         && (Node, Resource, Kind, Sentence) == (other.Node, other.Resource, other.Kind, other.Sentence)
-        && (Remedy, Title, IsUrgent, HasExpired) == (other.Remedy, other.Title, other.IsUrgent, other.HasExpired);
+        && (Remedy, Title, IsUrgent, HasExpired) == (other.Remedy, other.Title, other.IsUrgent, other.HasExpired)
+        && Since == other.Since;
 
     /// <inheritdoc/>
     public override int GetHashCode() => Node.Length ^ Sentence.Length;

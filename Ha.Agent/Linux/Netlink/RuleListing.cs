@@ -21,7 +21,7 @@ internal sealed class RuleListing : IDisposable
     public const byte Inet = 1;
 
     private const ushort GetTables = 0xA01, GetChains = 0xA04, GetRules = 0xA07, GetObjects = 0xA13;
-    private const int Counter = 1, InputHook = 1, ForwardHook = 2, StatusKey = 2;
+    private const int Counter = 1, InputHook = 1;
 
     private const byte Netdev = 5;
 
@@ -74,30 +74,6 @@ internal sealed class RuleListing : IDisposable
         return counters;
     }
 
-    /// <summary>A forward chain that ends by dropping, in a table where no rule contains a mark; or null.</summary>
-    public string? FindDroppingChain(byte family, uint mark)
-    {
-        List<(string Table, string Name, bool Drops)> chains = [];
-        List(GetChains, family, table: null, chain =>
-        {
-            if (FindBigEndian(Find(chain, 4), 1) == ForwardHook)
-                chains.Add((FindText(chain, 1), FindText(chain, 3), Find(chain, 5) is [0, 0, 0, 0]));
-        });
-        foreach (var (table, name, byPolicy) in chains)
-        {
-            var (isKnown, drops) = (false, byPolicy);
-            List(GetRules, family, table, rule =>
-            {
-                isKnown |= MemoryMarshal.Cast<byte, uint>(Find(rule, 4)).Contains(mark);
-                drops |= FindText(rule, 2) == name && DropsAll(Find(rule, 4));
-                isKnown |= FindText(rule, 2) == name && !drops && TestsStatus(Find(rule, 4));
-            });
-            if (drops && !isKnown) return $"chain {name} in table {table}";
-        }
-
-        return null;
-    }
-
     /// <summary>An input chain filters if it has a rule or the policy drop, and is not one of the agent's.</summary>
     public InputFilter ReadInputFilter()
     {
@@ -122,10 +98,6 @@ internal sealed class RuleListing : IDisposable
 
     public void Dispose() => socket.Dispose();
 
-    // firewalld accepts translated connections with `ct status dnat`, before it rejects all others.
-    private static bool TestsStatus(ReadOnlySpan<byte> expressions) =>
-        FindText(Find(expressions, 1), 1) == "ct" && FindBigEndian(Find(Find(expressions, 1), 2), 2) == StatusKey;
-
     private static bool TestsAddressType(ReadOnlySpan<byte> expressions)
     {
         const int Destination = 2; // NFTA_FIB_F_DADDR
@@ -135,27 +107,6 @@ internal sealed class RuleListing : IDisposable
             var data = Find(first, 2);
             if ((kind == "match" && FindText(data, 1) == "addrtype")
                 || (kind == "fib" && (FindBigEndian(data, 3) & Destination) != 0)) return true;
-            expressions = expressions[(AttributeHeaderLength + first.Length)..];
-        }
-
-        return false;
-    }
-
-    // Whether a rule has no condition, and drops or rejects.
-    private static bool DropsAll(ReadOnlySpan<byte> expressions)
-    {
-        while (Find(expressions, 1) is { IsEmpty: false } first)
-        {
-            var data = Find(first, 2);
-            switch (FindText(first, 1))
-            {
-                case "counter" or "log": break;
-                case "reject": return true;
-                case "target": return FindText(data, 1) == "REJECT";
-                case "immediate": return Find(Find(Find(data, 2), 2), 1) is [0, 0, 0, 0];
-                default: return false;
-            }
-
             expressions = expressions[(AttributeHeaderLength + first.Length)..];
         }
 

@@ -30,6 +30,10 @@ internal sealed class ProbeMap(
 
     public List<ProbedLink> Links { get; private set; } = [];
 
+    /// <summary>The own addresses of the online peers, by virtual IP. Any thread may read it.</summary>
+    public ILookup<IPAddress, IPAddress> Peers { get; private set; } =
+        Array.Empty<IPAddress>().ToLookup(static vip => vip);
+
     public bool KnowsHardware => nodes.Count > 0;
 
     /// <summary>Whether a probe has missed, which a change of this host may explain.</summary>
@@ -135,7 +139,23 @@ internal sealed class ProbeMap(
         (Addresses, Links) = (addresses, links);
         byResource = addresses.ToDictionary(static vip => vip.Resource, StringComparer.Ordinal);
         byAddress = addresses.DistinctBy(static vip => vip.Address).ToDictionary(static vip => vip.Address);
+        Peers = (from vip in virtualIps
+                 from peer in peers
+                 where peer.State == NodeState.Online
+                 from address in AddressesOf(peer, vip)
+                 where address.AddressFamily == vip.AddressFamily && !address.IsIPv6LinkLocal
+                 select (vip, address)).ToLookup(static pair => pair.vip, static pair => pair.address);
     }
+
+    // The clients of a routed address come by the default route.
+    private IEnumerable<IPAddress> AddressesOf(NodeSnapshot node, IPAddress vip) =>
+        Find(ClientConnection.ReadAddress(vip.GetAddressBytes())) is not { } probed ? RouteSourcesOf(node)
+        : from peer in probed.Link.Peers
+          where peer.Node == node.Name && peer.Address != 0
+          select ClientConnection.AddressOf(peer.Address);
+
+    private static IEnumerable<IPAddress> RouteSourcesOf(NodeSnapshot node) => (node.DefaultRouteSources ?? [])
+        .Select(static text => IPAddress.TryParse(text, out var ip) ? ip : null).OfType<IPAddress>();
 
     private NetworkInterface? DeviceOf(
         VirtualIpSettings vip, ManagedAddress? here, List<NetworkInterface> devices, List<InterfaceAddress> own)
@@ -186,9 +206,7 @@ internal sealed class ProbeMap(
             // A stale entry may name an address that the peer has given up, so the candidates take turns.
             List<UInt128> candidates =
             [
-                .. (node.DefaultRouteSources ?? [])
-                    .Select(static text => IPAddress.TryParse(text, out var ip) ? ip : null)
-                    .OfType<IPAddress>().Concat(known.Select(static one => one.Address))
+                .. RouteSourcesOf(node).Concat(known.Select(static one => one.Address))
                     .Where(address => link.Covers(address) && IsHostAddress(address))
                     .Select(static address => ClientConnection.ReadAddress(address.GetAddressBytes())).Distinct(),
             ];

@@ -96,6 +96,9 @@ internal sealed class Prober : IDisposable
     /// <inheritdoc cref="PortScan.Find"/>
     public ScannedPort? Find(PortKey port) => scan.Find(port);
 
+    /// <summary>Any thread: the own addresses of the online peers on the link of a virtual IP.</summary>
+    public IEnumerable<IPAddress> PeersOf(IPAddress vip) => map.Peers[vip];
+
     public void Dispose()
     {
         if (isClosed) return;

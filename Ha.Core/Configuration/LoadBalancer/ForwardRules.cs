@@ -51,6 +51,7 @@ public sealed class ForwardRules
         var others = $"ct mark & {Hex(FlowMark.PrefixMask)} != {Hex(FlowMark.Prefix)} accept";
         Add("chain counting", "type filter hook postrouting priority 0;", others);
         Add("chain leaving", "type nat hook postrouting priority 90;", others);
+        AddProbes(ForwardProbe.Of(services));
         Count("chain counting", "ct direction original ", FlowCounter.Sent, ids);
         Count("chain counting", "ct direction reply ", FlowCounter.Received, ids);
         CountRejections(services);
@@ -188,6 +189,31 @@ public sealed class ForwardRules
             Count("chain counting", $"ct direction reply {icmp} type destination-unreachable "
                 + $"{icmp} code port-unreachable ", FlowCounter.Rejected, ids);
         }
+    }
+
+    // All probes of a protocol look alike, so the services take turns.
+    private void AddProbes(List<ForwardProbe> probes)
+    {
+        foreach (var alike in probes.GroupBy(static probe => (probe.Server.IsIPv6, probe.Protocol)))
+        {
+            Add("chain arriving", $"{(alike.Key.IsIPv6 ? "ip6 hoplimit" : "ip ttl")} {ForwardProbe.Ttl} "
+                + $"{alike.Key.Protocol} dport {ForwardProbe.Port} fib daddr type local numgen inc mod {alike.Count()} "
+                + $"vmap {Set(alike.Select(static (probe, turn) => $"{turn} : goto probe_{probe.Id}"))}");
+        }
+
+        foreach (var probe in probes)
+        {
+            Add($"counter {probe.ArrivedCounter}");
+            Add($"counter {probe.PassedCounter}");
+            Add($"chain probe_{probe.Id}", $"counter name \"{probe.ArrivedCounter}\"",
+                $"ct mark set {Hex(FlowMark.Probe)}",
+                $"meta l4proto {probe.Protocol} dnat {Ip(probe.Server.IsIPv6)} to {probe.Server}");
+            Add("chain probed", $"{To(probe.Server)} {probe.Protocol} dport {probe.Server.Port} "
+                + $"counter name \"{probe.PassedCounter}\"");
+        }
+
+        Add("chain counting", $"ct mark {Hex(FlowMark.Probe)} goto probed");
+        Add("chain probed", "drop");
     }
 
     // The copy of a young connection may arrive after its packets, so these are dropped for a while before the reset.

@@ -10,6 +10,9 @@ public static class FlowMark
 {
     public const uint Prefix = 0x4A00_0000, PrefixMask = 0xFF00_0000, Mirrored = 0x80_0000, IdMask = Mirrored - 1;
 
+    /// <summary>The mark of a <see cref="ForwardProbe"/>. No server has its id.</summary>
+    public const uint Probe = Prefix;
+
     public static bool IsMirrored(uint mark) => (mark & ~IdMask) == (Prefix | Mirrored);
 }
 
@@ -40,7 +43,7 @@ public sealed record ForwardedService(
     public static ImmutableArray<ForwardedService> In(ConfigurationDocument document)
     {
         if (document.Services.All(static service => service.Mode != ServiceMode.Forward)) return [];
-        var (topology, taken) = (new ServiceTopology(document), new HashSet<uint>());
+        var (topology, taken) = (new ServiceTopology(document), new HashSet<uint> { FlowMark.Probe & FlowMark.IdMask });
         return
         [
             .. from service in topology.Services

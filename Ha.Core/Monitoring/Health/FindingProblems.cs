@@ -14,8 +14,9 @@ internal static class FindingProblems
         group.ActiveOn.Select(node => Find(cluster, ServiceFinding.ConntrackFull, node)).OfType<ServiceFinding>()
             .Select(finding => Of(finding) with { Level = VerdictLevel.Down, Group = group.Id }).FirstOrDefault();
 
+    /// <summary>A node's finding about its own host.</summary>
     public static ServiceFinding? Find(ClusterSnapshot cluster, string kind, string node) =>
-        cluster.ServiceFindings.FirstOrDefault(finding => finding.Kind == kind && finding.Node == node);
+        cluster.ServiceFindings.FirstOrDefault(found => (found.Kind, found.Node, found.Resource) == (kind, node, node));
 
     // With a peer, a lost configuration is about to be replaced.
     private static bool IsOutage(ClusterSnapshot cluster, ServiceFinding finding) =>

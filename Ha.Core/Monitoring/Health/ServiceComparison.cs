@@ -16,15 +16,19 @@ public sealed class ServiceComparison
     /// <summary>How long a service that moves with its virtual IP may take to serve its first client.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
 
+    /// <summary>Nodes that get the same forward rule at once report it up to this far apart.</summary>
+    private static readonly TimeSpan FindingSpread = TimeSpan.FromSeconds(4);
+
     private readonly HiddenFaults hidden = new();
     private readonly BlockedPorts blocked = new();
     private DateTimeOffset? groupChangedAt;
     private MonotonicTime activeSince;
+    private MonotonicTime? droppingSince;
     private Message? lastFault;
-    private bool hasLostBackendWhileActive;
+    private bool hasLostBackendWhileActive, dropsClients;
 
     /// <summary>Whether the last fault needs no repetition: the nodes see a firewall rule at the same time.</summary>
-    public bool IsConclusive => blocked.IsPartlyClosed;
+    public bool IsConclusive => blocked.IsPartlyClosed || dropsClients;
 
     /// <summary>Why the group should not run on the snapshot's node; null if there is no reason.</summary>
     /// <param name="cluster">The current snapshot, with the results of the service probes.</param>
@@ -35,8 +39,11 @@ public sealed class ServiceComparison
         hidden.RecordBackends(cluster);
         if (group is { State: GroupState.Active, ActiveOn: [var active] } && !cluster.Maintenance)
         {
-            return lastFault =
-                Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster) ?? FindLargePacketLoss(cluster);
+            var dropping = FindDroppedForwarding(cluster, group, active);
+            droppingSince = dropping is null || active != cluster.Node ? null : droppingSince ?? now;
+            dropsClients = now - droppingSince >= FindingSpread;
+            return lastFault = Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster)
+                ?? FindLargePacketLoss(cluster) ?? dropping;
         }
 
         // A node that recovered during a slow move would attract the group again.
@@ -51,6 +58,13 @@ public sealed class ServiceComparison
     // Every probe of a port is a small packet.
     private static Message? FindLargePacketLoss(ClusterSnapshot cluster) =>
         FindOnlyHere(cluster, ServiceFinding.LargePacketsLost);
+
+    // A rule may drop only the probes, so the group leaves a node only if clients fail there too.
+    private static Message? FindDroppedForwarding(ClusterSnapshot cluster, GroupSnapshot group, string active) =>
+        FindOnlyHere(cluster, ServiceFinding.ForwardingAtRisk) is { } fault && cluster.Services.Any(service =>
+            service.IsMirrored is not null && ServiceName.Carries(group, service)
+            && (active != cluster.Node || cluster.ServiceFindings.Any(found => found.Node == active
+                && found.Kind == ServiceFinding.NotForwarded && found.Services.Contains(service.Id)))) ? fault : null;
 
     private static Message? FindOnlyHere(ClusterSnapshot cluster, string kind) =>
         FindingProblems.Find(cluster, kind, cluster.Node) is { } own && cluster.Nodes.Any(node =>

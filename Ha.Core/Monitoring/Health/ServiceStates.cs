@@ -6,7 +6,7 @@ namespace Ha.Core.Monitoring.Health;
 /// <summary>Why the clients of one service fail although its virtual IP is available.</summary>
 internal sealed record ServiceFault(string Cause)
 {
-    /// <summary>For a failing port, the last success of its probe; otherwise null.</summary>
+    /// <summary>The last time at which it is known to have worked; null if there is none.</summary>
     public DateTimeOffset? LastSuccess { get; init; }
 
     /// <summary>How long the fault had lasted when it was reported.</summary>
@@ -70,7 +70,8 @@ public sealed class ServiceStates
         return findings[service.Id].FirstOrDefault(static found => !IsPending(found)) switch
         {
             null => null,
-            { Kind: ServiceFinding.NotForwarded or ServiceFinding.NoListener } found => new(found.Sentence),
+            { Kind: ServiceFinding.NotForwarded or ServiceFinding.NoListener } found =>
+                new(found.Sentence) { LastSuccess = found.Since },
             _ => new(HealthCertificateRejected(service.Id).Text),
         };
     }

@@ -27,9 +27,8 @@ public static class UnfitTargets
     private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
         (MissingRoutes.OfStandby(cluster, group, node) ?? MissingRoutes.WithSmallerMtu(cluster, group, node))
             is { } unfit ? $"{unfit.Against}; {unfit.Remedy}"
-        : cluster.ServiceFindings.FirstOrDefault(found => found.Kind == ServiceFinding.ForwardingAtRisk
-            && (found.Node, found.Resource) == (node, node) && !group.ActiveOn.Contains(node)
-            && cluster.Services.Any(service => ServiceName.Carries(group, service))) is { } blocked
+        : FindingProblems.Find(cluster, ServiceFinding.ForwardingAtRisk, node) is { } blocked
+            && !group.ActiveOn.Contains(node) && cluster.Services.Any(service => ServiceName.Carries(group, service))
             ? $"{blocked.Sentence}; {blocked.Remedy}" : null;
 
     private static IEnumerable<string> TargetsOf(OperatorCommand command, ClusterSnapshot cluster, GroupSnapshot group)

@@ -28,8 +28,7 @@ public sealed class KernelRulesTests
         foreach (var port in (int[])[514, 515])
         {
             var service = ClosedPortTests.Service(port);
-            Assert.True(host.Run(() => rules.Apply([new(service, service.Servers, [])], [], 0, default)),
-                rules.Error);
+            Assert.True(host.Run(() => rules.Apply([new(service, service.Servers, [])], [], default)), rules.Error);
             Assert.Contains(ForwardRules.CounterName(FlowCounter.Chosen, (uint)port), host.Run(rules.ReadCounters));
         }
 

@@ -48,6 +48,49 @@ public sealed class ServiceFailoverTests
         Assert.Equal(holders, cluster.Holders);
     }
 
+    [Theory]
+    [InlineData("s1", true, "s1 s2", "s1")]
+    [InlineData("s1", false, "s1", "")]
+    [InlineData("s2", false, "s1", "s2")]
+    [InlineData("s1 s2", true, "s1", "")]
+    [InlineData("", true, "s1", "")]
+    public void ForwardChainDropsProbes_FailsOverIfClientsFailToo_AndBackOnlyAfterTheRepair(
+        string dropping, bool clientsFail, string holders, string unhealthy)
+    {
+        var cluster = new ProbedCluster(failback: true);
+        var nodes = dropping.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var (began, isRepaired) = (cluster.Cluster.Now, false);
+        cluster.Distort = snapshot => isRepaired ? snapshot : snapshot with
+        {
+            Services =
+            [
+                new("db", HaproxyCluster.Haproxy, [new("192.168.1.100", 5432, HaproxyCluster.Address)], 1)
+                {
+                    IsMirrored = true,
+                },
+            ],
+            // Each further node reports the rule later.
+            ServiceFindings =
+            [
+                .. nodes.Where((_, index) => cluster.Cluster.Now - began >= TimeSpan.FromSeconds(3 * index))
+                    .Select(static node => new ServiceFinding(node, node, ServiceFinding.ForwardingAtRisk, "may", "")),
+                .. cluster.Cluster.HoldersOf(HaproxyCluster.Address).Where(node => clientsFail && node == "s1")
+                    .Select(static node =>
+                        new ServiceFinding(node, "db", ServiceFinding.NotForwarded, "does", "") { Services = ["db"] }),
+            ],
+        };
+
+        cluster.Run(7);
+        Assert.Equal(holders, cluster.Holders);
+        cluster.Run(30);
+        Assert.Equal((holders, unhealthy), (cluster.Holders,
+            string.Join(' ', cluster.Cluster.Names.Where(node => cluster.StateOn(node) != CheckState.Healthy))));
+
+        isRepaired = true;
+        cluster.Run(7);
+        Assert.EndsWith("s1", cluster.Holders, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void FullConntrackTableAdmitsOneProbe_TheFailoverIsNotDelayed()
     {
