@@ -11,6 +11,8 @@ internal readonly record struct CheckFinding(bool IsGood, string Text)
 
     public bool IsConclusive { get; init; }
 
+    public bool SparesConnections { get; init; }
+
     public static CheckFinding Good(Message result) => new(true, result.Text);
 
     public static CheckFinding Bad(Message result) => new(false, result.Text);

@@ -95,7 +95,7 @@ internal sealed class HealthChecks : IDisposable
         {
             Number = request.Number, IsGood = finding.IsGood, Duration = Stopwatch.GetElapsedTime(begin),
             Output = ProgramOutput.Mask(finding.Text, request.Check.Parameters, request.Check.Arguments),
-            IsConclusive = finding.IsConclusive,
+            IsConclusive = finding.IsConclusive, SparesConnections = finding.SparesConnections,
         });
     }
 

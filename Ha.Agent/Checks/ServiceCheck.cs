@@ -22,7 +22,11 @@ internal sealed class ServiceCheck(
 
     public CheckFinding Probe(CheckAttempt attempt) =>
         FindFault(attempt.Check.Group!) is var (fault, history) && !IsOverloaded(history)
-            ? CheckFinding.Bad(fault) with { IsConclusive = history.Comparison.IsConclusive }
+            ? CheckFinding.Bad(fault) with
+            {
+                IsConclusive = history.Comparison.IsConclusive,
+                SparesConnections = history.Comparison.SparesConnections,
+            }
             : CheckFinding.Good(ServiceCheckMessages.ServiceCheckPassed());
 
     // An overload would follow the virtual IP to the idle standby. Requests that wait for unreachable servers also

@@ -12,10 +12,13 @@ internal sealed class FlowCensus : IDisposable
     /// <summary>The pause after a listing, in multiples of its CPU time.</summary>
     private const int Pause = 100, Tickles = 3;
 
+    private const int MaxClients = 8192;
+
     private static readonly TimeSpan MinInterval = TimeSpan.FromSeconds(2);
 
     private readonly FlowTable table = new();
     private readonly Dictionary<UInt128, HeldAddress> tickledFrom = [];
+    private readonly HashSet<UInt128> clients = [];
     private TickleSender? resets;
 
     public MonotonicTime Next { get; private set; }
@@ -42,7 +45,9 @@ internal sealed class FlowCensus : IDisposable
         void Judge(Flow flow, FlowState state)
         {
             var isOwned = owned.Contains(flow.Original.Target);
-            if ((flow.Mark & FlowMark.PrefixMask) != FlowMark.Prefix)
+            var isForwarded = (flow.Mark & FlowMark.PrefixMask) == FlowMark.Prefix;
+            if (isForwarded && clients.Count < MaxClients) clients.Add(flow.Original.Source);
+            if (!isForwarded)
             {
                 if (isOwned && (flow.IsUdp || state == FlowState.SynSent) && ServiceOf(flow) is not null)
                     ended.Add(flow);
@@ -65,6 +70,10 @@ internal sealed class FlowCensus : IDisposable
                     services.Find(one => one.Service.Serves(new(ClientConnection.Show(address), port), flow.IsUdp));
         }
     }
+
+    /// <summary>Whether one of these has had a connection. Without any client, or with a crowd, all count.</summary>
+    public bool KnowsAny(IEnumerable<UInt128> addresses) =>
+        clients.Count is 0 or MaxClients || clients.Overlaps(addresses);
 
     /// <summary>Provokes the resets of ended connections.</summary>
     /// <returns>When it is due again; never if all are done.</returns>

@@ -17,11 +17,14 @@ internal sealed class ForwardProbes
     /// <summary>The first probe that this node drops; null if there is none, or if no peer sends any.</summary>
     public ForwardProbe? Dropped { get; private set; }
 
+    /// <summary>The services of which a probe is dropped, or has not passed yet.</summary>
+    public HashSet<string> Unproven { get; private set; } = [];
+
     /// <param name="peersOf">The peers' own addresses on the link of a virtual IP.</param>
     public void Send(List<ForwardProbe> probes, Func<IPAddress, IEnumerable<IPAddress>> peersOf)
     {
         turn = (turn + 1) % SourcePorts;
-        foreach (var probe in probes)
+        foreach (var probe in probes.DistinctBy(static probe => probe.Id))
         {
             foreach (var peer in peersOf(IPAddress.Parse(probe.Address))) Send(peer, probe.Protocol == "udp");
         }
@@ -30,15 +33,19 @@ internal sealed class ForwardProbes
     public void Read(
         List<ForwardProbe> probes, Dictionary<string, (long Packets, long Bytes)> counters, MonotonicTime now)
     {
-        tallies = probes.ToDictionary(static probe => probe.Id, probe =>
+        tallies = probes.DistinctBy(static probe => probe.Id).ToDictionary(static probe => probe.Id, probe =>
         {
             var read = new Tally(counters.GetValueOrDefault(probe.ArrivedCounter).Packets,
                 counters.GetValueOrDefault(probe.PassedCounter).Packets, Misses: 0, now);
-            return !tallies.TryGetValue(probe.Id, out var last) || read.Passed > last.Passed ? read
-                : read.Arrived > last.Arrived ? read with { Misses = last.Misses + 1 }
-                : now - last.At < ForwardingFindings.Memory ? read with { Misses = last.Misses, At = last.At } : read;
+            return !tallies.TryGetValue(probe.Id, out var last) ? read
+                : read.Passed > last.Passed ? read with { HasPassed = true }
+                : read.Arrived > last.Arrived ? read with { Misses = last.Misses + 1, HasPassed = last.HasPassed }
+                : now - last.At < ForwardingFindings.Memory ? last with { Arrived = read.Arrived, Passed = read.Passed }
+                : read;
         });
-        Dropped = probes.Find(probe => tallies[probe.Id].Misses >= ForwardingFindings.MinDropped);
+        Dropped = probes.Find(probe => tallies[probe.Id].IsDropped);
+        Unproven = [.. probes.Where(probe => tallies[probe.Id] is { IsDropped: true } or { HasPassed: false })
+            .Select(static probe => probe.Service)];
     }
 
     private void Send(IPAddress peer, bool isUdp)
@@ -62,5 +69,10 @@ internal sealed class ForwardProbes
 
     /// <param name="Misses">The consecutive readings in which probes have arrived, and none has passed.</param>
     /// <param name="At">The time of the last probe.</param>
-    private readonly record struct Tally(long Arrived, long Passed, long Misses, MonotonicTime At);
+    private readonly record struct Tally(long Arrived, long Passed, long Misses, MonotonicTime At)
+    {
+        public bool HasPassed { get; init; }
+
+        public bool IsDropped => Misses >= ForwardingFindings.MinDropped;
+    }
 }

@@ -6,15 +6,17 @@ namespace Ha.Agent.Forwarding;
 
 /// <summary>What the kernel has counted for a server or a service.</summary>
 /// <param name="Passed">The connections that the firewall has not dropped.</param>
-internal readonly record struct FlowCounts(long Connections, long Passed, long BytesIn, long BytesOut)
+/// <param name="Replies">The first replies of connections, whether or not the firewall has dropped them.</param>
+internal readonly record struct FlowCounts(long Connections, long Passed, long BytesIn, long BytesOut, long Replies)
 {
     public static FlowCounts operator +(FlowCounts left, FlowCounts right) => new(left.Connections + right.Connections,
-        left.Passed + right.Passed, left.BytesIn + right.BytesIn, left.BytesOut + right.BytesOut);
+        left.Passed + right.Passed, left.BytesIn + right.BytesIn, left.BytesOut + right.BytesOut,
+        left.Replies + right.Replies);
 
     /// <summary>The growth. Counters that have fallen were recreated, and began at zero.</summary>
     public FlowCounts Since(FlowCounts earlier) => Connections < earlier.Connections || BytesIn < earlier.BytesIn
         || BytesOut < earlier.BytesOut ? this : new(Connections - earlier.Connections, Passed - earlier.Passed,
-            BytesIn - earlier.BytesIn, BytesOut - earlier.BytesOut);
+            BytesIn - earlier.BytesIn, BytesOut - earlier.BytesOut, Replies - earlier.Replies);
 }
 
 /// <summary>Presents the kernel's counters as those of HAProxy, which charts and drains read. Thread-safe.</summary>
@@ -43,7 +45,8 @@ internal sealed class ForwardedTraffic
             (long Packets, long Bytes) Of(FlowCounter counter) =>
                 counters.GetValueOrDefault(ForwardRules.CounterName(counter, id));
             var (tally, current) = (tallies[id], new FlowCounts(Of(FlowCounter.Chosen).Packets,
-                Of(FlowCounter.Passed).Packets, Of(FlowCounter.Sent).Bytes, Of(FlowCounter.Received).Bytes));
+                Of(FlowCounter.Passed).Packets, Of(FlowCounter.Sent).Bytes, Of(FlowCounter.Received).Bytes,
+                Of(FlowCounter.Replied).Packets));
             var added = readAt is null ? default : current.Since(tally.Last);
             (tally.Last, tally.Total) = (current, tally.Total + added);
             tally.Rate = (long)(added.Connections / Math.Max(1, (now - readAt)?.TotalSeconds ?? 1));

@@ -9,6 +9,7 @@ using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Contracts;
+using Ha.Core.Monitoring.Health;
 using Ha.Core.Primitives;
 
 namespace Ha.Agent.Forwarding;
@@ -30,6 +31,7 @@ internal sealed class Forwarder : IDisposable
     private readonly DatagramChecks checks;
     private readonly ForwardedTraffic traffic = new();
     private readonly ForwardProbes probes = new();
+    private readonly CleanupDetector cleanups = new();
     private readonly ForwardingFindings findings;
     private readonly ConcurrentQueue<uint> followed = new();
     private volatile Situation? situation;
@@ -199,10 +201,13 @@ internal sealed class Forwarder : IDisposable
         if (rules.Error is null && (hasChanged || now >= countAt))
         {
             var (counters, ways) = (rules.ReadCounters(), ForwardProbe.Of(selected));
-            findings.Read(serving, traffic.Read(services, counters, now), now, DateTimeOffset.UtcNow);
-            checks.ReadRejections(counters, now);
             probes.Read(ways, counters, now);
             probes.Send(ways, PeersOf);
+            findings.Read(serving, new(now, DateTimeOffset.UtcNow, traffic.Read(services, counters, now),
+                service => !probes.Unproven.Contains(service),
+                service => kernel.Census.KnowsAny(rules.ReadArrivals(service)), rules.ReadFirewallRevision));
+            if (view.Cluster() is { } cluster && cleanups.HasNew(cluster)) findings.ForgetLostReplies();
+            checks.ReadRejections(counters, now);
             countAt = now + CountInterval;
         }
 

@@ -7,6 +7,14 @@ using static Ha.Core.Catalog.ForwardingMessages;
 
 namespace Ha.Agent.Forwarding;
 
+/// <summary>One reading of the kernel's counters, and what can be looked up if they show a fault.</summary>
+/// <param name="Growth">That of each service, by its id.</param>
+/// <param name="PassesProbes">Whether the probes of a service are known to pass this node.</param>
+/// <param name="HasKnownClient">Whether a client that has passed before has just tried a service.</param>
+/// <param name="FirewallRevision">Changes with the rules of other programs.</param>
+internal sealed record ForwardingReading(MonotonicTime At, DateTimeOffset Wall, Dictionary<string, FlowCounts> Growth,
+    Func<string, bool> PassesProbes, Func<ForwardedService, bool> HasKnownClient, Func<long> FirewallRevision);
+
 /// <summary>Finds out from counters why forwarded clients fail although the health checks pass.</summary>
 internal sealed class ForwardingFindings(string node)
 {
@@ -22,47 +30,69 @@ internal sealed class ForwardingFindings(string node)
     private Dictionary<string, History> histories = [];
     private DateTimeOffset? readAt;
 
+    // No probe has a reply, so a node without clients remembers this until its firewall changes.
+    private (string Service, long Firewall)? lostReplies;
+
     /// <param name="serving">The services whose clients arrive here.</param>
-    public void Read(List<SelectedServers> serving, Dictionary<string, FlowCounts> growth, MonotonicTime now,
-        DateTimeOffset wall)
+    public void Read(List<SelectedServers> serving, ForwardingReading reading)
     {
         histories = serving.Where(static one => !one.Targets.IsEmpty).ToDictionary(static one => one.Service.Id,
-            one => Advance(histories.GetValueOrDefault(one.Service.Id), one, growth[one.Service.Id], now));
-        readAt = wall;
+            one => Advance(histories.GetValueOrDefault(one.Service.Id), one, reading));
+        readAt = reading.Wall;
+        if (histories.FirstOrDefault(one => one.Value.LostReplies >= MinDropped && reading.Growth[one.Key].Replies > 0)
+            .Key is { } failing) lostReplies = (failing, reading.FirewallRevision());
+        else if (lostReplies is var (service, firewall) && (!reading.Growth.TryGetValue(service, out var counts)
+            || counts.BytesOut > 0 || reading.FirewallRevision() != firewall)) ForgetLostReplies();
     }
+
+    /// <summary>An operator has confirmed the repair.</summary>
+    public void ForgetLostReplies() => lostReplies = null;
 
     /// <param name="error">Why the rules cannot be installed.</param>
     /// <param name="dropped">A probe that does not pass this node.</param>
     /// <param name="open">The connections of each server id.</param>
     public IEnumerable<ServiceFinding> Find(
-        List<SelectedServers> serving, string? error, ForwardProbe? dropped, Dictionary<uint, int> open)
+        List<SelectedServers> serving, string? error, ForwardProbe? dropped, Dictionary<uint, int> open) =>
+        error is not null ? [Finding(node, ForwardingRulesFailed(node, error), ForwardingRulesRemedy(), serving)]
+        : serving.Select(one => Find(one, open)).Append(FindRisk(dropped)).OfType<ServiceFinding>();
+
+    private History Advance(History history, SelectedServers selected, ForwardingReading reading)
     {
-        if (error is not null)
-            return [Finding(node, ForwardingRulesFailed(node, error), ForwardingRulesRemedy(), serving)];
-        var found = serving.Select(one => Find(one, open)).OfType<ServiceFinding>();
-        return dropped is null ? found : found.Append(Finding(node, ForwardingProbesDropped(node, dropped.Service),
-            ForwardingRisks.IsOnFilteringBridge(dropped.Server with { Host = dropped.Address })
-                ? ForwardingBridgeRemedy() : ForwardingFirewallRemedy()));
+        var (counts, now) = (reading.Growth[selected.Service.Id], reading.At);
+        var passesProbes = reading.PassesProbes(selected.Service.Id);
+        var isRepaired = passesProbes && !history.PassesProbes;
+        if (history.Of?.IsSameAs(selected) != true || now - history.At >= Memory || isRepaired) history = default;
+        if (counts == default) return history with { PassesProbes = passesProbes };
+        var dropped = counts.Passed > 0 ? 0 : history.Dropped + Math.Sign(counts.Connections);
+        var isSameFault = dropped == 0 ? history.UnansweredSince is not null
+            : history.DropsKnownClient || history.Dropped is > 0 and < MinDropped;
+        return new(selected, now)
+        {
+            Dropped = dropped, PassesProbes = passesProbes, Since = isSameFault ? history.Since : readAt,
+            DropsKnownClient =
+                dropped >= MinDropped && (history.DropsKnownClient || reading.HasKnownClient(selected.Service)),
+            LostReplies = counts.BytesOut > 0 ? 0 : history.LostReplies + Math.Sign(counts.Replies),
+            UnansweredSince = counts.BytesOut > 0 ? null : history.UnansweredSince ?? (counts.Passed > 0 ? now : null),
+        };
     }
 
-    private History Advance(History history, SelectedServers selected, FlowCounts counts, MonotonicTime now)
-    {
-        if (history.Of?.IsSameAs(selected) != true || now - history.At >= Memory) history = default;
-        if (counts == default) return history;
-        var dropped = counts.Passed > 0 ? 0 : history.Dropped + Math.Sign(counts.Connections);
-        var isSameFault = dropped > 0 ? history.Dropped > 0 : history.UnansweredSince is not null;
-        return new(selected, dropped,
-            counts.BytesOut > 0 ? null : history.UnansweredSince ?? (counts.Passed > 0 ? now : null), now,
-            isSameFault ? history.Since : readAt);
-    }
+    private ServiceFinding? FindRisk(ForwardProbe? dropped) => dropped is not null
+        ? Finding(node, ForwardingProbesDropped(node, dropped.Service),
+            ForwardingRisks.IsOnFilteringBridge(dropped.Server with { Host = dropped.Address })
+                ? ForwardingBridgeRemedy() : ForwardingFirewallRemedy())
+        : lostReplies is var (service, _)
+            ? Finding(node, ForwardingRepliesWereDropped(node, service), ForwardingFirewallRemedy()) : null;
 
     private ServiceFinding? Find(SelectedServers selected, Dictionary<uint, int> open)
     {
         var (service, history) = (selected.Service, histories.GetValueOrDefault(selected.Service.Id));
-        if (history.Dropped >= MinDropped && ForwardingRisks.IsOnFilteringBridge(service.Listeners[0].Address))
+        if (history is { DropsKnownClient: true, PassesProbes: true })
+            return Finding(service.Id, ForwardingDroppedSome(node, service.Id), ForwardingDroppedSomeRemedy());
+        if (history.DropsKnownClient && ForwardingRisks.IsOnFilteringBridge(service.Listeners[0].Address))
             return Failure(ForwardingDroppedByBridge(node, service.Id), ForwardingBridgeRemedy());
-        if (history.Dropped >= MinDropped)
-            return Failure(ForwardingDropped(node, service.Id), ForwardingFirewallRemedy());
+        if (history.DropsKnownClient) return Failure(ForwardingDropped(node, service.Id), ForwardingFirewallRemedy());
+        if (history.LostReplies >= MinDropped)
+            return Failure(ForwardingRepliesDropped(node, service.Id), ForwardingFirewallRemedy());
 
         // A UDP server need not reply.
         if (history.At - history.UnansweredSince >= MinUnanswered
@@ -82,9 +112,23 @@ internal sealed class ForwardingFindings(string node)
         new(node, subject, failing.Count > 0 ? ServiceFinding.NotForwarded : ServiceFinding.ForwardingAtRisk,
             problem.Text, remedy.Text) { Services = [.. failing.Select(static one => one.Service.Id)] };
 
-    /// <param name="Dropped">The consecutive readings in which no new client has passed.</param>
     /// <param name="At">The time of the last traffic.</param>
-    /// <param name="Since">The last reading before the fault.</param>
-    private readonly record struct History(
-        SelectedServers? Of, int Dropped, MonotonicTime? UnansweredSince, MonotonicTime At, DateTimeOffset? Since);
+    private readonly record struct History(SelectedServers? Of, MonotonicTime At)
+    {
+        /// <summary>The consecutive readings in which no new client has passed.</summary>
+        public int Dropped { get; init; }
+
+        /// <summary>The same for the servers' first replies.</summary>
+        public int LostReplies { get; init; }
+
+        /// <summary>A firewall that drops only strangers does its job.</summary>
+        public bool DropsKnownClient { get; init; }
+
+        public bool PassesProbes { get; init; }
+
+        public MonotonicTime? UnansweredSince { get; init; }
+
+        /// <summary>The last reading before the fault.</summary>
+        public DateTimeOffset? Since { get; init; }
+    }
 }

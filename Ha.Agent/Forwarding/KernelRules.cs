@@ -28,6 +28,17 @@ internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action
 
     public Dictionary<string, (long Packets, long Bytes)> ReadCounters() => listing.CountersOf(ForwardRules.Table);
 
+    /// <inheritdoc cref="RuleListing.ForeignRevision"/>
+    public long ReadFirewallRevision() => listing.ForeignRevision();
+
+    /// <summary>The clients that have just tried to reach a service, whether or not they have passed.</summary>
+    public IEnumerable<UInt128> ReadArrivals(ForwardedService service) =>
+        from isSix in service.Listeners.Select(static listener => listener.Address.IsIPv6).Distinct()
+        from key in listing.ElementsOf(ForwardRules.Table, ForwardRules.Arrivals(isSix))
+        let id = BitConverter.ToUInt32(key, key.Length - sizeof(uint)) & FlowMark.IdMask
+        where service.Servers.Any(server => server.Id == id)
+        select ClientConnection.ReadAddress(key.AsSpan(..^sizeof(uint)));
+
     /// <param name="links">The interfaces with an IPv4 address.</param>
     /// <returns>Whether the rules have changed.</returns>
     public bool Apply(List<SelectedServers> services, IEnumerable<NetworkInterface> links, MonotonicTime now)

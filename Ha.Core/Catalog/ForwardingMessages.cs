@@ -21,6 +21,18 @@ public static class ForwardingMessages
     public static Message ForwardingDropped(string node, string service) =>
         Message.Of($"the firewall of {node} drops the clients of service {service}");
 
+    public static Message ForwardingDroppedSome(string node, string service) =>
+        Message.Of($"the firewall of {node} drops the latest clients of service {service}, but not its peers' probes");
+
+    public static Message ForwardingDroppedSomeRemedy() =>
+        Message.Of($"check the source addresses in the forward chain, unless you have blocked these clients");
+
+    public static Message ForwardingRepliesDropped(string node, string service) =>
+        Message.Of($"the firewall of {node} drops the replies to the clients of service {service}");
+
+    public static Message ForwardingRepliesWereDropped(string node, string service) =>
+        Message.Of($"the firewall of {node} has not changed since it dropped the replies of service {service}");
+
     public static Message ForwardingDroppedByBridge(string node, string service) =>
         Message.Of($"the bridge or the firewall of {node} drops the clients of service {service}");
 

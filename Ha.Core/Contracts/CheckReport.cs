@@ -22,6 +22,10 @@ public enum CheckVerdict
 public sealed record CheckReport(string Id, CheckState State, string Detail, DateTimeOffset Since,
     [property: JsonPropertyName("story")] string LastChange)
 {
+    /// <summary>Whether the node can drain its connections despite the last failure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SparesConnections { get; init; }
+
     /// <summary>How the check counts for placement.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public CheckVerdict Verdict => VerdictOf(State);

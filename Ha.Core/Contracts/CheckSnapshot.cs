@@ -33,4 +33,9 @@ public sealed record CheckSnapshot
 /// <param name="State">The state of the check.</param>
 /// <param name="Detail">The result of the last relevant probe; may be empty.</param>
 /// <param name="Since">When the state last changed, by that node's clock, UTC; null if unknown.</param>
-public sealed record CheckOnNode(string Node, CheckState State, string Detail, DateTimeOffset? Since);
+public sealed record CheckOnNode(string Node, CheckState State, string Detail, DateTimeOffset? Since)
+{
+    /// <summary>Whether the node can drain its connections despite the last failure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SparesConnections { get; init; }
+}

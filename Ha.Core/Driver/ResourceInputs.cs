@@ -38,6 +38,9 @@ public sealed class CheckCompleted : ClusterInput
     /// <summary>Whether this failure makes the check unhealthy, whatever its <c>fall</c> is.</summary>
     public bool IsConclusive { get; init; }
 
+    /// <summary>Whether the node can drain its connections despite this failure.</summary>
+    public bool SparesConnections { get; init; }
+
     /// <summary>One line for operators, at most 2 KiB.</summary>
     public required string Output { get; init; }
 

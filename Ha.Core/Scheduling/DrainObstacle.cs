@@ -11,7 +11,7 @@ namespace Ha.Core.Scheduling;
 public sealed record DrainObstacle(string Id, bool IsCheck)
 {
     /// <summary>Finds the first obstacle on one node; null if it may drain.</summary>
-    /// <param name="checkState">The state of a health check on that node.</param>
+    /// <param name="checkState">The state of a health check on that node; null if its fault spares connections.</param>
     /// <param name="runsElsewhere">Whether a resource is started on another node.</param>
     public static DrainObstacle? Find(ActiveConfiguration configuration, ResourceGroup group,
         Func<string, ResourceState?> resourceState, Func<string, CheckState?> checkState,
@@ -39,7 +39,7 @@ public sealed record DrainObstacle(string Id, bool IsCheck)
     internal static DrainObstacle? Find(
         ActiveConfiguration configuration, ResourceGroup group, ClusterState state, NodeSituation node) => Find(
         configuration, group, resource => configuration.ReportOf(resource, node.Resources)?.State,
-        check => node.Checks.FirstOrDefault(report => report.Id == check)?.State,
+        check => node.Checks.FirstOrDefault(report => report.Id == check && !report.SparesConnections)?.State,
         resource => state.Nodes.Any(other => other.Name != node.Name && other.Presence == NodePresence.Member
             && configuration.ReportOf(resource, other.Resources)?.State == ResourceState.Started));
 

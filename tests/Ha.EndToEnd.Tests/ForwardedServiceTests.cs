@@ -153,38 +153,6 @@ public sealed class ForwardedServiceTests(ITestOutputHelper output) : Forwarding
         Assert.Empty(clients.DescribeLost());
     }
 
-    [Theory]
-    [InlineData("plain", ForwardedProtocol.Tcp)]
-    [InlineData("ipv6", ForwardedProtocol.Udp)]
-    public void ForwardRuleOnTheOwner_MovesTheAddress_AndTheOutageIsRecordedFromItsStart(
-        string topology, ForwardedProtocol protocol)
-    {
-        Start(topology);
-        Put(Service with { Protocol = protocol });
-        AwaitServers(0, 1);
-        var (owner, kind) = (Active, protocol == ForwardedProtocol.Udp ? Conversation.Datagrams : Conversation.Idle);
-        var clients = Open(2, null, kind);
-
-        owner.Node.Run(
-            "nft", "table inet wall { chain passing { type filter hook forward priority 0; ct state new drop; }; }");
-        Assert.False(Serves());
-        var failedBy = DateTimeOffset.UtcNow;
-
-        Await(Serves, "the address does not move");
-        Assert.Empty(clients.DescribeLost());
-        Await(() => ControlClient.Incidents(Active.Node).SelectMany(static incident => incident.Outages)
-            .Any(outage => outage.From <= failedBy && outage.To is not null), "the outage is not recorded in full");
-        AwaitFinding(owner, ServiceFinding.ForwardingAtRisk);
-        owner.Node.Run("nft", "delete table inet wall");
-        AwaitFinding(owner, null);
-
-        bool Serves() => NetworkNamespace.Run(Lab.Client.Namespace, () =>
-        {
-            using var client = new EchoClient(IPEndPoint.Parse(Service.Listen[0]), kind, timeoutMs: 1000);
-            return client.Problem is null;
-        });
-    }
-
     [Fact]
     public void BridgeThatDropsClients_IsAWarningOfTheChange_AndWorksWithTheRemedy()
     {

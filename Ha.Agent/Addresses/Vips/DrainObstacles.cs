@@ -35,7 +35,7 @@ internal sealed class DrainObstacles(string node, Func<ActiveConfiguration> conf
         return byGroup[group.Id] = DrainObstacle.Find(active, group,
             resource => resources![resource].FirstOrDefault(on => on.Node == node)?.State,
             check => cluster.Checks.FirstOrDefault(shown => shown.Id == check)?.Nodes
-                .FirstOrDefault(on => on.Node == node)?.State,
+                .FirstOrDefault(on => on.Node == node && !on.SparesConnections)?.State,
             resource => resources![resource].Any(on => on.Node != node && on.State == ResourceState.Started));
     }
 }

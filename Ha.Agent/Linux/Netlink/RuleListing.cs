@@ -20,7 +20,8 @@ internal sealed class RuleListing : IDisposable
 {
     public const byte Inet = 1;
 
-    private const ushort GetTables = 0xA01, GetChains = 0xA04, GetRules = 0xA07, GetObjects = 0xA13;
+    private const ushort GetTables = 0xA01, GetChains = 0xA04, GetRules = 0xA07, GetElements = 0xA0D;
+    private const ushort GetObjects = 0xA13;
     private const int Counter = 1, InputHook = 1;
 
     private const byte Netdev = 5;
@@ -74,14 +75,43 @@ internal sealed class RuleListing : IDisposable
         return counters;
     }
 
+    /// <summary>The keys of a set.</summary>
+    public List<byte[]> ElementsOf(string table, string set)
+    {
+        List<byte[]> keys = [];
+        List(GetElements, Inet, table, found =>
+        {
+            for (var rest = Find(found, 3); Find(rest, 1) is { IsEmpty: false } element;
+                rest = rest[(AttributeHeaderLength + element.Length)..])
+                keys.Add(Find(Find(element, 1), 1).ToArray());
+        }, set);
+        return keys;
+    }
+
+    /// <summary>A value that changes with the rules and policies of other programs.</summary>
+    public long ForeignRevision()
+    {
+        var revision = new HashCode();
+        // A table's handle, a chain's policy and a rule's handle.
+        ReadOnlySpan<(ushort, ushort)> attributes = [(GetTables, 4), (GetChains, 5), (GetRules, 3)];
+        foreach (var (type, attribute) in attributes)
+        {
+            List(type, family: 0, table: null, found =>
+            {
+                if (!IsOwn(found)) revision.Add(FindBigEndian(found, attribute));
+            });
+        }
+
+        return revision.ToHashCode();
+    }
+
     /// <summary>An input chain filters if it has a rule or the policy drop, and is not one of the agent's.</summary>
     public InputFilter ReadInputFilter()
     {
         var (chains, filters, testsType) = (new HashSet<(string Table, string)>(), false, false);
         List(GetChains, family: 0, table: null, chain =>
         {
-            if (FindBigEndian(Find(chain, 4), 1) != InputHook
-                || FindText(chain, 1).StartsWith("ha_", StringComparison.Ordinal)) return;
+            if (FindBigEndian(Find(chain, 4), 1) != InputHook || IsOwn(chain)) return;
             chains.Add((FindText(chain, 1), FindText(chain, 3)));
             filters |= Find(chain, 5) is [0, 0, 0, 0];
         });
@@ -97,6 +127,8 @@ internal sealed class RuleListing : IDisposable
     }
 
     public void Dispose() => socket.Dispose();
+
+    private static bool IsOwn(ReadOnlySpan<byte> part) => FindText(part, 1).StartsWith("ha_", StringComparison.Ordinal);
 
     private static bool TestsAddressType(ReadOnlySpan<byte> expressions)
     {
@@ -114,10 +146,11 @@ internal sealed class RuleListing : IDisposable
     }
 
     // The first attribute of each kind of object names its table.
-    private void List(ushort type, byte family, string? table, NetlinkReader read)
+    private void List(ushort type, byte family, string? table, NetlinkReader read, string? set = null)
     {
         var request = socket.Begin(type, NetlinkSocket.Dump, [family, 0, 0, 0]);
         if (table is not null) request.AddText(1, table);
+        if (set is not null) request.AddText(2, set);
         var errno = socket.Exchange(request, body =>
         {
             if (table is null || FindText(body[4..], 1) == table) read(body[4..]);

@@ -15,6 +15,9 @@ public enum FlowCounter
     Sent,
     Received,
 
+    /// <summary>The first replies of connections, before the firewall.</summary>
+    Replied,
+
     /// <summary>The ICMP errors with which a server reports a closed UDP port.</summary>
     Rejected,
 }
@@ -43,15 +46,18 @@ public sealed class ForwardRules
         Add("chain services", $"tcp option maxseg size {{ {KernelProbeSize}, {ProcessProbeSize} }} accept");
         Add("chain arriving", "type nat hook prerouting priority -110;", "fib daddr type local jump services");
         Add("chain local", "type nat hook output priority -110;", "fib daddr type local jump services");
+        List<uint> ids = [.. services.SelectMany(static one => one.Service.Servers).Select(static one => one.Id)];
+        Add("chain replying", "type filter hook forward priority -500;");
+        Count("chain replying", $"ct status & assured == 0 ct direction reply {IsForwarded} ",
+            FlowCounter.Replied, ids);
         Add("chain guard", ["type filter hook forward priority 0;", $"{IsForwarded} accept",
             .. unrouted.Select(static condition => $"{condition} drop")]);
         Add("chain untranslated", "type filter hook input priority -10;", "ct state established,related accept",
             $"tcp option maxseg size {ProcessProbeSize} accept");
-        List<uint> ids = [.. services.SelectMany(static one => one.Service.Servers).Select(static one => one.Id)];
         var others = $"ct mark & {Hex(FlowMark.PrefixMask)} != {Hex(FlowMark.Prefix)} accept";
         Add("chain counting", "type filter hook postrouting priority 0;", others);
         Add("chain leaving", "type nat hook postrouting priority 90;", others);
-        AddProbes(ForwardProbe.Of(services));
+        AddProbes([.. ForwardProbe.Of(services).DistinctBy(static probe => probe.Id)]);
         Count("chain counting", "ct direction original ", FlowCounter.Sent, ids);
         Count("chain counting", "ct direction reply ", FlowCounter.Received, ids);
         CountRejections(services);
@@ -62,6 +68,7 @@ public sealed class ForwardRules
         // A program on this node does not outlive it, and must not depend on where the virtual IP is.
         Add("chain leaving", $"fib saddr type local ct mark set ct mark & {Hex(~FlowMark.Mirrored)} masquerade");
         AddUnknown();
+        AddArrivals();
         foreach (var selected in services)
         {
             foreach (var family in selected.Service.Listeners.GroupBy(static listener => listener.Address.IsIPv6))
@@ -71,6 +78,9 @@ public sealed class ForwardRules
 
     /// <summary>The condition by which a firewall can recognize forwarded connections.</summary>
     public static string IsForwarded => $"ct mark & {Hex(FlowMark.PrefixMask)} == {Hex(FlowMark.Prefix)}";
+
+    /// <summary>The set with the address and the mark of each client that has just begun a connection.</summary>
+    public static string Arrivals(bool isSix) => $"arrivals_{Ip(isSix)}";
 
     public static string CounterName(FlowCounter counter, uint id) => $"{counter}_{id:x}".ToLowerInvariant();
 
@@ -216,6 +226,13 @@ public sealed class ForwardRules
         Add("chain probed", "drop");
     }
 
+    // A client that has passed is gone two readings later.
+    private void AddArrivals()
+    {
+        foreach (var (isSix, type) in (ReadOnlySpan<(bool, string)>)[(false, "ipv4_addr"), (true, "ipv6_addr")])
+            Add($"set {Arrivals(isSix)}", $"type {type} . mark; flags dynamic,timeout; size 1024; timeout 1500ms;");
+    }
+
     // The copy of a young connection may arrive after its packets, so these are dropped for a while before the reset.
     private void AddUnknown()
     {
@@ -288,6 +305,7 @@ public sealed class ForwardRules
         Add($"counter {counter}");
         Add($"chain server_{server.Id:x}", $"counter name \"{counter}\"",
             $"ct mark set {Hex(FlowMark.Prefix | (service.IsMirrored ? FlowMark.Mirrored : 0) | server.Id)}",
+            $"update @{Arrivals(address.IsIPv6)} {{ {Ip(address.IsIPv6)} saddr . ct mark }}",
             $"meta l4proto {{ tcp, udp }} dnat {Ip(address.IsIPv6)} to {(service.KeepsPort ? address.Host : address)}");
     }
 

@@ -74,6 +74,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
     {
         if (all.Find(other => other.UnderWay == probed.Number) is not { } check) return;
         check.UnderWay = 0;
+        if (!probed.IsGood) check.SparesConnections = probed.SparesConnections;
         var detail = check.Machine.Detail;
         if (check.Machine.Complete(probed.IsGood, probed.Output, step.At, probed.IsConclusive) is { } change)
             ReportChange(check, change, probed);
@@ -85,7 +86,10 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
 
     public ImmutableArray<CheckReport> Report() => all.Count == 0 ? []
         : [.. all.Select(check => new CheckReport(
-            check.Definition.Id, check.Machine.State, check.Machine.Detail, check.Since, check.LastChange.Text))];
+            check.Definition.Id, check.Machine.State, check.Machine.Detail, check.Since, check.LastChange.Text)
+        {
+            SparesConnections = check.SparesConnections,
+        })];
 
     /// <summary>Records a peer's changed check as the cause of the next transition.</summary>
     public void NotePeer(Peer peer, NodeReport report)
@@ -119,7 +123,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         var known = node == nodes.LocalName ? Report()
             : nodes.Find(nodes.IndexOf(node)) is { IsAlive: true, Report: { } report } ? report.Checks : [];
         return known.FirstOrDefault(other => other.Id == id) is { } check
-            ? new CheckOnNode(node, check.State, check.Detail, check.Since)
+            ? new(node, check.State, check.Detail, check.Since) { SparesConnections = check.SparesConnections }
             : new CheckOnNode(node, CheckState.Unknown, "", null);
     }
 
@@ -212,6 +216,8 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         public long UnderWay { get; set; }
 
         public DateTimeOffset Since { get; set; }
+
+        public bool SparesConnections { get; set; }
 
         /// <summary>The last change between healthy, unhealthy and unknown.</summary>
         public Message LastChange { get; set; } = Message.None;

@@ -25,10 +25,13 @@ public sealed class ServiceComparison
     private MonotonicTime activeSince;
     private MonotonicTime? droppingSince;
     private Message? lastFault;
-    private bool hasLostBackendWhileActive, dropsClients;
+    private bool hasLostBackendWhileActive, hasDroppedClients, dropsClients;
 
     /// <summary>Whether the last fault needs no repetition: the nodes see a firewall rule at the same time.</summary>
     public bool IsConclusive => blocked.IsPartlyClosed || dropsClients;
+
+    /// <summary>Whether the last fault is only one of forwarding, which HAProxy's connections do not need.</summary>
+    public bool SparesConnections { get; private set; }
 
     /// <summary>Why the group should not run on the snapshot's node; null if there is no reason.</summary>
     /// <param name="cluster">The current snapshot, with the results of the service probes.</param>
@@ -41,9 +44,11 @@ public sealed class ServiceComparison
         {
             var dropping = FindDroppedForwarding(cluster, group, active);
             droppingSince = dropping is null || active != cluster.Node ? null : droppingSince ?? now;
-            dropsClients = now - droppingSince >= FindingSpread;
-            return lastFault = Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster)
-                ?? FindLargePacketLoss(cluster) ?? dropping;
+            (hasDroppedClients, dropsClients) = (dropping is not null, now - droppingSince >= FindingSpread);
+            var other =
+                Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster) ?? FindLargePacketLoss(cluster);
+            SparesConnections = other is null;
+            return lastFault = other ?? dropping;
         }
 
         // A node that recovered during a slow move would attract the group again.
@@ -59,12 +64,13 @@ public sealed class ServiceComparison
     private static Message? FindLargePacketLoss(ClusterSnapshot cluster) =>
         FindOnlyHere(cluster, ServiceFinding.LargePacketsLost);
 
-    // A rule may drop only the probes, so the group leaves a node only if clients fail there too.
-    private static Message? FindDroppedForwarding(ClusterSnapshot cluster, GroupSnapshot group, string active) =>
-        FindOnlyHere(cluster, ServiceFinding.ForwardingAtRisk) is { } fault && cluster.Services.Any(service =>
-            service.IsMirrored is not null && ServiceName.Carries(group, service)
-            && (active != cluster.Node || cluster.ServiceFindings.Any(found => found.Node == active
-                && found.Kind == ServiceFinding.NotForwarded && found.Services.Contains(service.Id)))) ? fault : null;
+    // A rule may drop only the probes, so clients must have failed here too.
+    private Message? FindDroppedForwarding(ClusterSnapshot cluster, GroupSnapshot group, string active) =>
+        FindOnlyHere(cluster, ServiceFinding.ForwardingAtRisk) is { } fault && (active != cluster.Node
+            ? hasDroppedClients
+            : cluster.ServiceFindings.Any(found => (found.Node, found.Kind) == (active, ServiceFinding.NotForwarded)
+                && cluster.Services.Any(one => found.Services.Contains(one.Id) && ServiceName.Carries(group, one))))
+            ? fault : null;
 
     private static Message? FindOnlyHere(ClusterSnapshot cluster, string kind) =>
         FindingProblems.Find(cluster, kind, cluster.Node) is { } own && cluster.Nodes.Any(node =>

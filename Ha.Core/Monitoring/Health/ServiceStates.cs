@@ -67,7 +67,8 @@ public sealed class ServiceStates
 
         if (backends[(node, service.Resource, service.Id)].FirstOrDefault() is { } empty)
             return new(problems.Describe(empty).Sentence) { Age = TimeSpan.FromSeconds(empty.DetectionSeconds) };
-        return findings[service.Id].FirstOrDefault(static found => !IsPending(found)) switch
+        return findings[service.Id].FirstOrDefault(found =>
+            !IsPending(found) && (found.Kind != ServiceFinding.NotForwarded || found.Node == node)) switch
         {
             null => null,
             { Kind: ServiceFinding.NotForwarded or ServiceFinding.NoListener } found =>

@@ -77,6 +77,32 @@ public sealed class ForwardProbeTests : IDisposable
                 .Order(StringComparer.Ordinal));
     }
 
+    [Theory]
+    [InlineData(2, "10.77.0.100:7000", "10.77.0.2")]
+    [InlineData(1, "[fd77::100]:53", "fd77::2")]
+    public void DroppedClient_IsAnArrivalOfItsService_AndOnlyTheFirewallChangesItsRevision(
+        int service, string listen, string source)
+    {
+        using var folder = new TemporaryFolder();
+        using var rules = pair.One.Run(() =>
+            new KernelRules(new(folder.File("settings")), new(), static () => { }, static () => { }));
+        pair.One.Execute("ip", "address", "add", "10.77.0.100/24", "dev", "eth0");
+        pair.One.Execute("ip", "address", "add", "fd77::100/64", "dev", "eth0", "nodad");
+        pair.One.Execute("nft", "table inet own { chain passing { type filter hook forward priority 0; }; }");
+        var open = rules.ReadFirewallRevision();
+        Install();
+        Assert.Equal(open, rules.ReadFirewallRevision());
+        pair.One.Execute("nft", "chain inet own passing { policy drop; }");
+        using var client = pair.Two.Run(() => new UdpClient(new IPEndPoint(IPAddress.Parse(source), 0)));
+
+        Wait.Until(() => client.Send("a"u8, IPEndPoint.Parse(listen)) > 0
+            && rules.ReadArrivals(services[service].Service).Select(ClientConnection.Show).Contains(source),
+            "the arrival", 20);
+
+        Assert.Empty(rules.ReadArrivals(services[0].Service));
+        Assert.NotEqual(open, rules.ReadFirewallRevision());
+    }
+
     [Fact]
     public void PeerFallsSilent_TheResultIsKeptForAWhile_AndThenUnknown()
     {

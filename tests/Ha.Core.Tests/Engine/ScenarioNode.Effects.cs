@@ -175,7 +175,7 @@ internal sealed partial class ScenarioNode
             Step(new CheckCompleted
             {
                 Number = probe.Number, IsGood = trouble is null, Output = trouble ?? "ok", Duration = took,
-                IsConclusive = IsTroubleConclusive(),
+                IsConclusive = IsTroubleConclusive(), SparesConnections = TroubleSparesConnections(),
             });
         });
     }

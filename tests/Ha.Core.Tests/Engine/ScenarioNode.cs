@@ -71,6 +71,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
 
     public Func<bool> IsTroubleConclusive { get; set; } = () => false;
 
+    public Func<bool> TroubleSparesConnections { get; set; } = () => false;
+
     public List<(MonotonicTime At, string Check)> Looks { get; } = [];
 
     public MonotonicTime AuthorityUntil { get; private set; }

@@ -80,6 +80,7 @@ internal sealed class ProbedCluster
         Cluster[node].Trouble = _ =>
             comparison.FindFault(Distort(Observe(Cluster[node].Snapshot)), group, Cluster.Now)?.Text;
         Cluster[node].IsTroubleConclusive = () => comparison.IsConclusive;
+        Cluster[node].TroubleSparesConnections = () => comparison.SparesConnections;
         Cluster[node].Start();
     }
 

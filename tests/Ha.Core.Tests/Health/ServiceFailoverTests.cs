@@ -51,7 +51,7 @@ public sealed class ServiceFailoverTests
     [Theory]
     [InlineData("s1", true, "s1 s2", "s1")]
     [InlineData("s1", false, "s1", "")]
-    [InlineData("s2", false, "s1", "s2")]
+    [InlineData("s2", false, "s1", "")]
     [InlineData("s1 s2", true, "s1", "")]
     [InlineData("", true, "s1", "")]
     public void ForwardChainDropsProbes_FailsOverIfClientsFailToo_AndBackOnlyAfterTheRepair(
@@ -85,6 +85,9 @@ public sealed class ServiceFailoverTests
         cluster.Run(30);
         Assert.Equal((holders, unhealthy), (cluster.Holders,
             string.Join(' ', cluster.Cluster.Names.Where(node => cluster.StateOn(node) != CheckState.Healthy))));
+
+        Assert.Equal(unhealthy == "s1", cluster.Cluster["s2"].Snapshot.Checks[0].Nodes[0]
+            is { State: CheckState.Unhealthy, SparesConnections: true });
 
         isRepaired = true;
         cluster.Run(7);
