@@ -12,13 +12,15 @@ internal sealed class ForwardProbes
     private const int SourcePorts = 64;
 
     private Dictionary<string, Tally> tallies = [];
+    private ILookup<string, Tally> byService = Array.Empty<Tally>().ToLookup(static _ => "");
     private int turn;
 
     /// <summary>The first probe that this node drops; null if there is none, or if no peer sends any.</summary>
     public ForwardProbe? Dropped { get; private set; }
 
-    /// <summary>The services of which a probe is dropped, or has not passed yet.</summary>
-    public HashSet<string> Unproven { get; private set; } = [];
+    /// <summary>Whether all probes of a service pass; null if that is unknown.</summary>
+    public bool? Pass(string service) => byService[service].Any(static tally => tally.IsDropped) ? false
+        : byService[service].All(static tally => tally.HasPassed) ? true : null;
 
     /// <param name="peersOf">The peers' own addresses on the link of a virtual IP.</param>
     public void Send(List<ForwardProbe> probes, Func<IPAddress, IEnumerable<IPAddress>> peersOf)
@@ -44,8 +46,7 @@ internal sealed class ForwardProbes
                 : read;
         });
         Dropped = probes.Find(probe => tallies[probe.Id].IsDropped);
-        Unproven = [.. probes.Where(probe => tallies[probe.Id] is { IsDropped: true } or { HasPassed: false })
-            .Select(static probe => probe.Service)];
+        byService = probes.ToLookup(static probe => probe.Service, probe => tallies[probe.Id]);
     }
 
     private void Send(IPAddress peer, bool isUdp)

@@ -204,8 +204,8 @@ internal sealed class Forwarder : IDisposable
             probes.Read(ways, counters, now);
             probes.Send(ways, PeersOf);
             findings.Read(serving, new(now, DateTimeOffset.UtcNow, traffic.Read(services, counters, now),
-                service => !probes.Unproven.Contains(service),
-                service => kernel.Census.KnowsAny(rules.ReadArrivals(service)), rules.ReadFirewallRevision));
+                probes.Pass, service => kernel.Census.KnowsAny(rules.ReadArrivals(service)),
+                new(rules.ReadFirewallRevision)));
             if (view.Cluster() is { } cluster && cleanups.HasNew(cluster)) findings.ForgetLostReplies();
             checks.ReadRejections(counters, now);
             countAt = now + CountInterval;

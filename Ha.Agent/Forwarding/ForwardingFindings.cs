@@ -9,11 +9,11 @@ namespace Ha.Agent.Forwarding;
 
 /// <summary>One reading of the kernel's counters, and what can be looked up if they show a fault.</summary>
 /// <param name="Growth">That of each service, by its id.</param>
-/// <param name="PassesProbes">Whether the probes of a service are known to pass this node.</param>
+/// <param name="PassesProbes">Whether the probes of a service pass this node; null if that is unknown.</param>
 /// <param name="HasKnownClient">Whether a client that has passed before has just tried a service.</param>
 /// <param name="FirewallRevision">Changes with the rules of other programs.</param>
 internal sealed record ForwardingReading(MonotonicTime At, DateTimeOffset Wall, Dictionary<string, FlowCounts> Growth,
-    Func<string, bool> PassesProbes, Func<ForwardedService, bool> HasKnownClient, Func<long> FirewallRevision);
+    Func<string, bool?> PassesProbes, Func<ForwardedService, bool> HasKnownClient, Lazy<long> FirewallRevision);
 
 /// <summary>Finds out from counters why forwarded clients fail although the health checks pass.</summary>
 internal sealed class ForwardingFindings(string node)
@@ -40,9 +40,9 @@ internal sealed class ForwardingFindings(string node)
             one => Advance(histories.GetValueOrDefault(one.Service.Id), one, reading));
         readAt = reading.Wall;
         if (histories.FirstOrDefault(one => one.Value.LostReplies >= MinDropped && reading.Growth[one.Key].Replies > 0)
-            .Key is { } failing) lostReplies = (failing, reading.FirewallRevision());
+            .Key is { } failing) lostReplies = (failing, reading.FirewallRevision.Value);
         else if (lostReplies is var (service, firewall) && (!reading.Growth.TryGetValue(service, out var counts)
-            || counts.BytesOut > 0 || reading.FirewallRevision() != firewall)) ForgetLostReplies();
+            || counts.BytesOut > 0 || reading.FirewallRevision.Value != firewall)) ForgetLostReplies();
     }
 
     /// <summary>An operator has confirmed the repair.</summary>
@@ -60,15 +60,20 @@ internal sealed class ForwardingFindings(string node)
     {
         var (counts, now) = (reading.Growth[selected.Service.Id], reading.At);
         var passesProbes = reading.PassesProbes(selected.Service.Id);
-        var isRepaired = passesProbes && !history.PassesProbes;
+        long? firewall = passesProbes == false ? reading.FirewallRevision.Value : null;
+        // In the reading that spans a change, the former rules may have admitted the client.
+        var admitsSome = passesProbes == true
+            || (firewall is not null && firewall == history.Firewall && (history.AdmitsSome || counts.Passed > 0));
+        var isRepaired = admitsSome && !history.AdmitsSome;
         if (history.Of?.IsSameAs(selected) != true || now - history.At >= Memory || isRepaired) history = default;
-        if (counts == default) return history with { PassesProbes = passesProbes };
+        if (counts == default) return history with { AdmitsSome = admitsSome, Firewall = firewall };
         var dropped = counts.Passed > 0 ? 0 : history.Dropped + Math.Sign(counts.Connections);
         var isSameFault = dropped == 0 ? history.UnansweredSince is not null
             : history.DropsKnownClient || history.Dropped is > 0 and < MinDropped;
         return new(selected, now)
         {
-            Dropped = dropped, PassesProbes = passesProbes, Since = isSameFault ? history.Since : readAt,
+            Dropped = dropped, AdmitsSome = admitsSome, Firewall = firewall,
+            Since = isSameFault ? history.Since : readAt,
             DropsKnownClient =
                 dropped >= MinDropped && (history.DropsKnownClient || reading.HasKnownClient(selected.Service)),
             LostReplies = counts.BytesOut > 0 ? 0 : history.LostReplies + Math.Sign(counts.Replies),
@@ -86,7 +91,7 @@ internal sealed class ForwardingFindings(string node)
     private ServiceFinding? Find(SelectedServers selected, Dictionary<uint, int> open)
     {
         var (service, history) = (selected.Service, histories.GetValueOrDefault(selected.Service.Id));
-        if (history is { DropsKnownClient: true, PassesProbes: true })
+        if (history is { DropsKnownClient: true, AdmitsSome: true })
             return Finding(service.Id, ForwardingDroppedSome(node, service.Id), ForwardingDroppedSomeRemedy());
         if (history.DropsKnownClient && ForwardingRisks.IsOnFilteringBridge(service.Listeners[0].Address))
             return Failure(ForwardingDroppedByBridge(node, service.Id), ForwardingBridgeRemedy());
@@ -124,7 +129,11 @@ internal sealed class ForwardingFindings(string node)
         /// <summary>A firewall that drops only strangers does its job.</summary>
         public bool DropsKnownClient { get; init; }
 
-        public bool PassesProbes { get; init; }
+        /// <summary>Whether the present rules have let a probe or a new client pass.</summary>
+        public bool AdmitsSome { get; init; }
+
+        /// <summary>The revision of the firewall, while it drops the probes.</summary>
+        public long? Firewall { get; init; }
 
         public MonotonicTime? UnansweredSince { get; init; }
 

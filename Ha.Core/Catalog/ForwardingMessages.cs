@@ -22,7 +22,7 @@ public static class ForwardingMessages
         Message.Of($"the firewall of {node} drops the clients of service {service}");
 
     public static Message ForwardingDroppedSome(string node, string service) =>
-        Message.Of($"the firewall of {node} drops the latest clients of service {service}, but not its peers' probes");
+        Message.Of($"the firewall of {node} drops some clients of service {service}");
 
     public static Message ForwardingDroppedSomeRemedy() =>
         Message.Of($"check the source addresses in the forward chain, unless you have blocked these clients");
