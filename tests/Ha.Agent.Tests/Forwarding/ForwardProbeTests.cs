@@ -138,10 +138,14 @@ public sealed class ForwardProbeTests : IDisposable
         for (var turn = 0; turn < Turns; turn++)
         {
             var before = Counters();
-            pair.Two.Run(() => sender.Send(probes, static vip =>
-                [IPAddress.Parse(vip.AddressFamily == AddressFamily.InterNetwork ? "10.77.0.1" : "fd77::1")]));
-            Wait.Until(() => Counters() is var now && probes.TrueForAll(probe =>
-                now[probe.ArrivedCounter].Packets > before[probe.ArrivedCounter].Packets), "the probes", 20);
+            // A probe is skipped while a starting child process still has a copy of the socket before it.
+            Wait.Until(() =>
+            {
+                pair.Two.Run(() => sender.Send(probes, static vip =>
+                    [IPAddress.Parse(vip.AddressFamily == AddressFamily.InterNetwork ? "10.77.0.1" : "fd77::1")]));
+                var now = Counters();
+                return probes.TrueForAll(one => now[one.ArrivedCounter].Packets > before[one.ArrivedCounter].Packets);
+            }, "the probes", 20);
             receiver.Read(probes, Counters(), default);
         }
 
