@@ -34,7 +34,8 @@ public sealed class ForwardChainTests(ITestOutputHelper output) : ForwardingScen
 
         Filter(owner, rule);
         Assert.False(Serves());
-        var failedBy = DateTimeOffset.UtcNow;
+        // The record begins with a reading of the counters, up to 1.5 s after the rule.
+        var failedBy = DateTimeOffset.UtcNow.AddSeconds(1);
         Await(() => Serves(), "the address does not move");
         // The new owner serves a moment before it reports its start.
         var servedBy = DateTimeOffset.UtcNow.AddSeconds(1);

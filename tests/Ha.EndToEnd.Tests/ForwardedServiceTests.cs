@@ -122,7 +122,7 @@ public sealed class ForwardedServiceTests(ITestOutputHelper output) : Forwarding
         AwaitServers(0, 1);
 
         node.Run("ha-agent", "service", "remove", "echo", "--wait");
-        Await(() => Settings() == before, "the host is not restored");
+        Await(() => Settings() == before, $"the host is not restored; its tables were {before.Split("net.")[0]}");
         Await(() => clients.All.All(static client => client.IsUdp || client.Problem is not null), "clients hang");
         Await(() => ControlClient.Request(node, new(ControlMethod.Incidents))!.Incidents!.Incidents
             .Where(static incident => incident.Kind == IncidentKind.Maintenance)
