@@ -41,7 +41,7 @@ internal sealed record HeartbeatLogOptions(
 internal sealed class HeartbeatLog : IDisposable
 {
     /// <summary>How long the lines of one batch may wait for room in the syslog daemon's queue.</summary>
-    private static readonly long SyslogTimeout = Stopwatch.Frequency * 2;
+    private static readonly TimeSpan SyslogTimeout = TimeSpan.FromSeconds(2);
 
     private readonly Lock gate = new();
     private readonly HeartbeatLogOptions options;
@@ -50,7 +50,6 @@ internal sealed class HeartbeatLog : IDisposable
     private Queue<LogLine> queue = new();
     private readonly HashSet<string> failed = [];
     private readonly AutoResetEvent work = new(initialState: false);
-    private readonly SyslogSocket syslog;
     private readonly int? facility;
     private readonly Thread writer;
     private long dropped;
@@ -64,7 +63,6 @@ internal sealed class HeartbeatLog : IDisposable
         this.clock = clock;
         this.report = report;
         facility = options.Facility is { } name ? LogFormat.Facility(name) : null;
-        syslog = new SyslogSocket(options.SyslogPath);
         writer = BackgroundThread.Start("log", Work);
     }
 
@@ -86,10 +84,8 @@ internal sealed class HeartbeatLog : IDisposable
         closed = true;
         work.Set();
 
-        // The writer is stuck on a hung file system; it ends with the process.
-        if (!writer.Join(options.FlushAtEnd)) return;
-        work.Dispose();
-        syslog.Dispose();
+        // A writer that is stuck on a hung file system ends with the process.
+        if (writer.Join(options.FlushAtEnd)) work.Dispose();
     }
 
     private void Enqueue(LogLine line)
@@ -168,17 +164,10 @@ internal sealed class HeartbeatLog : IDisposable
     private void SendToSyslog(List<LogLine> lines)
     {
         if (facility is not { } number) return;
-        string? problem = null;
         // A burst fills syslog's queue, so wait for it to drain, unless syslog has already failed.
-        var end = Stopwatch.GetTimestamp() + (failed.Contains("syslog") ? 0 : SyslogTimeout);
-        foreach (var line in lines)
-        {
-            var left = TimeSpan.FromSeconds((end - Stopwatch.GetTimestamp()) / (double)Stopwatch.Frequency);
-            problem = syslog.Send(LogFormat.ForSyslog(line, Environment.ProcessId, number), left);
-            if (problem is not null) break;
-        }
-
-        Note("syslog", problem);
+        Note("syslog", SyslogSocket.Send(options.SyslogPath,
+            lines.Select(line => LogFormat.ForSyslog(line, Environment.ProcessId, number)),
+            failed.Contains("syslog") ? TimeSpan.Zero : SyslogTimeout));
     }
 
     private void Note(string subject, string? problem)

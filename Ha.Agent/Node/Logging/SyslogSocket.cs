@@ -1,58 +1,45 @@
 namespace Ha.Agent.Node.Logging;
 
-/// <summary>
-/// The local syslog daemon's datagram socket. Connected when needed, again after the daemon was restarted.
-/// </summary>
-/// <param name="path">Usually <c>/dev/log</c>.</param>
-internal sealed class SyslogSocket(string path) : IDisposable
+/// <summary>The local syslog daemon's datagram socket.</summary>
+internal static class SyslogSocket
 {
-    private Socket? socket;
-
-    /// <summary>Returns the error, or null.</summary>
-    /// <param name="message">The message, with its priority.</param>
-    /// <param name="timeout">How long a full queue is waited for: the kernel holds ten messages or so.</param>
-    public string? Send(string message, TimeSpan timeout)
+    /// <summary>
+    /// Connects for each batch, because a restarted daemon has a new socket, and its old one may still be open.
+    /// </summary>
+    /// <param name="path">Usually <c>/dev/log</c>.</param>
+    /// <param name="messages">Each with its priority.</param>
+    /// <param name="timeout">How long the batch waits for a full queue: the kernel holds ten messages or so.</param>
+    /// <returns>The error, or null.</returns>
+    public static string? Send(string path, IEnumerable<string> messages, TimeSpan timeout)
     {
         var begin = Stopwatch.GetTimestamp();
-        for (var attempt = 1; ;)
+        try
         {
-            try
+            using var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+            socket.Blocking = false;
+            socket.Connect(new UnixDomainSocketEndPoint(path));
+            foreach (var message in messages)
             {
-                socket ??= Connect();
-                socket.Send(Encoding.UTF8.GetBytes(message));
-                return null;
+                while (!TrySend(socket, message))
+                {
+                    var left = timeout - Stopwatch.GetElapsedTime(begin);
+                    if (left <= TimeSpan.Zero) return "its queue is full";
+                    socket.Poll(left, SelectMode.SelectWrite);
+                }
             }
-            catch (SocketException full) when (full.SocketErrorCode == SocketError.WouldBlock)
-            {
-                var left = timeout - Stopwatch.GetElapsedTime(begin);
-                if (left <= TimeSpan.Zero) return "its queue is full";
-                socket!.Poll(left, SelectMode.SelectWrite);
-            }
-            catch (SocketException failure)
-            {
-                socket?.Dispose();
-                socket = null;
 
-                // A restarted daemon has a new socket: the second attempt connects to that.
-                if (++attempt > 2) return failure.Message;
-            }
+            return null;
+        }
+        catch (SocketException failure)
+        {
+            return failure.Message;
         }
     }
 
-    public void Dispose() => socket?.Dispose();
-
-    private Socket Connect()
+    private static bool TrySend(Socket socket, string message)
     {
-        var opened = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified) { Blocking = false };
-        try
-        {
-            opened.Connect(new UnixDomainSocketEndPoint(path));
-            return opened;
-        }
-        catch (SocketException)
-        {
-            opened.Dispose();
-            throw;
-        }
+        socket.Send(Encoding.UTF8.GetBytes(message), SocketFlags.None, out var error);
+        return error is SocketError.Success or SocketError.WouldBlock
+            ? error == SocketError.Success : throw new SocketException((int)error);
     }
 }

@@ -123,20 +123,24 @@ public sealed class HeartbeatLogTests : IDisposable
     }
 
     [Fact]
-    public void Syslog_GetsDatagrams_AlsoAfterItsRestart()
+    public void RestartedSyslog_GetsTheLines_AlthoughItsOldSocketIsStillOpen()
     {
         var path = folder.File("dev-log");
         using var log = Open(Options() with { Facility = "local0", SyslogPath = path });
-        for (var incarnation = 1; incarnation <= 2; incarnation++)
+        using var first = Syslog(path);
+        AssertArrives(first, "before");
+
+        File.Delete(path);
+        using var second = Syslog(path);
+
+        AssertArrives(second, "after");
+
+        void AssertArrives(Socket daemon, string text)
         {
-            using var daemon = Syslog(path);
+            log.Write(LogLevel.Warning, text);
             var buffer = new byte[1000];
-
-            log.Write(LogLevel.Warning, $"life {incarnation}");
-
-            var text = Encoding.UTF8.GetString(buffer, 0, daemon.Receive(buffer));
-            Assert.Equal($"<132>Nov 02 10:05:03 heartbeat: [{pid}]: WARN: life {incarnation}", text);
-            File.Delete(path);
+            Assert.Equal($"<132>Nov 02 10:05:03 heartbeat: [{pid}]: WARN: {text}",
+                Encoding.UTF8.GetString(buffer, 0, daemon.Receive(buffer)));
         }
     }
 
