@@ -16,25 +16,24 @@ internal sealed class ProbeFilter(KeptTables kept) : IDisposable
     private RuleListing? listing;
     private HostState? followed;
     private (long RuleChanges, InputFilter Filter)? nftables;
-    private FilterTable? attempted;
-    private bool isInstalled;
+    private FilterTable? installed;
 
     /// <exception cref="NetlinkException">The kernel does not list its rules.</exception>
     public void Follow(HostState host, IReadOnlyList<ManagedAddress> managed)
     {
-        var isDamaged = isInstalled && !kept.IsInstalled(KeptTables.Probes);
+        var isDamaged = installed is not null && !kept.IsInstalled(KeptTables.Probes);
         if (host.Tables is null || (ReferenceEquals(host, followed) && !isDamaged)) return;
         var filter = ReadFilter(host);
         var addresses = AddressesOf(host, managed)
             .FindAll(one => filter != InputFilter.None || one.Vip.AddressFamily == AddressFamily.InterNetworkV6);
         var wanted = addresses is [] ? null : ProbeRules.Of(addresses, disguises: filter == InputFilter.ByAddress);
-        if (wanted != attempted || isDamaged) Replace(wanted);
+        if (wanted != installed || isDamaged) Replace(wanted);
         followed = host;
     }
 
     public void Dispose()
     {
-        if (isInstalled) Replace(wanted: null);
+        if (installed is not null) Replace(wanted: null);
         listing?.Dispose();
     }
 
@@ -66,13 +65,13 @@ internal sealed class ProbeFilter(KeptTables kept) : IDisposable
         return nftables.Value.Filter;
     }
 
-    // A table that nft has rejected is not tried again.
+    // After a failure of nft, the next state of the host brings another attempt.
     private void Replace(FilterTable? wanted)
     {
         kept.Keep(KeptTables.Probes, revision: null);
-        var error = PacketFilter.Run((wanted ?? attempted)!.Removal + wanted?.Definition, NftTimeout);
-        (attempted, isInstalled) = (wanted, wanted is not null && error is null);
-        if (isInstalled) kept.Keep(KeptTables.Probes, (listing ??= new()).RevisionOf(KeptTables.Probes));
+        var error = PacketFilter.Run((wanted ?? installed)!.Removal + wanted?.Definition, NftTimeout);
+        installed = error is null ? wanted : null;
+        if (installed is not null) kept.Keep(KeptTables.Probes, (listing ??= new()).RevisionOf(KeptTables.Probes));
         else kept.Forget(KeptTables.Probes);
     }
 }
