@@ -48,7 +48,7 @@ public sealed class ServiceComparison
             var other =
                 Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster) ?? FindLargePacketLoss(cluster);
             SparesConnections = other is null;
-            return lastFault = other ?? dropping;
+            return lastFault = other ?? dropping ?? FindWorseStandby(cluster, group, active);
         }
 
         // A node that recovered during a slow move would attract the group again.
@@ -72,9 +72,16 @@ public sealed class ServiceComparison
                 && cluster.Services.Any(one => found.Services.Contains(one.Id) && ServiceName.Carries(group, one))))
             ? fault : null;
 
-    private static Message? FindOnlyHere(ClusterSnapshot cluster, string kind) =>
+    // Dropped probes prove too little to make the only standby unfit, but enough to prefer another.
+    private static Message? FindWorseStandby(ClusterSnapshot cluster, GroupSnapshot group, string active) =>
+        active != cluster.Node
+        && cluster.Services.Any(one => one.IsMirrored is not null && ServiceName.Carries(group, one))
+            ? FindOnlyHere(cluster, ServiceFinding.ForwardingAtRisk, except: active) : null;
+
+    private static Message? FindOnlyHere(ClusterSnapshot cluster, string kind, string? except = null) =>
         FindingProblems.Find(cluster, kind, cluster.Node) is { } own && cluster.Nodes.Any(node =>
-            node.State == NodeState.Online && FindingProblems.Find(cluster, kind, node.Name) is null)
+            node.State == NodeState.Online && node.Name != except
+            && FindingProblems.Find(cluster, kind, node.Name) is null)
             ? ServiceCheckPortFailed(own.Sentence) : null;
 
     private Message? Compare(ClusterSnapshot cluster, GroupSnapshot group, string active, MonotonicTime now)

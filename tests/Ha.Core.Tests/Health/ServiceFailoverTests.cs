@@ -7,6 +7,9 @@ namespace Ha.Core.Tests.Health;
 /// <summary>The health check of type service moves a group only if the move helps its clients.</summary>
 public sealed class ServiceFailoverTests
 {
+    private static readonly ServiceSnapshot Forwarded = new("db", HaproxyCluster.Haproxy,
+        [new("192.168.1.100", 5432, HaproxyCluster.Address)], 1) { IsMirrored = true };
+
     [Theory]
     [InlineData(false, false)]
     [InlineData(false, true)]
@@ -62,13 +65,7 @@ public sealed class ServiceFailoverTests
         var (began, isRepaired) = (cluster.Cluster.Now, false);
         cluster.Distort = snapshot => isRepaired ? snapshot : snapshot with
         {
-            Services =
-            [
-                new("db", HaproxyCluster.Haproxy, [new("192.168.1.100", 5432, HaproxyCluster.Address)], 1)
-                {
-                    IsMirrored = true,
-                },
-            ],
+            Services = [Forwarded],
             // Each further node reports the rule later.
             ServiceFindings =
             [
@@ -92,6 +89,31 @@ public sealed class ServiceFailoverTests
         isRepaired = true;
         cluster.Run(7);
         Assert.EndsWith("s1", cluster.Holders, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("s2", "s1 s3")]
+    [InlineData("s3", "s1 s2")]
+    [InlineData("s1 s2", "s1 s3")]
+    [InlineData("s2 s3", "s1 s2")]
+    public void OwnerOfThreeDies_AStandbyThatDropsProbesIsTheLastChoice(string dropping, string holders)
+    {
+        var cluster = new ProbedCluster(names: ["s1", "s2", "s3"]);
+        cluster.Distort = snapshot => snapshot with
+        {
+            Services = [Forwarded],
+            ServiceFindings =
+            [
+                .. dropping.Split(' ')
+                    .Select(static node => new ServiceFinding(node, node, ServiceFinding.ForwardingAtRisk, "may", "")),
+            ],
+        };
+        cluster.Run(20);
+
+        cluster.Cluster["s1"].PowerOff();
+        cluster.Run(60);
+
+        Assert.Equal(holders, cluster.Holders);
     }
 
     [Fact]
