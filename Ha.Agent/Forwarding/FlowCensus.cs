@@ -72,8 +72,9 @@ internal sealed class FlowCensus : IDisposable
     }
 
     /// <summary>Whether one of these has had a connection. Without any client, or with a crowd, all count.</summary>
-    public bool KnowsAny(IEnumerable<UInt128> addresses) =>
-        clients.Count is 0 or MaxClients || clients.Overlaps(addresses);
+    /// <param name="own">This node's addresses, whose programs do not count as clients.</param>
+    public bool KnowsAny(IEnumerable<UInt128> addresses, HashSet<UInt128> own) =>
+        clients.IsSubsetOf(own) || clients.Count == MaxClients || clients.Overlaps(addresses);
 
     /// <summary>Provokes the resets of ended connections.</summary>
     /// <returns>When it is due again; never if all are done.</returns>

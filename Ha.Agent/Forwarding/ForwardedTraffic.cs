@@ -4,27 +4,17 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Forwarding;
 
-/// <summary>What the kernel has counted for a server or a service.</summary>
-/// <param name="Passed">The connections that the firewall has not dropped.</param>
-/// <param name="Replies">The first replies of connections, whether or not the firewall has dropped them.</param>
-internal readonly record struct FlowCounts(long Connections, long Passed, long BytesIn, long BytesOut, long Replies)
-{
-    public static FlowCounts operator +(FlowCounts left, FlowCounts right) => new(left.Connections + right.Connections,
-        left.Passed + right.Passed, left.BytesIn + right.BytesIn, left.BytesOut + right.BytesOut,
-        left.Replies + right.Replies);
-
-    /// <summary>The growth. Counters that have fallen were recreated, and began at zero.</summary>
-    public FlowCounts Since(FlowCounts earlier) => Connections < earlier.Connections || BytesIn < earlier.BytesIn
-        || BytesOut < earlier.BytesOut ? this : new(Connections - earlier.Connections, Passed - earlier.Passed,
-            BytesIn - earlier.BytesIn, BytesOut - earlier.BytesOut, Replies - earlier.Replies);
-}
+/// <summary>The packets that each <see cref="FlowCounter"/> of a service has counted between two readings.</summary>
+internal readonly record struct FlowCounts(
+    long Remote, long Passed, long Sent, long Replied, long Received, long Returned);
 
 /// <summary>Presents the kernel's counters as those of HAProxy, which charts and drains read. Thread-safe.</summary>
 internal sealed class ForwardedTraffic
 {
     private readonly Lock gate = new();
     private Dictionary<uint, Tally> tallies = [];
-    private MonotonicTime? readAt;
+    private Dictionary<string, (long Packets, long Bytes)>? last;
+    private MonotonicTime readAt;
 
     /// <returns>The growth of each service's counters, by its id.</returns>
     public Dictionary<string, FlowCounts> Read(ImmutableArray<ForwardedService> services,
@@ -34,23 +24,34 @@ internal sealed class ForwardedTraffic
         {
             tallies = services.SelectMany(static service => service.Servers)
                 .ToDictionary(static server => server.Id, server => tallies.GetValueOrDefault(server.Id) ?? new());
-            var growth = services.ToDictionary(static service => service.Id, service =>
-                service.Servers.Aggregate(default(FlowCounts), (sum, server) => sum + Advance(server.Id)));
-            readAt = now;
+            foreach (var (id, tally) in tallies)
+            {
+                var begun = Growth(FlowCounter.Chosen, id).Packets;
+                tally.Rate = (long)(begun / Math.Max(1, (now - readAt).TotalSeconds));
+                tally.Connections += begun;
+                tally.BytesIn += Growth(FlowCounter.Sent, id).Bytes;
+                tally.BytesOut += Growth(FlowCounter.Received, id).Bytes + Growth(FlowCounter.Returned, id).Bytes;
+            }
+
+            var growth = services.ToDictionary(static service => service.Id, CountsOf);
+            (last, readAt) = (counters, now);
             return growth;
         }
 
-        FlowCounts Advance(uint id)
+        FlowCounts CountsOf(ForwardedService service)
         {
-            (long Packets, long Bytes) Of(FlowCounter counter) =>
-                counters.GetValueOrDefault(ForwardRules.CounterName(counter, id));
-            var (tally, current) = (tallies[id], new FlowCounts(Of(FlowCounter.Chosen).Packets,
-                Of(FlowCounter.Passed).Packets, Of(FlowCounter.Sent).Bytes, Of(FlowCounter.Received).Bytes,
-                Of(FlowCounter.Replied).Packets));
-            var added = readAt is null ? default : current.Since(tally.Last);
-            (tally.Last, tally.Total) = (current, tally.Total + added);
-            tally.Rate = (long)(added.Connections / Math.Max(1, (now - readAt)?.TotalSeconds ?? 1));
-            return added;
+            long Sum(FlowCounter counter) => service.Servers.Sum(server => Growth(counter, server.Id).Packets);
+            return new(Sum(FlowCounter.Remote), Sum(FlowCounter.Passed), Sum(FlowCounter.Sent),
+                Sum(FlowCounter.Replied), Sum(FlowCounter.Received), Sum(FlowCounter.Returned));
+        }
+
+        // A counter that has fallen was recreated, and began at zero.
+        (long Packets, long Bytes) Growth(FlowCounter counter, uint id)
+        {
+            var name = ForwardRules.CounterName(counter, id);
+            var (current, before) = (counters.GetValueOrDefault(name), (last ?? counters).GetValueOrDefault(name));
+            return current.Packets < before.Packets || current.Bytes < before.Bytes ? current
+                : (current.Packets - before.Packets, current.Bytes - before.Bytes);
         }
     }
 
@@ -75,7 +76,8 @@ internal sealed class ForwardedTraffic
             foreach (var (index, server) in backend.Servers.Index())
             {
                 if (!tallies.TryGetValue(ids.GetValueOrDefault(server.Name), out var tally)) continue;
-                if (tally.Worker != worker) (tally.Worker, tally.Total) = (worker, default);
+                if (tally.Worker != worker)
+                    (tally.Worker, tally.Connections, tally.BytesIn, tally.BytesOut) = (worker, 0, 0, 0);
 
                 // A drain must not end on a count that was taken while the server still got clients.
                 var isOutdated = server.Admin == HaproxyServerAdmin.Drain && tally.IsTarget;
@@ -89,9 +91,11 @@ internal sealed class ForwardedTraffic
 
     private sealed class Tally
     {
-        public FlowCounts Last { get; set; }
+        public long Connections { get; set; }
 
-        public FlowCounts Total { get; set; }
+        public long BytesIn { get; set; }
+
+        public long BytesOut { get; set; }
 
         public long Rate { get; set; }
 
@@ -104,8 +108,8 @@ internal sealed class ForwardedTraffic
         public HaproxyTraffic AddTo(HaproxyTraffic traffic, int minOpen) => traffic with
         {
             Sessions = traffic.Sessions + Math.Max(Open, minOpen), SessionsMax = traffic.SessionsMax + Open,
-            SessionsTotal = traffic.SessionsTotal + Total.Connections, SessionRate = traffic.SessionRate + Rate,
-            BytesIn = traffic.BytesIn + Total.BytesIn, BytesOut = traffic.BytesOut + Total.BytesOut,
+            SessionsTotal = traffic.SessionsTotal + Connections, SessionRate = traffic.SessionRate + Rate,
+            BytesIn = traffic.BytesIn + BytesIn, BytesOut = traffic.BytesOut + BytesOut,
             SessionsLimit = null,
         };
     }

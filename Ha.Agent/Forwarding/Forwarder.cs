@@ -190,11 +190,11 @@ internal sealed class Forwarder : IDisposable
         });
         foreach (var _ in adopted) followed.TryDequeue(out var _);
         changed();
-        Observe(kernel, services, selected, owned, hasChanged || !owned.SetEquals(judged));
+        Observe(kernel, services, selected, owned, own, hasChanged || !owned.SetEquals(judged));
     }
 
     private void Observe(Host kernel, ImmutableArray<ForwardedService> services, List<SelectedServers> selected,
-        HashSet<UInt128> owned, bool hasChanged)
+        HashSet<UInt128> owned, HashSet<UInt128> own, bool hasChanged)
     {
         var (rules, now) = (kernel.Rules, LoopClocks.Monotonic);
         var serving = selected.FindAll(one => one.Service.Listeners.Select(AddressOf).Any(owned.Contains));
@@ -204,8 +204,8 @@ internal sealed class Forwarder : IDisposable
             probes.Read(ways, counters, now);
             probes.Send(ways, PeersOf);
             findings.Read(serving, new(now, DateTimeOffset.UtcNow, traffic.Read(services, counters, now),
-                probes.Pass, service => kernel.Census.KnowsAny(rules.ReadArrivals(service)),
-                new(rules.ReadFirewallRevision)));
+                probes.Pass, service => kernel.Census.KnowsAny(rules.ReadArrivals(service), own),
+                new(() => rules.ReadFirewallRevision(keeper.Host.RuleChanges))));
             if (view.Cluster() is { } cluster && cleanups.HasNew(cluster)) findings.ForgetLostReplies();
             checks.ReadRejections(counters, now);
             countAt = now + CountInterval;

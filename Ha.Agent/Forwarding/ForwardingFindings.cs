@@ -39,10 +39,10 @@ internal sealed class ForwardingFindings(string node)
         histories = serving.Where(static one => !one.Targets.IsEmpty).ToDictionary(static one => one.Service.Id,
             one => Advance(histories.GetValueOrDefault(one.Service.Id), one, reading));
         readAt = reading.Wall;
-        if (histories.FirstOrDefault(one => one.Value.LostReplies >= MinDropped && reading.Growth[one.Key].Replies > 0)
+        if (histories.FirstOrDefault(one => one.Value.LostReplies >= MinDropped && reading.Growth[one.Key].Replied > 0)
             .Key is { } failing) lostReplies = (failing, reading.FirewallRevision.Value);
         else if (lostReplies is var (service, firewall) && (!reading.Growth.TryGetValue(service, out var counts)
-            || counts.BytesOut > 0 || reading.FirewallRevision.Value != firewall)) ForgetLostReplies();
+            || counts.Received > 0 || reading.FirewallRevision.Value != firewall)) ForgetLostReplies();
     }
 
     /// <summary>An operator has confirmed the repair.</summary>
@@ -67,7 +67,7 @@ internal sealed class ForwardingFindings(string node)
         var isRepaired = admitsSome && !history.AdmitsSome;
         if (history.Of?.IsSameAs(selected) != true || now - history.At >= Memory || isRepaired) history = default;
         if (counts == default) return history with { AdmitsSome = admitsSome, Firewall = firewall };
-        var dropped = counts.Passed > 0 ? 0 : history.Dropped + Math.Sign(counts.Connections);
+        var dropped = counts.Passed > 0 ? 0 : history.Dropped + Math.Sign(counts.Remote);
         var isSameFault = dropped == 0 ? history.UnansweredSince is not null
             : history.DropsKnownClient || history.Dropped is > 0 and < MinDropped;
         return new(selected, now)
@@ -76,8 +76,9 @@ internal sealed class ForwardingFindings(string node)
             Since = isSameFault ? history.Since : readAt,
             DropsKnownClient =
                 dropped >= MinDropped && (history.DropsKnownClient || reading.HasKnownClient(selected.Service)),
-            LostReplies = counts.BytesOut > 0 ? 0 : history.LostReplies + Math.Sign(counts.Replies),
-            UnansweredSince = counts.BytesOut > 0 ? null : history.UnansweredSince ?? (counts.Passed > 0 ? now : null),
+            LostReplies = counts.Received > 0 ? 0 : history.LostReplies + Math.Sign(counts.Replied),
+            UnansweredSince = counts.Received + counts.Returned > 0 ? null
+                : history.UnansweredSince ?? (counts.Passed > 0 ? now : null),
         };
     }
 

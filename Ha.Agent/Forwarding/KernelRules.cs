@@ -20,6 +20,7 @@ internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action
     private NatAnchor? anchor;
     private List<SelectedServers> installed = [];
     private List<UnroutedLink> guarded = [];
+    private (long RuleChanges, long Revision)? firewall;
     private bool lacksTimeouts;
     private MonotonicTime retryAt;
 
@@ -29,7 +30,12 @@ internal sealed class KernelRules(HostSettings settings, KeptTables kept, Action
     public Dictionary<string, (long Packets, long Bytes)> ReadCounters() => listing.CountersOf(ForwardRules.Table);
 
     /// <inheritdoc cref="RuleListing.ForeignRevision"/>
-    public long ReadFirewallRevision() => listing.ForeignRevision();
+    /// <param name="ruleChanges">The host's count of changes; a large firewall takes long to list.</param>
+    public long ReadFirewallRevision(long ruleChanges)
+    {
+        if (firewall?.RuleChanges != ruleChanges) firewall = (ruleChanges, listing.ForeignRevision());
+        return firewall.Value.Revision;
+    }
 
     /// <summary>The clients that have just tried to reach a service, whether or not they have passed.</summary>
     public IEnumerable<UInt128> ReadArrivals(ForwardedService service) =>

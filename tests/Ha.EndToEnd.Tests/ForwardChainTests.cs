@@ -2,13 +2,14 @@ using System.Net;
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Forwarding;
+using Ha.Lab.Hosts;
 using Ha.Lab.Interop;
 using Ha.Lab.LoadBalancing;
 using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 
-/// <summary>Only the owner of the virtual IP gets a rule in its forward chain.</summary>
+/// <summary>Only one node gets a rule in its forward chain.</summary>
 public sealed class ForwardChainTests(ITestOutputHelper output) : ForwardingScenario(output)
 {
     private Conversation Kind => Service.Protocol == ForwardedProtocol.Udp ? Conversation.Datagrams : Conversation.Idle;
@@ -36,7 +37,8 @@ public sealed class ForwardChainTests(ITestOutputHelper output) : ForwardingScen
         Assert.False(Serves());
         // The record begins with a reading of the counters, up to 1.5 s after the rule.
         var failedBy = DateTimeOffset.UtcNow.AddSeconds(1);
-        Await(() => Serves(), "the address does not move");
+        // A program on the owner bypasses the chain, so its success must not hide the fault.
+        Await(() => Serves(owner.Node) && Serves(), "the address does not move");
         // The new owner serves a moment before it reports its start.
         var servedBy = DateTimeOffset.UtcNow.AddSeconds(1);
 
@@ -64,12 +66,33 @@ public sealed class ForwardChainTests(ITestOutputHelper output) : ForwardingScen
         Filter(owner, "ct state established accept; "
             + rule.Replace("CLIENT", Lab.Client.Address, StringComparison.Ordinal)
             .Replace("STRANGER", stranger, StringComparison.Ordinal));
-        for (var attempt = 0; attempt < 18; attempt++) Assert.False(Serves(stranger));
+        for (var attempt = 0; attempt < 18; attempt++) Assert.False(Serves(from: stranger));
 
         Assert.Equal(owner, Active);
         Assert.Empty(Outages());
         Assert.True(Serves());
         Assert.Empty(clients.DescribeLost());
+    }
+
+    [Fact]
+    public void OwnerOfThreeDies_TheStandbyThatDropsTheProbesIsPassedOver()
+    {
+        Start(nodes: 3);
+        Put(Service with { Protocol = ForwardedProtocol.Tcp });
+        AwaitServers(0, 1);
+        var owner = Active;
+        var standbys = Cluster.Nodes.Where(node => node != owner).ToList();
+        Filter(standbys[0], "drop");
+        Await(() => standbys[1].Snapshot!.Checks.SelectMany(static check => check.Nodes)
+            .Any(static on => on.State == CheckState.Unhealthy), "the service check passes on all nodes");
+
+        owner.Node.Die();
+
+        Await(() => standbys.Exists(HasAddress), "the address does not move");
+        Assert.Equal([standbys[1]], standbys.FindAll(HasAddress));
+        Await(() => Serves(), "the new owner does not serve");
+
+        bool HasAddress(HaNode node) => node.Node.LifetimeOf(Lab.Topology.VirtualAddress) is not null;
     }
 
     private static void Filter(HaNode node, string rules) => node.Node.Run(
@@ -78,10 +101,11 @@ public sealed class ForwardChainTests(ITestOutputHelper output) : ForwardingScen
     private IEnumerable<ServiceOutage> Outages() => ControlClient.Incidents(Active.Node)
         .SelectMany(static incident => incident.Outages).Where(outage => outage.Service == Service.Id);
 
-    private bool Serves(string? from = null) => NetworkNamespace.Run(Lab.Client.Namespace, () =>
-    {
-        using var client = new EchoClient(IPEndPoint.Parse(Service.Listen[0]), Kind, timeoutMs: 1000,
-            from is null ? null : new IPEndPoint(IPAddress.Parse(from), 0));
-        return client.Problem is null;
-    });
+    private bool Serves(LabHost? on = null, string? from = null) =>
+        NetworkNamespace.Run((on ?? Lab.Client).Namespace, () =>
+        {
+            using var client = new EchoClient(IPEndPoint.Parse(Service.Listen[0]), Kind, timeoutMs: 1000,
+                from is null ? null : new IPEndPoint(IPAddress.Parse(from), 0));
+            return client.Problem is null;
+        });
 }

@@ -9,11 +9,19 @@ public enum FlowCounter
     /// <summary>The first packets of connections.</summary>
     Chosen,
 
-    /// <summary>Those of them that have passed the firewall.</summary>
+    /// <summary>Those of them that come from another host, and therefore meet the forward chain.</summary>
+    Remote,
+
+    /// <summary>Those of them that have passed it.</summary>
     Passed,
 
     Sent,
+
+    /// <summary>The replies to other hosts, after the firewall.</summary>
     Received,
+
+    /// <summary>The replies to programs on this node.</summary>
+    Returned,
 
     /// <summary>The first replies of connections, before the firewall.</summary>
     Replied,
@@ -61,12 +69,12 @@ public sealed class ForwardRules
         Count("chain counting", "ct direction original ", FlowCounter.Sent, ids);
         Count("chain counting", "ct direction reply ", FlowCounter.Received, ids);
         CountRejections(services);
-        Count("chain leaving", "", FlowCounter.Passed, ids);
         Add("chain returning", "type filter hook input priority 0;", others);
-        Count("chain returning", "", FlowCounter.Received, ids);
+        Count("chain returning", "", FlowCounter.Returned, ids);
 
         // A program on this node does not outlive it, and must not depend on where the virtual IP is.
         Add("chain leaving", $"fib saddr type local ct mark set ct mark & {Hex(~FlowMark.Mirrored)} masquerade");
+        Count("chain leaving", "", FlowCounter.Passed, ids);
         AddUnknown();
         AddArrivals();
         foreach (var selected in services)
@@ -79,7 +87,7 @@ public sealed class ForwardRules
     /// <summary>The condition by which a firewall can recognize forwarded connections.</summary>
     public static string IsForwarded => $"ct mark & {Hex(FlowMark.PrefixMask)} == {Hex(FlowMark.Prefix)}";
 
-    /// <summary>The set with the address and the mark of each client that has just begun a connection.</summary>
+    /// <summary>The set with the address and the mark of each other host that has just connected.</summary>
     public static string Arrivals(bool isSix) => $"arrivals_{Ip(isSix)}";
 
     public static string CounterName(FlowCounter counter, uint id) => $"{counter}_{id:x}".ToLowerInvariant();
@@ -301,11 +309,14 @@ public sealed class ForwardRules
 
     private void AddServer(ForwardedService service, ForwardedServer server)
     {
-        var (counter, address) = (CounterName(FlowCounter.Chosen, server.Id), server.Address);
-        Add($"counter {counter}");
-        Add($"chain server_{server.Id:x}", $"counter name \"{counter}\"",
+        var (chosen, remote) = (CounterName(FlowCounter.Chosen, server.Id), CounterName(FlowCounter.Remote, server.Id));
+        var address = server.Address;
+        Add($"counter {chosen}");
+        Add($"counter {remote}");
+        Add($"chain server_{server.Id:x}", $"counter name \"{chosen}\"",
             $"ct mark set {Hex(FlowMark.Prefix | (service.IsMirrored ? FlowMark.Mirrored : 0) | server.Id)}",
-            $"update @{Arrivals(address.IsIPv6)} {{ {Ip(address.IsIPv6)} saddr . ct mark }}",
+            $"fib saddr type != local counter name \"{remote}\" "
+            + $"update @{Arrivals(address.IsIPv6)} {{ {Ip(address.IsIPv6)} saddr . ct mark }}",
             $"meta l4proto {{ tcp, udp }} dnat {Ip(address.IsIPv6)} to {(service.KeepsPort ? address.Host : address)}");
     }
 

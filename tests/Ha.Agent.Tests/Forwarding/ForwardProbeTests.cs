@@ -89,9 +89,9 @@ public sealed class ForwardProbeTests : IDisposable
         pair.One.Execute("ip", "address", "add", "10.77.0.100/24", "dev", "eth0");
         pair.One.Execute("ip", "address", "add", "fd77::100/64", "dev", "eth0", "nodad");
         pair.One.Execute("nft", "table inet own { chain passing { type filter hook forward priority 0; }; }");
-        var open = rules.ReadFirewallRevision();
+        var open = rules.ReadFirewallRevision(ruleChanges: 1);
         Install();
-        Assert.Equal(open, rules.ReadFirewallRevision());
+        Assert.Equal(open, rules.ReadFirewallRevision(ruleChanges: 2));
         pair.One.Execute("nft", "chain inet own passing { policy drop; }");
         using var client = pair.Two.Run(() => new UdpClient(new IPEndPoint(IPAddress.Parse(source), 0)));
 
@@ -100,7 +100,7 @@ public sealed class ForwardProbeTests : IDisposable
             "the arrival", 20);
 
         Assert.Empty(rules.ReadArrivals(services[0].Service));
-        Assert.NotEqual(open, rules.ReadFirewallRevision());
+        Assert.NotEqual(open, rules.ReadFirewallRevision(ruleChanges: 3));
     }
 
     [Fact]

@@ -10,8 +10,8 @@ public sealed class ForwardingFindingsTests
 {
     private const string Outage = ServiceFinding.NotForwarded, Warning = ServiceFinding.ForwardingAtRisk;
 
-    private static readonly FlowCounts Served = new(1, 1, 60, 60, 1), Dropped = new(1, 0, 0, 0, 0),
-        ReplyLost = new(1, 1, 60, 0, 1);
+    private static readonly FlowCounts Dropped = default(FlowCounts) with { Remote = 1 },
+        ReplyLost = Dropped with { Passed = 1, Sent = 1, Replied = 1 }, Served = ReplyLost with { Received = 1 };
 
     private static readonly ForwardedService Logs = ClosedPortTests.Service(514);
 
@@ -39,6 +39,16 @@ public sealed class ForwardingFindingsTests
         Read(1, Dropped, probes, isKnown);
 
         Assert.Equal(kinds, Kinds);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void ServedProgramOnTheNode_HidesNoOutage(bool losesReplies)
+    {
+        Read(3, (losesReplies ? ReplyLost : Dropped) with { Sent = 5, Returned = 4 }, probes: losesReplies);
+
+        Assert.Contains(Outage, Kinds);
     }
 
     [Fact]
