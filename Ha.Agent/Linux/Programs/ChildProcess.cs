@@ -4,7 +4,7 @@ using Ha.Agent.Linux.Interop;
 namespace Ha.Agent.Linux.Programs;
 
 /// <param name="Code">Exit code, or signal number.</param>
-/// <param name="HeldOpen">Whether a surviving descendant still has the output pipe open.</param>
+/// <param name="HeldOpen">Whether an output pipe had not ended.</param>
 internal readonly record struct ChildExit(ChildEnd End, int Code, string Output, bool HeldOpen = false)
 {
     /// <summary>Standard output if it was captured separately; otherwise all output.</summary>
@@ -178,17 +178,17 @@ internal sealed unsafe class ChildProcess : IDisposable
 
     private ChildExit Wait(TimeSpan limit, byte[] buffer)
     {
-        if (!UntilExit(limit, buffer))
+        if (!ReadUntil(exitDescriptor, limit, buffer))
         {
             Kill();
             scope?.Kill();
-            UntilExit(AfterKill, buffer);
+            ReadUntil(exitDescriptor, AfterKill, buffer);
             _ = Collect();
             return new(ChildEnd.TimedOut, 0, Printed());
         }
 
         var (end, code) = Collect();
-        Drain(buffer);
+        ReadUntil(exit: -1, AfterExit, buffer);
         return new(end, code, Printed(), HeldOpen: pipe >= 0 || errorPipe >= 0) { Response = excerpt.ToString() };
     }
 
@@ -200,42 +200,27 @@ internal sealed unsafe class ChildProcess : IDisposable
         descriptor = -1;
     }
 
-    private bool UntilExit(TimeSpan limit, byte[] buffer)
+    /// <summary>Reads the pipes. However late this thread runs, it sees what the program has done in time.</summary>
+    /// <param name="exit">The descriptor that ends the wait; -1: the end of both pipes does.</param>
+    /// <returns>Whether that descriptor has ended it.</returns>
+    private bool ReadUntil(int exit, TimeSpan limit, byte[] buffer)
     {
         var start = Stopwatch.GetTimestamp();
         var entries = stackalloc PollEntry[3];
-        while (true)
+        for (var isLate = false; !isLate && (exit >= 0 || pipe >= 0 || errorPipe >= 0);)
         {
             var left = limit - Stopwatch.GetElapsedTime(start);
-            if (left <= TimeSpan.Zero) return false;
-            entries[0] = new PollEntry { Descriptor = exitDescriptor, Events = Libc.PollIn };
+            isLate = left <= TimeSpan.Zero;
+            entries[0] = new PollEntry { Descriptor = exit, Events = Libc.PollIn };
             entries[1] = new PollEntry { Descriptor = pipe, Events = Libc.PollIn };
             entries[2] = new PollEntry { Descriptor = errorPipe, Events = Libc.PollIn };
-            var ready = Libc.Poll(entries, 3, (int)Math.Min(left.TotalMilliseconds + 1, int.MaxValue));
-            if (ready <= 0) continue;
-            if (entries[0].Returned != 0) return true;
+            if (Libc.Poll(entries, 3, (int)Math.Clamp(left.TotalMilliseconds + 1, 0, int.MaxValue)) <= 0) continue;
             if (entries[1].Returned != 0) ReadSome(buffer, ref pipe, excerpt);
             if (entries[2].Returned != 0) ReadSome(buffer, ref errorPipe, complaints!);
+            if (entries[0].Returned != 0) return true;
         }
-    }
 
-    /// <summary>Reads the pipes until end of file or a timeout.</summary>
-    private void Drain(byte[] buffer)
-    {
-        var start = Stopwatch.GetTimestamp();
-        Drain(buffer, start, ref pipe, excerpt);
-        if (complaints is not null) Drain(buffer, start, ref errorPipe, complaints);
-    }
-
-    private static void Drain(byte[] buffer, long start, ref int from, OutputExcerpt into)
-    {
-        while (from >= 0)
-        {
-            var left = AfterExit - Stopwatch.GetElapsedTime(start);
-            if (left <= TimeSpan.Zero) return;
-            var entry = new PollEntry { Descriptor = from, Events = Libc.PollIn };
-            if (Libc.Poll(&entry, 1, (int)left.TotalMilliseconds + 1) > 0) ReadSome(buffer, ref from, into);
-        }
+        return false;
     }
 
     private static void ReadSome(byte[] buffer, ref int from, OutputExcerpt excerpt)

@@ -78,7 +78,7 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
             running?.Remove(child.Id);
             return call.Ran(
                 new(command, Failure(command, exit, call.Limit) ?? DetectForkFailure(command, exit),
-                    exit.Code, OutputOf(call, exit))
+                    exit.Code, OutputOf(call, exit, scope.Mark))
                 {
                     Response = exit.Response, Process = child.Id, Mark = scope.Mark,
                 });
@@ -97,10 +97,11 @@ internal sealed class ProgramRun(RunningScripts? running, ControlGroup? groups, 
 
     // A daemon that prints afterwards gets SIGPIPE or an error: it may die, or fail at each request,
     // long after its start.
-    private static string OutputOf(ProgramCall call, ChildExit exit)
+    private static string OutputOf(ProgramCall call, ChildExit exit, OperationMark mark)
     {
-        if (call.Kind != OperationKind.Start || exit is not { HeldOpen: true, End: ChildEnd.Exited, Code: 0 })
-            return exit.Output;
+        // Another program that the agent is starting also has the pipe, until its exec.
+        if (call.Kind != OperationKind.Start || exit is not { HeldOpen: true, End: ChildEnd.Exited, Code: 0 }
+            || mark.Find() is []) return exit.Output;
         const string note =
             "(A background process still has this output open, but the agent no longer reads it, so a daemon that "
             + "writes to it later may fail. Redirect the daemon's output in the script, for example to a file.)";

@@ -164,14 +164,11 @@ public sealed class OwnOcfAgentsTests : IDisposable
                 "System.CommandLine.dll"];
         // The native build consists of the first file alone.
         var built = Path.GetDirectoryName(AgentProgram.Path)!;
-        foreach (var name in names.Where(name => File.Exists(Path.Combine(built, name))))
-            File.Copy(Path.Combine(built, name), Path.Combine(bin, name));
         var script = folder.File(type);
-        File.Copy(Path.Combine(AppContext.BaseDirectory, $"ocf/haappliance/{type}"), script);
-        const UnixFileMode everybody = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
-            | UnixFileMode.GroupRead | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherExecute;
-        foreach (var path in Directory.GetFiles(bin).Append(script).Append(bin).Append(folder.Path))
-            File.SetUnixFileMode(path, everybody);
+        // Not File.Copy: a child that another test is starting would keep the files open for writing, and so busy.
+        host.Execute("install", [.. names.Select(name => Path.Combine(built, name)).Where(File.Exists), bin]);
+        host.Execute("install", Path.Combine(AppContext.BaseDirectory, $"ocf/haappliance/{type}"), script);
+        host.Execute("chmod", "755", bin, folder.Path);
         return script;
     }
 }
