@@ -95,6 +95,27 @@ public sealed class ForwardChainTests(ITestOutputHelper output) : ForwardingScen
         bool HasAddress(HaNode node) => node.Node.LifetimeOf(Lab.Topology.VirtualAddress) is not null;
     }
 
+    [Theory]
+    [InlineData("plain")]
+    [InlineData("ipv6")]
+    public void InputChainOfAStandbyClosesTheForwardedPort_AsUfwDoes_ItStaysReady(string topology)
+    {
+        Start(topology);
+        Put(Service with { Protocol = ForwardedProtocol.Tcp });
+        AwaitServers(0, 1);
+        var (standby, clients) = (Standby, Open(2, null, Kind));
+        Last(3);
+
+        standby.Node.Run("nft", "table inet wall { chain arriving { type filter hook input priority 0; "
+            + $"meta l4proto tcp fib daddr type != local drop; tcp dport {EchoServers.Port} drop; }}; }}");
+        Last(8);
+
+        standby.Node.Run("ha-agent", "switchover");
+        Assert.Equal(standby, Active);
+        Assert.True(Serves());
+        Assert.Empty(clients.DescribeLost());
+    }
+
     private static void Filter(HaNode node, string rules) => node.Node.Run(
         "nft", $"table inet wall {{ chain passing {{ type filter hook forward priority 0; {rules}; }}; }}");
 

@@ -34,6 +34,30 @@ public sealed class EarlyTakeoverScenarios
     }
 
     [Theory]
+    [InlineData("s2", 50, "s2")]
+    [InlineData("s3", 50, "s3")]
+    [InlineData("s2", -1_000_000, "s3")]
+    [InlineData("s3", -1_000_000, "s2")]
+    public void OwnerOfThreeLosesPower_TheNodeThatThePlannerPrefersTakesOverEarly(string node, int score, string taker)
+    {
+        var cluster = New(Document with
+        {
+            Options = Document.Options! with { NoQuorumPolicy = null },
+            Locations = [.. Document.Locations, new() { Id = "next", Resource = Group, Node = node, Score = score }],
+        }, "s1", "s2", "s3");
+        cluster.Voter = new(cluster.Now);
+        cluster.StartAll();
+        cluster.Run(5 * Deadtime);
+
+        cluster["s1"].PowerOff();
+
+        cluster.Run(Deadtime / 2);
+        Assert.Equal([taker], cluster.HoldersOf(Group));
+        cluster.Run(5 * Deadtime);
+        Assert.Equal([taker], cluster.HoldersOf(Group));
+    }
+
+    [Theory]
     [InlineData("s1", "s2", 400)]
     [InlineData("s1", "s2", 1800)]
     [InlineData("s2", "s1", 400)]

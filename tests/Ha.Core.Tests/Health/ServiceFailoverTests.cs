@@ -117,6 +117,31 @@ public sealed class ServiceFailoverTests
     }
 
     [Fact]
+    public void RepairedNodeIsStillHeldDown_ItKeepsTheAddressFromAStandbyThatDropsProbes()
+    {
+        var cluster = new ProbedCluster(names: ["s1", "s2", "s3"]);
+        for (var fault = 0; fault < 2; fault++)
+        {
+            cluster.Broken.Add(("s1", 443));
+            cluster.Run(18);
+            cluster.Broken.Clear();
+            cluster.Run(5);
+        }
+
+        cluster.Distort = static snapshot => snapshot with
+        {
+            Services = [Forwarded], ServiceFindings = [new("s3", "s3", ServiceFinding.ForwardingAtRisk, "may", "")],
+        };
+        cluster.Run(7);
+        Assert.Equal(CheckState.Flapping, cluster.StateOn("s1"));
+
+        cluster.Cluster["s2"].PowerOff();
+        cluster.Run(60);
+
+        Assert.Equal("s1 s2 s1", cluster.Holders);
+    }
+
+    [Fact]
     public void FullConntrackTableAdmitsOneProbe_TheFailoverIsNotDelayed()
     {
         var cluster = new ProbedCluster();

@@ -47,6 +47,7 @@ public sealed class ClientResetTests
 
         var incident = Assert.Single(tracked.IncidentsOf("s2"));
         Assert.Equal((IncidentKind.Failure, false), (incident.Kind, incident.IsHarmless));
+        Assert.Equal(IncidentMessages.EffectPossible(isActive: false).Text, incident.Effect);
     }
 
     private void Tickle(string by, string of)

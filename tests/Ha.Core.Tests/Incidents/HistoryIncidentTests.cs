@@ -166,6 +166,24 @@ public sealed class HistoryIncidentTests
         };
     }
 
+    [Fact]
+    public void FailoverIsSeenBeforeItsEvent_ItsCauseIsNotThePreviousTransition()
+    {
+        var earlier = tracked.Cluster["s1"].Events.Last(static one => one.Kind == EventKind.TransitionStarted);
+        tracked.Cluster["s1"].Appended = tracked.Cluster["s2"].Appended = static _ => { };
+        tracked.Observations = static cluster => cluster with
+        {
+            Checks = [new() { Id = "api", Type = "exec", Target = "", Group = Group,
+                Nodes = [new("s1", CheckState.Unhealthy, "", null)] }],
+        };
+
+        tracked.Cluster["s2"].Ask(Engine.ConfiguredCluster.Ask(CommandKind.Takeover) with { Node = "s2" });
+        tracked.Run(10);
+
+        var outage = Assert.Single(tracked["s1"].Own.Incidents.SelectMany(static incident => incident.Outages));
+        Assert.NotEqual(earlier.Sentence.TrimEnd('.'), outage.Detail);
+    }
+
     private ImmutableArray<VerdictProblem> Problems(string node) =>
         tracked.Cluster[node].Snapshot is var snapshot ? VerdictRules.Of(snapshot, snapshot.TakenAt).Problems : [];
 
