@@ -25,7 +25,7 @@ public static class NodeReasonMessages
             NodeReasonKind.PossiblyRunning => Message.Of($"may still be running it"),
             NodeReasonKind.RunningUnmanaged => Message.Of($"is running it unmanaged"),
             NodeReasonKind.Preferred => Message.Of($"is the preferred node"),
-            NodeReasonKind.TakenOverEarly => Message.Of($"did not respond, so {subject} took over early"),
+            NodeReasonKind.TakenOverEarly => Message.Of($"yields to {subject}, which took over early"),
             NodeReasonKind.Pinned => Message.Of($"was selected by an operator"),
             NodeReasonKind.ServedClients => Message.Of($"served the clients during the partition"),
             NodeReasonKind.ServedLast => Message.Of($"served the clients before the interruption"),

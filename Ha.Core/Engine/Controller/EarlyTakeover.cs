@@ -2,6 +2,7 @@ using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
+using Ha.Core.Policy.Plan;
 using Ha.Core.Scheduling;
 using static Ha.Core.Catalog.EarlyTakeoverMessages;
 
@@ -167,18 +168,27 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
         var state = cluster.State(step.Now);
         var there = state.Nodes[silent.Index];
         state = state with { Nodes = state.Nodes.SetItem(silent.Index, there with { Presence = NodePresence.Lost }) };
-        var starts = TransitionPlanner.Plan(running.Active, state).Graph
+        var planned = TransitionPlanner.Plan(running.Active, state);
+        var worse = planned.Plan.Placements.Where(PrefersAnotherNode).Select(static one => one.Group).ToHashSet();
+        var starts = planned.Graph
             .Where(action => action.Kind == OperationKind.Start && Scope.Addresses.Contains(action.Resource))
             .Actions.Select(static action => action.Resource).ToHashSet();
         return
         [
-            .. running.Active.Groups.Where(group => group.Resources.All(vip => starts.Contains(vip.Id)
+            .. running.Active.Groups.Where(group => !worse.Contains(group.Resources[0].Id)
+                && group.Resources.All(vip => starts.Contains(vip.Id)
                     && silent.Report!.Runs(vip.Id)
                     && local.Find(vip.Id) is { State: ResourceState.Stopped, IsIdle: true } here
                     && LocalResourceSet.MayStart(here, step.At))
                 && DrainObstacle.Find(running.Active, group, state, state.Nodes[nodes.LocalIndex]) is null),
         ];
     }
+
+    // An equal score is enough: the planner spreads addresses over equal nodes, but a lease has only one successor.
+    private bool PrefersAnotherNode(Placement placement) =>
+        placement.Candidates.FirstOrDefault(one => one.Node == placement.Node) is { } chosen
+        && placement.Candidates.Any(own =>
+            own.Node == nodes.LocalName && own != chosen && (own.Obstacle is not null || own.Score < chosen.Score));
 
     private void FollowClaims(Peer peer)
     {
