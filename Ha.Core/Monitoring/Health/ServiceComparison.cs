@@ -43,12 +43,13 @@ public sealed class ServiceComparison
         if (group is { State: GroupState.Active, ActiveOn: [var active] } && !cluster.Maintenance)
         {
             var dropping = FindDroppedForwarding(cluster, group, active);
-            droppingSince = dropping is null || active != cluster.Node ? null : droppingSince ?? now;
+            var worse = FindWorseStandby(cluster, group, active);
+            droppingSince = (active == cluster.Node ? dropping : worse) is null ? null : droppingSince ?? now;
             (hasDroppedClients, dropsClients) = (dropping is not null, now - droppingSince >= FindingSpread);
             var other =
                 Compare(cluster, group, active, now) ?? KeepWhileTableIsFull(cluster) ?? FindLargePacketLoss(cluster);
             SparesConnections = other is null;
-            return lastFault = other ?? dropping ?? FindWorseStandby(cluster, group, active);
+            return lastFault = other ?? dropping ?? worse;
         }
 
         // A node that recovered during a slow move would attract the group again.
@@ -72,11 +73,16 @@ public sealed class ServiceComparison
                 && cluster.Services.Any(one => found.Services.Contains(one.Id) && ServiceName.Carries(group, one))))
             ? fault : null;
 
-    // Dropped probes prove too little to make the only standby unfit, but enough to prefer another.
-    private static Message? FindWorseStandby(ClusterSnapshot cluster, GroupSnapshot group, string active) =>
-        active != cluster.Node
-        && cluster.Services.Any(one => one.IsMirrored is not null && ServiceName.Carries(group, one))
-            ? FindOnlyHere(cluster, ServiceFinding.ForwardingAtRisk, except: active) : null;
+    // Dropped probes prove too little to make the only standby unfit, but enough to prefer another node.
+    private static Message? FindWorseStandby(ClusterSnapshot cluster, GroupSnapshot group, string active)
+    {
+        if (active == cluster.Node
+            || !cluster.Services.Any(one => one.IsMirrored is not null && ServiceName.Carries(group, one))) return null;
+        // Only a hold-down drives the group from an active node that serves well.
+        var isHeldDown = cluster.Checks.Any(check => check.Group == group.Id
+            && check.Nodes.Any(on => on.Node == active && on.State is CheckState.Flapping or CheckState.Recovering));
+        return FindOnlyHere(cluster, ServiceFinding.ForwardingAtRisk, except: isHeldDown ? null : active);
+    }
 
     private static Message? FindOnlyHere(ClusterSnapshot cluster, string kind, string? except = null) =>
         FindingProblems.Find(cluster, kind, cluster.Node) is { } own && cluster.Nodes.Any(node =>
