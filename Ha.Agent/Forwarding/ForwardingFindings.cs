@@ -68,7 +68,7 @@ internal sealed class ForwardingFindings(string node)
         if (history.Of?.IsSameAs(selected) != true || now - history.At >= Memory || isRepaired) history = default;
         if (counts == default) return history with { AdmitsSome = admitsSome, Firewall = firewall };
         var dropped = counts.Passed > 0 ? 0 : history.Dropped + Math.Sign(counts.Remote);
-        var isSameFault = dropped == 0 ? history.UnansweredSince is not null
+        var isSameFault = dropped == 0 ? history.UnansweredSince is not null || history.LostReplies > 0
             : history.DropsKnownClient || history.Dropped is > 0 and < MinDropped;
         return new(selected, now)
         {

@@ -46,9 +46,10 @@ public sealed class ForwardingFindingsTests
     [InlineData(true)]
     public void ServedProgramOnTheNode_HidesNoOutage(bool losesReplies)
     {
-        Read(3, (losesReplies ? ReplyLost : Dropped) with { Sent = 5, Returned = 4 }, probes: losesReplies);
+        Read(1, Served, probes: true);
+        Read(5, (losesReplies ? ReplyLost : Dropped) with { Sent = 5, Returned = 4 }, probes: losesReplies);
 
-        Assert.Contains(Outage, Kinds);
+        Assert.Equal(DateTimeOffset.UnixEpoch.AddSeconds(1), Found.Single(static one => one.Kind == Outage).Since);
     }
 
     [Fact]
