@@ -57,7 +57,7 @@ public static class IncidentMessages
     public static Message OutageOwnerUnreachable(string node) => Message.Of($"clients could not reach {node}");
 
     public static Message IncidentDrainInterrupted(string node) =>
-        Message.Of($"A firewall reload on {node} reset the draining connections that sent data during it");
+        Message.Of($"A firewall reload on {node} may have reset draining connections");
 
     public static Message IncidentClientsReset(int connections, string node) =>
         Message.Of($"{connections} client {(connections == 1 ? "connection" : "connections")} on {node} "

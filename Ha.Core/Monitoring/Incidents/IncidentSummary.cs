@@ -106,7 +106,10 @@ internal static class IncidentSummary
         if (Severe(incident).Any(static entry => entry.EndedAt is null)) return EffectPossible(isActive: true);
         if (outages is not [.., var last])
         {
-            return Severe(incident).Any() ? EffectPossible(isActive: false)
+            // No node sees whether a draining connection has sent data while the rules were missing.
+            return Severe(incident).Any()
+                || incident.Problems.Any(static entry => entry.Problem.Is(nameof(IncidentDrainInterrupted)))
+                ? EffectPossible(isActive: false)
                 : incident.Problems.Any(ClientResets.IsReset) ? EffectReset()
                 : incident.IsHarmless ? EffectNone(isActive) : EffectUnverified(isActive);
         }

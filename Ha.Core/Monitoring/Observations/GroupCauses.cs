@@ -80,6 +80,9 @@ internal sealed class GroupCauses(ObservationLog log)
     private bool IsInTransition(ClusterSnapshot cluster, DateTimeOffset now) =>
         cluster.Transition is not null || now - transitionAt <= Delay;
 
+    private string? CurrentTransition(ClusterSnapshot cluster, DateTimeOffset now) =>
+        cluster.Transition?.Why.TrimEnd('.') ?? (IsInTransition(cluster, now) ? transitionText : null);
+
     private Run? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, Handover handover, DateTimeOffset now)
     {
         if (handover.Fault is { } problem && !problem.Is(nameof(ClusterHealthMessages.HealthServiceProbeFailed)))
@@ -99,7 +102,8 @@ internal sealed class GroupCauses(ObservationLog log)
             var node => ResourceFault(cluster, group, node.Name, now)
                 ?? (cluster.Checks.FirstOrDefault(check => check.Group == group.Id
                     && check.Nodes.Any(on => on.Node == node.Name && on.State == CheckState.Unhealthy)) is { } failed
-                    ? Of(RunKind.Fault, CandidateCheckFailing(node.Name, failed.Id).Text, now, transitionText) : null),
+                    ? Of(RunKind.Fault, CandidateCheckFailing(node.Name, failed.Id).Text, now,
+                        CurrentTransition(cluster, now)) : null),
         };
     }
 
@@ -107,12 +111,11 @@ internal sealed class GroupCauses(ObservationLog log)
     private Run StopOf(ClusterSnapshot cluster, GroupSnapshot group, Handover handover, DateTimeOffset now)
     {
         if (handover is { Fault: { } symptom, HasEnded: false }) return Of(RunKind.Remark, symptom.Brief(), now);
-        var isInTransition = IsInTransition(cluster, now);
         var state = cluster.Nodes.FirstOrDefault(node => node.Name == handover.Last)?.State;
         var kind = group.State is GroupState.Failed or GroupState.Blocked ? RunKind.Remark
             : state == NodeState.Leaving || (state == NodeState.Left && handover.HasEnded) ? RunKind.Ordered
-            : isInTransition ? transitionKind : RunKind.Remark;
-        return Of(kind, cluster.Transition?.Why.TrimEnd('.') ?? (isInTransition ? transitionText
-            : OutageGroupStopped(ServiceName.Of(group), group.Reason).Text), now);
+            : IsInTransition(cluster, now) ? transitionKind : RunKind.Remark;
+        return Of(kind,
+            CurrentTransition(cluster, now) ?? OutageGroupStopped(ServiceName.Of(group), group.Reason).Text, now);
     }
 }
