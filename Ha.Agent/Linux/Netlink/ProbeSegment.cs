@@ -19,21 +19,12 @@ internal readonly record struct ProbeSegment(
     /// <summary>The port that is probed on an address without a known one: discard (RFC 863).</summary>
     public const ushort UnusedPort = 9;
 
-    /// <summary>The sequence numbers that belong to one <see cref="TagOf">tag</see>.</summary>
-    public const uint Slots = 1024;
-
-    /// <summary>The bit that only the sequence numbers of a tag have.</summary>
-    public const uint Tagged = 1u << 31;
-
     public const int MaxFrameBytes = NeighbourFrames.EthernetHeader + 40 + 24;
 
     private const byte Tcp = 6, Hops = 64;
 
     /// <summary>The segment that ends the handshake which this SYN has begun.</summary>
     public ProbeSegment Abort => this with { Sequence = Sequence + 1, Flags = Reset };
-
-    /// <summary>The first sequence number of the probes that ask a host's own address about a virtual IP.</summary>
-    public static uint TagOf(UInt128 vip) => Tagged | ((uint)(vip & 0xFFFFF) * Slots);
 
     public static bool IsProbePort(int port) => port is >= FirstPort and < FirstPort + PortCount;
 

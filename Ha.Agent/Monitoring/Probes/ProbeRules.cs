@@ -1,5 +1,6 @@
 using Ha.Agent.Addresses.Vips;
 using Ha.Agent.Linux.Netlink;
+using Ha.Core.Configuration.LoadBalancer;
 
 namespace Ha.Agent.Monitoring.Probes;
 
@@ -19,9 +20,8 @@ internal static class ProbeRules
         foreach (var (vip, own) in addresses)
         {
             var ip = vip.AddressFamily == AddressFamily.InterNetwork ? "ip" : "ip6";
-            var tag = ProbeSegment.TagOf(ClientConnection.ReadAddress(vip.GetAddressBytes()));
-            var request = $"tcp sequence {tag}-{tag + ProbeSegment.Slots - 1}";
-            var reply = $"tcp ackseq {tag + 1}-{tag + ProbeSegment.Slots}";
+            var (request, tag) = (ProbeTag.Condition(vip), ProbeTag.Of(vip));
+            var reply = $"tcp ackseq {tag + 1}-{tag + ProbeTag.Slots}";
             replies.Add($"{reply} tcp flags & rst != 0 tcp dport . tcp sport != @admitted drop");
             // To reset a probe's SYN-ACK, the kernel would solicit the address, and OVN takes that for a claim.
             if (ip == "ip6") resets.Add($"ip6 daddr {vip} drop");

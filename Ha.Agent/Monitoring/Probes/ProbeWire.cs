@@ -40,7 +40,7 @@ internal sealed class ProbeWire(FrameSocket frames)
 {
     private const int MaxRequestBytes = 96;
 
-    private readonly SentProbe[] pending = new SentProbe[ProbeSegment.Slots];
+    private readonly SentProbe[] pending = new SentProbe[ProbeTag.Slots];
     private uint sequence = (uint)RandomNumberGenerator.GetInt32(int.MaxValue);
 
     /// <summary>Sends a SYN to the port that last answered, and to some of the others in turn.</summary>
@@ -73,7 +73,7 @@ internal sealed class ProbeWire(FrameSocket frames)
     /// <summary>Finds the probe that a segment answers, only once.</summary>
     public bool TryTake(in CapturedFrame reply, out SentProbe probe)
     {
-        ref var slot = ref pending[(reply.Acknowledged - 1) % ProbeSegment.Slots];
+        ref var slot = ref pending[(reply.Acknowledged - 1) % ProbeTag.Slots];
         probe = slot;
         var sent = slot.Segment;
         if (slot.Vip is null || !(reply.IsAcceptance || reply.IsRefusal) || reply.IsOutgoing
@@ -109,9 +109,9 @@ internal sealed class ProbeWire(FrameSocket frames)
 
     private void Connect(in SentProbe probe, ushort port)
     {
-        var slot = ++sequence % ProbeSegment.Slots;
-        var number = probe.Purpose == ProbePurpose.Host ? ProbeSegment.TagOf(probe.Vip.Address) + slot
-            : sequence & ~ProbeSegment.Tagged;
+        var slot = ++sequence % ProbeTag.Slots;
+        var number = probe.Purpose == ProbePurpose.Host ? ProbeTag.Of(probe.Vip.Address) + slot
+            : sequence & ~ProbeTag.Tagged;
         var source = probe.Ports.NextSourcePort(ProbeSegment.FirstPort, ProbeSegment.PortCount);
         var syn = probe.Segment with { SourcePort = source, Port = port, Sequence = number };
         pending[slot] = probe with { Segment = syn };

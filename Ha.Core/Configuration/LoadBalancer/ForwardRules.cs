@@ -286,7 +286,10 @@ public sealed class ForwardRules
             Add("chain services", $"{tcp} {Opens} goto {chain}");
 
             // The response precedes the firewall's input chain, which does not affect the clients either.
-            Add("chain untranslated", $"{tcp} {Opens} tcp option maxseg size {KernelProbeSize} synproxy");
+            var atOwnAddress = $"meta nfproto {(vip.IsIPv6 ? "ipv6" : "ipv4")} tcp dport {Ports(listener)} "
+                + ProbeTag.Condition(IPAddress.Parse(vip.Host));
+            foreach (var probe in (ReadOnlySpan<string>)[tcp, atOwnAddress])
+                Add("chain untranslated", $"{probe} {Opens} tcp option maxseg size {KernelProbeSize} synproxy");
             Add("chain untranslated", $"{tcp} {Opens} reject with tcp reset");
             Add("chain untranslated", !service.IsMirrored ? [] : Replies(service, listener)
                 .SelectMany(static reply => new[] { $"{reply} socket wildcard 0 accept", $"{reply} goto unknown" })
