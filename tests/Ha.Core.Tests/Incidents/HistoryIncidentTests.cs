@@ -173,7 +173,7 @@ public sealed class HistoryIncidentTests
         tracked.Cluster["s1"].Appended = tracked.Cluster["s2"].Appended = static _ => { };
         tracked.Observations = static cluster => cluster with
         {
-            Checks = [new() { Id = "api", Type = "exec", Target = "", Group = Group,
+            Checks = [new() { Id = "service", Type = "service", Target = "", Group = Group,
                 Nodes = [new("s1", CheckState.Unhealthy, "", null)] }],
         };
 
