@@ -42,7 +42,8 @@ public sealed class EarlyTakeoverScenarios
     {
         var cluster = New(Document with
         {
-            Options = Document.Options! with { NoQuorumPolicy = null },
+            // Without failback, the infinite stickiness of the clone would outweigh a finite score.
+            Options = Document.Options! with { NoQuorumPolicy = null, Failback = true },
             Locations = [.. Document.Locations, new() { Id = "next", Resource = Group, Node = node, Score = score }],
         }, "s1", "s2", "s3");
         cluster.Voter = new(cluster.Now);
