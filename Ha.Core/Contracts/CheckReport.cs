@@ -26,6 +26,10 @@ public sealed record CheckReport(string Id, CheckState State, string Detail, Dat
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SparesConnections { get; init; }
 
+    /// <summary>Whether the check is still unhealthy, although its last probe has passed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRepaired { get; init; }
+
     /// <summary>How the check counts for placement.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public CheckVerdict Verdict => VerdictOf(State);

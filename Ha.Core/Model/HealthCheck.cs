@@ -45,6 +45,9 @@ public sealed class HealthCheck
 
     public CheckVerdict Verdict => CheckReport.VerdictOf(State);
 
+    /// <inheritdoc cref="CheckReport.IsRepaired"/>
+    public bool IsRepaired => Verdict == CheckVerdict.Unhealthy && rises > 0;
+
     /// <summary>Output of the last relevant probe; initially empty.</summary>
     public string Detail { get; private set; } = "";
 

@@ -87,17 +87,22 @@ internal static class HealthBans
         foreach (var own in bans.GroupBy(static ban => ban.Group))
         {
             if (!nowhere.TryGetValue(own.Key, out var group)) continue;
-            // Prefer nodes without a known failure, then the current node, then any.
+            // Prefer nodes without a known failure, then the current node, then a repaired one, then any.
             var unknown = own.Where(static ban => ban.Cause == HealthBanCause.Unknown).ToList();
             var best = OfBestNodes(configuration, state, own);
             var serving = state.Nodes.Where(node => MayServe(configuration, node, group)).Select(node => node.Name)
                 .ToList();
             var here = best.FindAll(ban => serving.Contains(ban.Node));
-            lifted.AddRange(unknown.Count > 0 ? unknown : here.Count > 0 ? here : best);
+            var repaired = best.GroupBy(static ban => ban.Node).Where(node => node.All(ban => IsRepaired(state, ban)))
+                .SelectMany(static node => node).ToList();
+            lifted.AddRange(unknown.Count > 0 ? unknown : here.Count > 0 ? here : repaired.Count > 0 ? repaired : best);
         }
 
         return lifted.ToImmutable();
     }
+
+    private static bool IsRepaired(ClusterState state, HealthBan ban) => state.Nodes.Any(node =>
+        node.Name == ban.Node && node.Checks.Any(check => check.Id == ban.Check && check.IsRepaired));
 
     // A node waits for a later round when another one fails only some of its checks, and passes the rest. So a check
     // that fails everywhere overrules only itself, and the other checks still decide.

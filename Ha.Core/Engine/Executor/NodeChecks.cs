@@ -88,7 +88,7 @@ internal sealed class NodeChecks(EngineStep step, NodeTable nodes, EventLog even
         : [.. all.Select(check => new CheckReport(
             check.Definition.Id, check.Machine.State, check.Machine.Detail, check.Since, check.LastChange.Text)
         {
-            SparesConnections = check.SparesConnections,
+            SparesConnections = check.SparesConnections, IsRepaired = check.Machine.IsRepaired,
         })];
 
     /// <summary>Records a peer's changed check as the cause of the next transition.</summary>

@@ -116,29 +116,33 @@ public sealed class ServiceFailoverTests
         Assert.Equal(holders, cluster.Holders);
     }
 
-    [Fact]
-    public void RepairedNodeIsStillHeldDown_ItKeepsTheAddressFromAStandbyThatDropsProbes()
+    [Theory]
+    [InlineData("s1", "s3", "s2", "s1 s2 s1")]
+    [InlineData("s3", "s2", "s1", "s1 s3")]
+    public void OwnerDies_ARepairedNodeInItsHoldDownIsBetterThanOneThatDropsProbes(
+        string repaired, string dropping, string owner, string holders)
     {
         var cluster = new ProbedCluster(names: ["s1", "s2", "s3"]);
         for (var fault = 0; fault < 2; fault++)
         {
-            cluster.Broken.Add(("s1", 443));
+            cluster.Broken.Add((repaired, 443));
             cluster.Run(18);
             cluster.Broken.Clear();
             cluster.Run(5);
         }
 
-        cluster.Distort = static snapshot => snapshot with
+        cluster.Distort = snapshot => snapshot with
         {
-            Services = [Forwarded], ServiceFindings = [new("s3", "s3", ServiceFinding.ForwardingAtRisk, "may", "")],
+            Services = [Forwarded],
+            ServiceFindings = [new(dropping, dropping, ServiceFinding.ForwardingAtRisk, "may", "")],
         };
         cluster.Run(7);
-        Assert.Equal(CheckState.Flapping, cluster.StateOn("s1"));
+        Assert.Equal(CheckState.Flapping, cluster.StateOn(repaired));
 
-        cluster.Cluster["s2"].PowerOff();
+        cluster.Cluster[owner].PowerOff();
         cluster.Run(60);
 
-        Assert.Equal("s1 s2 s1", cluster.Holders);
+        Assert.Equal(holders, cluster.Holders);
     }
 
     [Fact]
