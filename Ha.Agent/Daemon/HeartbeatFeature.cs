@@ -28,15 +28,15 @@ internal sealed class HeartbeatFeature : Feature
     {
         this.agent = agent;
         var (settings, identity) = (agent.Settings, agent.Identity);
-        var options = agent.Bootstrap.ToEngineOptions(agent.Node, identity.Uuid, identity.Generation, identity.Seed);
+        var options = agent.Bootstrap.ToEngineOptions(
+            agent.Node, identity.Uuid, identity.Generation, identity.Seed, SessionKey.Create());
         options = options with
         {
             Configuration = agent.Configuration, History = agent.Store.Current, Intents = intents, Warnings = warnings,
             SeenFullView = agent.Store.FullView.Read(), HasWatchdog = agent.Facts.HasWatchdog,
             HasCededGrant = CessionFile.Exists(agent.Paths.StateDirectory), MissingAddresses = missingAddresses,
             CanDrain = PacketFilter.Lack is null, VerifiesMoves = true, TriesConfigurations = true,
-            ObservesServers = true,
-            Hardware = HostHardware.Read(agent.Routes), EphemeralKey = SessionKey.Create(),
+            ObservesServers = true, Hardware = HostHardware.Read(agent.Routes),
         };
         names = new(settings.Media);
         var solicitor = new PeerSolicitor(settings.Media, settings.Keepalive, agent.Routes, agent.Arp)

@@ -44,9 +44,6 @@ public enum EarlyObstacle
     SlowVoter = 27,
     NoSuccessor = 28,
 
-    /// <summary>The node does not know the lease by majority.</summary>
-    PreviousRelease = 29,
-
     /// <summary>A former member may still accept clients, as far as the node knows. Nothing may start.</summary>
     VoteOutstanding = 30,
 }

@@ -72,7 +72,6 @@ public static class EarlyTakeoverMessages
             EarlyObstacle.SlowVoter => Message.Of(
                 $"the witness or a peer does not respond to {node} in time; it may be down, slow or not upgraded"),
             EarlyObstacle.NoSuccessor => Message.Of($"no node is ready to take over from {node}"),
-            EarlyObstacle.PreviousRelease => Message.Of($"{node} runs the previous release; upgrade it"),
             EarlyObstacle.VoteOutstanding => Message.Of($"{node} cannot rule out that a former member still serves"),
         };
 }

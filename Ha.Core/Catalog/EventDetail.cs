@@ -12,9 +12,7 @@ public static class EventDetail
                 or EventKind.TransitionCompleted or EventKind.HooksDone,
         };
 
-    /// <summary>
-    /// Whether the event reports a successful monitor, probe or announcement. Older nodes do not name the operation.
-    /// </summary>
+    /// <summary>Whether the event reports a successful monitor, probe or announcement.</summary>
     public static bool IsDebugResult(ClusterEvent happened) =>
         happened is { Severity: EventSeverity.Info, Kind: EventKind.OperationDone or EventKind.ResourceProbed }
         && happened.Fact("operation") is "monitor" or "probe" or "announce";

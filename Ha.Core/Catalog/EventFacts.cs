@@ -1,6 +1,6 @@
 namespace Ha.Core.Catalog;
 
-/// <summary>Reads the catalog's data from an event. An event of an older node has a text, but no such data.</summary>
+/// <summary>Reads the catalog's data from an event. One that an early release has stored has only a text.</summary>
 public static class EventFacts
 {
     /// <summary>Whether the event's message comes from the catalog entry with this method name.</summary>

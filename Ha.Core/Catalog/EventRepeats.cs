@@ -21,7 +21,7 @@ public static class EventRepeats
         (first.Node, first.Kind, first.Severity, first.Subject) == (next.Node, next.Kind, next.Severity, next.Subject)
         && (first.Sentence == next.Sentence || (HasFacts(first) && Names(first).SequenceEqual(Names(next))));
 
-    // Older nodes send no code, and a configuration warning quotes its finding.
+    // Events that early releases have stored have no code, and a configuration warning quotes its finding.
     private static bool HasFacts(ClusterEvent happened) =>
         happened.Kind != EventKind.ConfigurationWarning && happened.Data.ContainsKey(Message.CodeKey);
 

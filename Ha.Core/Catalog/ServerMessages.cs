@@ -25,8 +25,4 @@ public static class ServerMessages
 
     public static Message ServerChangeOverdue(Message obstacle) =>
         Message.Of($"{obstacle}. The change stays in effect; repeat the command to keep waiting");
-
-    public static Message ServerNeedsNewCoordinator(string node) => Message.Of(
-        $"the release on {node} cannot wait for a server; run 'ha-agent service drain' or 'enable' on "
-        + $"{node}, or upgrade it");
 }

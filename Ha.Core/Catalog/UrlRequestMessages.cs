@@ -43,7 +43,7 @@ public static class UrlRequestMessages
     public static Message SentNodeAbsent(string node) => Message.Of($"{node} is not online");
 
     public static Message SentNodeSilent(string node) =>
-        Message.Of($"{node} did not report a result; it may run an earlier release");
+        Message.Of($"{node} did not report a result in time; retry");
 
     public static Message SentBusy() => Message.Of($"other tests are in progress; retry");
 

@@ -76,9 +76,6 @@ public sealed record ActiveConfiguration
     /// <summary>The load-balanced services.</summary>
     public ImmutableArray<ServiceSnapshot> Services { get; init; } = [];
 
-    /// <summary>A setting that the previous release cannot read; null if there is none.</summary>
-    public string? LatestServiceSetting { get; init; }
-
     public ImmutableArray<ForwardedService> Forwarded { get; init; } = [];
 
     public bool HasServices => !Services.IsEmpty;

@@ -40,7 +40,6 @@ public static class DocumentCompiler
             Checks = CheckCompiler.Compile(document),
             Services = document.Services.IsEmpty ? [] : new ServiceTopology(document).Summarize(),
             Forwarded = ForwardedService.In(document),
-            LatestServiceSetting = ServiceTopology.FindLatestSetting(document),
             VirtualServers = document.VirtualServers,
             RoleHooks = document.RoleHooks,
             Vrrp = document.Vrrp is { Enabled: true } bridge ? bridge.Instances : [],

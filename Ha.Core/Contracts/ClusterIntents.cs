@@ -6,7 +6,7 @@ namespace Ha.Core.Contracts;
 /// </summary>
 public sealed record ClusterIntents
 {
-    // What a node of an older version wrote has no such member.
+    // A file that an earlier release has stored may have no such member.
     private static readonly ImmutableSortedDictionary<string, ImmutableArray<ServerIntent>> NoServers =
         ImmutableSortedDictionary.Create<string, ImmutableArray<ServerIntent>>(StringComparer.Ordinal);
 

@@ -26,7 +26,7 @@ public enum VerdictLevel
 /// <param name="Problems">The active problems, most severe first; empty if the cluster is healthy.</param>
 public sealed record ClusterVerdict(VerdictLevel Level, string Sentence, ImmutableArray<VerdictProblem> Problems)
 {
-    /// <summary>The state of each load-balanced service, in configuration order; empty from an older node.</summary>
+    /// <summary>The state of each load-balanced service, in configuration order.</summary>
     public ImmutableArray<ServiceHealth> Services { get; init => field = value.IsDefault ? [] : value; } = [];
 }
 
@@ -38,18 +38,18 @@ public sealed record ClusterVerdict(VerdictLevel Level, string Sentence, Immutab
 public sealed record VerdictProblem(VerdictLevel Level, string Subject, string Sentence, string? Remedy)
 {
     /// <summary>
-    /// The stable code of the message, for example <c>healthNoFailover</c>; null from an older node. Clients should
-    /// test this field, not the texts. Codes may be added.
+    /// The stable code of the message, for example <c>healthNoFailover</c>. Clients should test this field, not the
+    /// texts. Codes may be added.
     /// </summary>
     public string? Code { get; init; }
 
     /// <summary>
     /// The stable code of the remedy, for example <c>remedyCheckServers</c>, or the kind of the finding that has it;
-    /// null without a remedy, or from an older node. Codes may be added.
+    /// null without a remedy. Codes may be added.
     /// </summary>
     public string? RemedyCode { get; init; }
 
-    /// <summary>Identifies the problem for as long as it lasts, and when it returns; null from an older node.</summary>
+    /// <summary>Identifies the problem for as long as it lasts, and when it returns.</summary>
     public string? Id { get; init; }
 
     /// <summary>

@@ -134,9 +134,9 @@ public static class EventResolutions
     private static ResourceState? StateOnReporter(ClusterSnapshot cluster, ClusterEvent problem) =>
         ResourceOf(cluster, problem)?.Nodes.FirstOrDefault(there => there.Node == problem.Node)?.State;
 
-    // The duplicate is confirmed a few seconds after the event. Older agents, which track no incidents, list none.
-    private static bool HasDuplicate(ClusterSnapshot cluster, ClusterEvent problem) => cluster.IncidentsVersion == 0
-        || cluster.TakenAt - problem.At < TimeSpan.FromSeconds(3)
+    // The duplicate is confirmed a few seconds after the event.
+    private static bool HasDuplicate(ClusterSnapshot cluster, ClusterEvent problem) =>
+        cluster.TakenAt - problem.At < TimeSpan.FromSeconds(3)
         || cluster.Duplicates.Any(duplicate => duplicate.Resource == problem.Subject);
 
     private static bool RunsWithFailedCheck(ClusterSnapshot cluster, ClusterEvent problem) =>

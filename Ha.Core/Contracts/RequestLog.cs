@@ -59,7 +59,7 @@ public sealed record LoggedRequest
     /// <summary>The rule, or else that code, in words.</summary>
     public string? Outcome { get; init; }
 
-    /// <summary>The id of its service; null if it reached none, and from an older node.</summary>
+    /// <summary>The id of its service; null if it reached none, and in a line that 0.3.0 has stored.</summary>
     public string? Service { get; init; }
 
     /// <summary>The rule that kept it from the servers.</summary>

@@ -120,7 +120,7 @@ public sealed record ServiceStatus
     /// <summary>The names of its servers, in their order.</summary>
     public ImmutableArray<string> ServerNames { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Its state; null from an older node, and until the configuration with the service is in use.</summary>
+    /// <summary>Its state; null until the configuration with the service is in use.</summary>
     public ServiceHealth? Health { get; init; }
 
     /// <summary>What needs attention, such as a certificate that clients must reject.</summary>

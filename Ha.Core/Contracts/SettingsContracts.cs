@@ -131,7 +131,7 @@ public sealed record NodeSettings(
 
 /// <summary>The settings of all nodes.</summary>
 /// <param name="Nodes">The nodes that have responded.</param>
-/// <param name="MissingNodes">The others: unreachable, restarting, or of an earlier release.</param>
+/// <param name="MissingNodes">The others: unreachable or restarting.</param>
 /// <param name="Changes">The last change that each node has coordinated; running ones first, then the newest.</param>
 public sealed record ClusterSettings(
     ImmutableArray<NodeSettings> Nodes, ImmutableArray<string> MissingNodes, ImmutableArray<SettingsChange> Changes);

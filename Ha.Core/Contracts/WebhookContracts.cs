@@ -109,7 +109,7 @@ public sealed record Webhook
     /// <summary>The message format.</summary>
     public required WebhookFormat Format { get; init; }
 
-    /// <summary>Whether the receiver gets incidents or events. An older node omits it, and sends events.</summary>
+    /// <summary>Whether the receiver gets incidents or events.</summary>
     public WebhookContent Content { get; init; }
 
     /// <summary>The signing key; only in the response to the POST that generated it.</summary>

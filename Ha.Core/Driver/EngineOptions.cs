@@ -30,8 +30,8 @@ public sealed record EngineOptions
 
     public required AuthenticationKeys Keys { get; init; }
 
-    /// <summary>Without it, this node encrypts only with <see cref="Keys"/>, as the previous release does.</summary>
-    public EphemeralKey? EphemeralKey { get; init; }
+    /// <summary>The key of this generation, from which the session keys are derived.</summary>
+    public required EphemeralKey EphemeralKey { get; init; }
 
     /// <summary>The initial cluster configuration.</summary>
     public required ActiveConfiguration Configuration { get; init; }

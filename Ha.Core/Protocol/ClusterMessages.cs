@@ -51,9 +51,9 @@ internal static class ClusterMessageTypes
 internal static class ClusterProtocol
 {
     /// <summary>The version of the previous release. A node with a lower one does not become a member.</summary>
-    public const int Previous = 6;
+    public const int Previous = 7;
 
-    public const int Present = 7;
+    public const int Present = 8;
 }
 
 /// <summary>HaAppliance's fields within Heartbeat's frame format.</summary>
@@ -125,10 +125,9 @@ internal enum ViewPhase
 }
 
 /// <summary>A view proposal or commit.</summary>
-/// <param name="Nodes">The list that member indexes refer to. Older nodes omit it; the local ha.cf then
-/// applies.</param>
+/// <param name="Nodes">The list that member indexes refer to.</param>
 internal sealed record ViewMessage(
-    string View, ViewPhase Phase, ImmutableArray<Member> Members, ImmutableArray<string>? Nodes = null);
+    string View, ViewPhase Phase, ImmutableArray<Member> Members, ImmutableArray<string> Nodes);
 
 /// <summary>The actions of one transition for one node. Resent until the node reports the outcome.</summary>
 /// <param name="Actions">Empty cancels earlier actions that have not started.</param>

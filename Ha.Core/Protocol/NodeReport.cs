@@ -42,13 +42,13 @@ internal sealed record NodeReport
 
     public ImmutableArray<CheckReport> Checks { get; init => field = value.IsDefault ? [] : value; } = [];
 
-    /// <summary>Null without ping nodes or from an older node, which means unknown rather than unreachable.</summary>
+    /// <summary>Null without ping nodes, which means unknown rather than unreachable.</summary>
     public ConnectivityReport? Connectivity { get; init; }
 
     /// <summary>Whether the wait for all nodes is over; set only if wait-for-all is enabled.</summary>
     public bool HasMetAll { get; init; }
 
-    /// <summary>The nodes of its ha.cf, in that order; none from an older node.</summary>
+    /// <summary>The nodes of its ha.cf, in that order.</summary>
     public ImmutableArray<string> Nodes { get; init => field = value.IsDefault ? [] : value; } = [];
 
     /// <summary>The machines that send to it under a node's name, and are not that node; null if none.</summary>
@@ -89,7 +89,7 @@ internal sealed record NodeReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public EarlyObstacle EarlyObstacle { get; init; }
 
-    /// <summary>The active cluster configuration; null from an older node.</summary>
+    /// <summary>The active cluster configuration; null if the node has none to offer.</summary>
     public ConfigurationOffer? Configuration { get; init; }
 
     /// <summary>The node's own configuration while a conflict makes it run another member's; otherwise null.</summary>

@@ -15,15 +15,15 @@ nodes_of_agent() {
         sed -n '/"isLocal":/{s/"links":.*//; p}'
 }
 
-# Prints the nodes that must be upgraded to 0.4.0 first. A later agent marks them. 0.4.0 shows no node's version, but
-# only it reports default routes; a host with a blackhole route reports none, which the refusal allows for.
+# Prints the nodes that must be upgraded to 0.5.0 first: this one if it is older and has peers, or those that its agent
+# has refused.
 find_older_nodes() {
     nodes=$(nodes_of_agent)
-    if echo "$nodes" | grep -q '"needsUpgrade":'; then
+    installed=$(ha-agent version | cut -d ' ' -f 2)
+    if printf '0.5.0\n%s\n' "$installed" | sort -C -V; then
         echo "$nodes" | grep '"needsUpgrade":true'
     elif echo "$nodes" | grep '"isLocal":false' | grep -Eqv '"product":"(heartbeat|keepalived)"'; then
-        echo "$nodes" | grep -E '"isLocal":true|"state":"(online|leaving)".*"product":"haAppliance"' |
-            grep -v '"defaultRouteSources":'
+        echo "$nodes" | grep '"isLocal":true'
     fi | cut -d '"' -f 1
 }
 
@@ -33,10 +33,9 @@ refuse_older_cluster() {
     older=$(find_older_nodes)
     [ -n "$older" ] || return 0
     {
-        echo "ha-appliance: nothing was changed, because these nodes appear to run a release before 0.4.0:" $older
-        echo "ha-appliance: upgrade every node to 0.4.0 first. Or stop ha-agent on all nodes, upgrade each, and start" \
+        echo "ha-appliance: nothing was changed, because these nodes run a release before 0.5.0:" $older
+        echo "ha-appliance: upgrade every node to 0.5.0 first. Or stop ha-agent on all nodes, upgrade each, and start" \
             "them again; the stored data of every release is kept."
-        echo "ha-appliance: if all nodes already run 0.4.0, stop ha-agent on this node only, and repeat the upgrade."
     } >&2
     exit 1
 }

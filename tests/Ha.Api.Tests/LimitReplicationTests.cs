@@ -2,7 +2,7 @@ using Ha.Api.Access.Users;
 
 namespace Ha.Api.Tests;
 
-/// <summary>A limit between nodes, of which one may run release 0.4.0.</summary>
+/// <summary>A limit between nodes.</summary>
 public sealed class LimitReplicationTests
 {
     private static readonly ServiceLimit Shop = ServiceLimit.Of(["shop-*"], ["*.shop.test"]);
@@ -11,27 +11,19 @@ public sealed class LimitReplicationTests
         [null, Shop, ServiceLimit.Of(["shop-a", "blog"], ["a.shop.test"]), ServiceLimit.Of(["*"], [])];
 
     [Fact]
-    public void ReleasedNode_GetsAViewer_AndNeitherItsCopyNorItsGrantLiftsTheLimit()
+    public void Limit_ReachesAPeer_AndAConcurrentGrantDoesNotLiftIt()
     {
-        using ReplicaNode s1 = new("s1"), released = new("s2"), s3 = new("s3");
+        using ReplicaNode s1 = new("s1"), s2 = new("s2");
         s1.AddUser("p-1", "team", [Right.Operate], "first", 10);
-        Send(s1, released);
-        s1.Store.Change(users => users[0].WithLimit(Shop, "s1", 20).WithToken("second", 30));
+        Send(s1, s2);
+        s1.Store.Change(users => users[0].WithLimit(Shop, "s1", 20));
+        s2.Store.Change(users => users[0].WithSettings("team", [], "s2", 30)
+            .WithSettings("team", [Right.Operate], "s2", 40));
 
-        Send(s1, released, isUnderstood: static text => !text.Contains("\"limits\"", StringComparison.Ordinal));
-        var copy = released.Users.Single().Permissions[nameof(Right.Operate)];
-        var granted = copy with { GrantedAt = 40, Restored = copy.Revoked };
-        released.Store.Change(users => users[0] with
-        {
-            Permissions = users[0].Permissions.SetItem(nameof(Right.Operate), granted), ChangedAt = 40,
-        });
-        Send(released, s1);
-        Send(released, s3);
-        var withoutItsContent = s3.Users.Single().Limit;
-        Send(s1, s3);
+        Send(s1, s2);
+        Send(s2, s1);
 
-        Assert.Equal(("second", false, true), (released.Users[0].Sha256, IsHeldIn040(copy), IsHeldIn040(granted)));
-        Assert.Equal((Shop, ServiceLimit.Nothing, Shop), (s1.Users[0].Limit, withoutItsContent, s3.Users[0].Limit));
+        Assert.Equal((Shop, Shop), (s1.Users[0].Limit, s2.Users[0].Limit));
     }
 
     [Fact]
@@ -48,13 +40,12 @@ public sealed class LimitReplicationTests
                     before.WithLimit(random.GetItems(Limits, 1)[0], $"s{node}", now + random.Next(5))).ToArray();
                 var wanted = copies.Where(copy => !ReferenceEquals(copy, before)).Select(static copy => copy.Limit())
                     .DefaultIfEmpty(before.Limit()).OfType<ServiceLimit>().ToList();
-                copies = [.. copies, .. copies.Select(static copy => copy.WithoutLimits()), before];
+                copies = [.. copies, before];
 
                 random.Shuffle(copies);
                 agreed = copies.Aggregate(static (first, second) => first.Merge(second));
 
                 Assert.True(agreed.IsHeld());
-                Assert.Equal(wanted.Count == 0, IsHeldIn040(agreed));
                 Assert.Equal(wanted.Count == 0, agreed.Limits is null);
                 foreach (var id in (string[])["shop-a", "shop-b", "blog", "vault"])
                     Assert.Equal(wanted.TrueForAll(limit => limit.Covers(id)), agreed.Limit()?.Covers(id) ?? true);
@@ -81,13 +72,9 @@ public sealed class LimitReplicationTests
         Assert.Null(provider.LimitOf(static group => group is "shop" or "ops"));
     }
 
-    private static bool IsHeldIn040(PermissionRecord record) => record.GrantedAt > record.AbsentAt
-        && record.Revoked.All(revocation => record.Restored.GetValueOrDefault(revocation.Key) >= revocation.Value);
-
-    // Release 0.4.0 ignores a message with an unknown field.
-    private static void Send(ReplicaNode from, ReplicaNode to, Func<string, bool>? isUnderstood = null)
+    private static void Send(ReplicaNode from, ReplicaNode to)
     {
         foreach (var message in to.BeginRound().SelectMany(digests => from.Receive(digests with { Node = to.Name })))
-            if (isUnderstood?.Invoke(message.Text) != false) to.Receive(message with { Node = from.Name });
+            to.Receive(message with { Node = from.Name });
     }
 }

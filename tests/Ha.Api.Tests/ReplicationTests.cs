@@ -81,9 +81,9 @@ public sealed class ReplicationTests
             s2.Users.Select(static user => (user.Name, user.Sha256, user.ExpiresAt ?? 0)));
     }
 
-    // Otherwise the digests would differ for ever, or that release would reject the record.
+    // Otherwise the digests would differ for ever, or 0.5.0 would reject the record.
     [Fact]
-    public void FingerprintsThatRelease040Adds_AreSentBackUnchanged()
+    public void StoredFingerprints_AreSentBackUnchanged()
     {
         using var s1 = new ReplicaNode("s1");
         s1.AddUser("u", "anna", Both, "first", Start);

@@ -102,8 +102,7 @@ public sealed class OpenTroublesTests
     public void AddressConflict_IsListedOnlyWhileTwoHostsRespond()
     {
         var conflict = Entry(EventKind.AddressConflict, EventSeverity.Error, "vip");
-        var cluster = ExampleSnapshot.Cluster()
-            with { TakenAt = conflict.Event.At.AddSeconds(9), IncidentsVersion = 1 };
+        var cluster = ExampleSnapshot.Cluster() with { TakenAt = conflict.Event.At.AddSeconds(9) };
 
         Assert.Empty(OpenProblemEvents.Of([conflict], cluster));
         Assert.Single(OpenProblemEvents.Of([conflict], cluster with { Duplicates = [new("s1", "vip", "", "", "s2")] }));

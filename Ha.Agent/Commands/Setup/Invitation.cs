@@ -145,13 +145,6 @@ internal sealed class Invitation(JoinCode code, IReadOnlyCollection<string> node
             throw new InvalidDataException(cause);
         }
 
-        if (!request.AcceptsDeferral)
-        {
-            const string Cause = "its version is older than 0.4.0";
-            Send(tls, new JoinResponse($"{Cause}; upgrade its package, and run this again", null, null));
-            throw new InvalidDataException(Cause);
-        }
-
         if (Defers)
         {
             Send(tls, new("the nodes are adding it; run this again in a minute", null, null) { IsDeferred = true });

@@ -4,13 +4,8 @@ namespace Ha.Agent.Commands.Setup;
 /// <param name="Proof">Over the name.</param>
 internal sealed record JoinApplication(string Node, byte[] Proof)
 {
-    /// <summary>An inviting node of 0.4.0 requires this, and <see cref="AcceptsEarlyTakeover"/>.</summary>
-    public bool AcceptsConfiguration { get; init; }
-
-    public bool AcceptsEarlyTakeover { get; init; }
-
-    /// <summary>Releases before 0.4.0 omit this member, and may not join.</summary>
-    public bool AcceptsDeferral { get; init; }
+    /// <summary>Unused. An inviting node of 0.5.0 requires it.</summary>
+    public bool AcceptsDeferral { get; } = true;
 }
 
 /// <summary>The response: a rejection, or the cluster's files.</summary>
@@ -56,14 +51,14 @@ internal sealed record ClusterAccess
 /// <param name="Certificate">Certificate with its key, PKCS#12.</param>
 /// <param name="SessionKey">The key that sessions of the dashboard are encrypted with, as ASP.NET keeps it.</param>
 /// <param name="Apis">The API of each node.</param>
-/// <param name="Ports">Releases before 0.4.0 omit it, which is the only sign of them in a response.</param>
 internal sealed record DashboardKeys(
     string Token, byte[] Certificate, string SessionKey, ImmutableArray<string> Apis, DashboardPorts Ports);
 
 /// <summary>The join messages as length-prefixed JSON.</summary>
 /// <remarks>The generated fast path would write a null byte array as an empty one.</remarks>
 [JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, GenerationMode = JsonSourceGenerationMode.Metadata)]
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, GenerationMode = JsonSourceGenerationMode.Metadata,
+    RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(JoinApplication))]
 [JsonSerializable(typeof(JoinResponse))]
 [JsonSerializable(typeof(ClusterAccess))]

@@ -104,10 +104,7 @@ internal static class JoinRequest
             TargetHost = SetupCertificates.InvitationName, EnabledSslProtocols = SslProtocols.Tls13,
         });
         var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
-        var request = new JoinApplication(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node)))
-        {
-            AcceptsConfiguration = true, AcceptsEarlyTakeover = true, AcceptsDeferral = true,
-        };
+        var request = new JoinApplication(node, code.Proof(JoinRole.Joining, hash, Encoding.UTF8.GetBytes(node)));
         JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(request, JoinMessages.Default.JoinApplication));
         var response = JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinResponse)
             ?? throw new InvalidDataException("the response is empty");
@@ -121,10 +118,7 @@ internal static class JoinRequest
                 + "printed it; nothing that it sent was used");
         }
 
-        var access = JsonSerializer.Deserialize(content, JoinMessages.Default.ClusterAccess)
+        return JsonSerializer.Deserialize(content, JoinMessages.Default.ClusterAccess)
             ?? throw new InvalidDataException("the response has no content");
-        return access.Dashboard is not { Ports: null } ? access : throw new SetupException(
-            "nothing was changed: the inviting node runs a release before 0.4.0; upgrade the cluster's nodes, and "
-            + "run `ha-agent setup --invite` there again");
     }
 }

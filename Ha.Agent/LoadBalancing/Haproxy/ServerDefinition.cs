@@ -58,7 +58,7 @@ internal sealed record ServerDefinition(ServerKey Key, HostPort Address, string 
             else if (rule is ServiceRenderer.RoleMark) roles.Add(backend.Name);
             else if (Positional.Any(word => rule.StartsWith(word, StringComparison.Ordinal)))
                 positional.Add(backend.Name);
-            // The files of 0.4.0 have no mark.
+            // A file that 0.4.0 has left on the disk has no mark.
             else if (backend.Name.EndsWith(ProxyNames.PortCheckSuffix, StringComparison.Ordinal))
                 roles.Add(backend.Name[..^ProxyNames.PortCheckSuffix.Length]);
         }

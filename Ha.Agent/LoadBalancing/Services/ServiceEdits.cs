@@ -75,7 +75,7 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
                 with { Warnings = [.. review.Risks.Select(static risk => risk.Text)] },
             { Rejection: { } why } => Rejected(why.Detail, why.Kind != ChangeRejectionKind.Unavailable),
             _ when trial is { State: RolloutState.Running or RolloutState.Succeeded } => trial,
-            // Without a completed trial, as under a coordinator of an earlier release, the files follow the version.
+            // A change that the configuration had already has no trial. The files then follow the version.
             var adopted => Followed(host.RolloutOf(set, adopted.Version), adopted.IsUnchanged),
         };
 

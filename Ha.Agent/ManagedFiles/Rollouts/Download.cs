@@ -44,8 +44,7 @@ internal sealed class Download(IStoreDisk disk, string peer, IEnumerable<IEnumer
         return IsDone;
     }
 
-    public BlobRequest NextRequest() =>
-        new([.. _missing.Take(BlobTransfer.MaxBlobsPerChunk)], _offset, AcceptsPacked: true);
+    public BlobRequest NextRequest() => new([.. _missing.Take(BlobTransfer.MaxBlobsPerChunk)], _offset);
 
     /// <summary>Ignores a part that is out of order.</summary>
     public void Receive(BlobPart part)

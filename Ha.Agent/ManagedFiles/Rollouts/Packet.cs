@@ -19,7 +19,7 @@ internal sealed record Notice(NodeStatus? Node = null, SetStatus? Set = null, Ro
 /// <summary>A node's configuration, and the unfinished changes that were submitted on it.</summary>
 /// <param name="ConfigurationHash">Empty without a configuration.</param>
 internal sealed record NodeStatus(ConfigurationVersion? Configuration, ImmutableArray<Submission> Queue,
-    string? ConfigurationHash = null, ImmutableArray<PlanState>? Plans = null);
+    string? ConfigurationHash, ImmutableArray<PlanState> Plans);
 
 /// <summary>A submitted change; <paramref name="Change"/> is the blob of its <see cref="FileChange"/>.</summary>
 internal sealed record Submission(string Id, string Set, string Change);
@@ -47,8 +47,7 @@ internal sealed record OrderProgress(
     string Order, RolloutAction Action, bool IsActive, ImmutableArray<FileError> Errors);
 
 /// <summary>Asks for as many of these blobs as fit in one reply; the offset applies to the first.</summary>
-/// <param name="AcceptsPacked">The previous release compresses large blobs only if this is set.</param>
-internal sealed record BlobRequest(ImmutableArray<string> Hashes, int Offset, bool? AcceptsPacked = null);
+internal sealed record BlobRequest(ImmutableArray<string> Hashes, int Offset);
 
 /// <summary>A piece of a blob. Without data, the sender does not have the blob.</summary>
 /// <param name="Unpacked">The blob's length, if the other fields refer to its Brotli-compressed form.</param>

@@ -88,9 +88,7 @@ internal sealed class SharedPlans(RolloutContext context, NoticeBoard board, Blo
 
             ImmutableArray<PlanState> due = [.. _all.Where(plan => plan.Turn > 0 || plan.Node != context.Node)];
             if (!due.SequenceEqual(_stored)) Store(_stored = due);
-            // The previous release publishes none.
-            _isShared = context.Peers.All(
-                peer => board.StatusOf(peer) is { } status && (status.Plans ?? _all).SequenceEqual(_all));
+            _isShared = context.Peers.All(peer => board.StatusOf(peer)?.Plans.SequenceEqual(_all) == true);
             return _all;
         }
     }

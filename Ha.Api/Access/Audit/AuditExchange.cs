@@ -21,12 +21,6 @@ internal sealed class AuditExchange(AuditStore store, TimeProvider clock)
     private readonly Dictionary<string, AuditDigest> queries = [];
     private readonly AuditBudget budget = new(clock);
 
-    // The peers that have sent an offer in this view. A broadcast is not encrypted while an older peer exists.
-    private readonly HashSet<string> recipients = [];
-
-    // One new entry, addressed to each recipient.
-    private readonly Queue<PeerMessage> copies = new();
-
     // Each turn is queued at most once, so no kind of message starves another.
     private readonly Queue<Turn> turns = new();
 
@@ -45,9 +39,7 @@ internal sealed class AuditExchange(AuditStore store, TimeProvider clock)
     }
 
     /// <summary>Whether a message is waiting for its time.</summary>
-    public bool HasWork => turns.Count > 0 || HasNewEntries || catchUp.HasWork;
-
-    private bool HasNewEntries => copies.Count > 0 || !unsent.IsEmpty;
+    public bool HasWork => turns.Count > 0 || !unsent.IsEmpty || catchUp.HasWork;
 
     /// <summary>Queues a new local entry. Beyond the budget, the other nodes fetch it after an offer.</summary>
     public void Publish(AuditRow row)
@@ -58,13 +50,7 @@ internal sealed class AuditExchange(AuditStore store, TimeProvider clock)
     public void Receive(PeerMessage message)
     {
         if (message.Node is not { } peer || AuditMessage.Read(message) is not { } received) return;
-        if (received.Offer is { } offer)
-        {
-            catchUp.Offered(peer, offer);
-            // A new recipient has missed the entries since the last offer.
-            if (recipients.Count < AuditCatchUp.MaxPeers && recipients.Add(peer)) Schedule(new(TurnKind.Offer));
-        }
-
+        if (received.Offer is { } offer) catchUp.Offered(peer, offer);
         if (received.WantsOffers == true) Schedule(new(TurnKind.Offer));
         if (received.Query is { } query && queries.Count < AuditCatchUp.MaxPeers)
         {
@@ -84,12 +70,10 @@ internal sealed class AuditExchange(AuditStore store, TimeProvider clock)
         {
             (lastView, wantsOffers) = (view, true);
             catchUp.Reset();
-            recipients.Clear();
-            copies.Clear();
         }
 
         if (wantsOffers || clock.GetElapsedTime(offeredAt) >= OfferInterval) Schedule(new(TurnKind.Offer));
-        if (HasNewEntries) Schedule(new(TurnKind.NewEntries));
+        if (!unsent.IsEmpty) Schedule(new(TurnKind.NewEntries));
         if (catchUp.IsDue) Schedule(new(TurnKind.Query));
         while (clock.GetElapsedTime(sentAt) >= gap && turns.TryDequeue(out var turn))
         {
@@ -125,16 +109,13 @@ internal sealed class AuditExchange(AuditStore store, TimeProvider clock)
 
     private PeerMessage? NewEntries(string localNode)
     {
-        while (copies.Count == 0 && unsent.TryDequeue(out var row))
+        while (unsent.TryDequeue(out var row))
         {
-            var message = new AuditMessage { Entries = [row.ToEntry(localNode)] };
-            foreach (var copy in recipients.Select(message.To))
-            {
-                if (budget.TrySpend(copy.Text.Length, row.Tag >= AuditKey.FirstMinorTag)) copies.Enqueue(copy);
-            }
+            var message = new AuditMessage { Entries = [row.ToEntry(localNode)] }.To(null);
+            if (budget.TrySpend(message.Text.Length, row.Tag >= AuditKey.FirstMinorTag)) return message;
         }
 
-        return copies.TryDequeue(out var next) ? next : null;
+        return null;
     }
 
     private readonly record struct Turn(TurnKind Kind, string Peer = "");

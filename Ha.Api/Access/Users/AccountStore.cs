@@ -31,9 +31,6 @@ internal sealed class AccountStore(ApiOptions options, AgentClient agent, TimePr
             Totp = new("", 0, 0),
         };
 
-    protected override AccountRecord ForPreviousRelease(AccountRecord record) =>
-        record with { Access = record.Access.WithoutLimits() };
-
     // Of users with the same name, the one that was created first keeps it.
     protected override Replica<AccountRecord> Resolve(Replica<AccountRecord> merged)
     {

@@ -21,11 +21,11 @@ internal sealed record PermissionRecord(long GrantedAt, long AbsentAt,
 
     /// <summary>
     /// The content of each limit that is in force, by its key in <see cref="Revoked"/>. A limit is a revocation of
-    /// <see cref="Right.Operate"/> that spares some services, so a node that knows no limits sees a viewer.
+    /// <see cref="Right.Operate"/> that spares some services, so it wins over a concurrent grant.
     /// </summary>
     public ImmutableSortedDictionary<string, StampedLimit>? Limits { get; init; }
 
-    // A grant of release 0.4.0 restores a revocation with its own stamp, so only a greater one ends a limit.
+    // Only a greater stamp ends a limit. An equal one is a plain grant, which stored records can have.
     private IEnumerable<KeyValuePair<string, long>> LimitsInForce => Revoked.Where(revocation =>
         IsLimit(revocation) && Restored.GetValueOrDefault(revocation.Key) <= revocation.Value);
 
@@ -54,8 +54,6 @@ internal sealed record PermissionRecord(long GrantedAt, long AbsentAt,
             Limits = ImmutableSortedDictionary<string, StampedLimit>.Empty.Add(key, new(stamp, limit)),
         };
     }
-
-    public PermissionRecord WithoutLimits() => this with { Limits = null };
 
     public PermissionRecord Merge(PermissionRecord other)
     {

@@ -37,12 +37,6 @@ internal sealed class ProviderStore(
     public Replica<ProviderRecord> ChangeTo(ProviderRecord? next) =>
         new(next is null ? [] : [next], Current is { } before && before.Id != next?.Id ? [before.Id] : []);
 
-    protected override ProviderRecord ForPreviousRelease(ProviderRecord record) => record with
-    {
-        Groups = record.Groups.SetItems(
-            record.Groups.Select(static group => KeyValuePair.Create(group.Key, group.Value.WithoutLimits()))),
-    };
-
     // Of providers that were set up on both sides of a partition, the later one stays.
     protected override Replica<ProviderRecord> Resolve(Replica<ProviderRecord> merged) => Union(merged, new([],
     [

@@ -26,7 +26,7 @@ internal sealed record UserRecord : IReplicated
     /// <summary>When the token expires, microseconds since 1970. It changes only together with the token.</summary>
     public long? ExpiresAt { get; init; }
 
-    /// <summary>Unused. Release 0.4.0 requires it and includes it in its digests, so it is stored and merged.</summary>
+    /// <summary>Unused. Release 0.5.0 requires it and includes it in its digests, so it is stored and merged.</summary>
     public required ImmutableArray<string> KnownTokens { get; init; }
 
     /// <summary>By the name of the <see cref="Right"/>. Every user may read.</summary>
@@ -67,8 +67,6 @@ internal sealed record UserRecord : IReplicated
         return requested is null ? this : WithOperate(
             Permission(Right.Operate).WithLimit(LimitRules.After(null, requested), node, stamp), stamp);
     }
-
-    public UserRecord WithoutLimits() => WithOperate(Permission(Right.Operate).WithoutLimits(), ChangedAt);
 
     public UserRecord WithSettings(string name, ImmutableArray<Right> rights, string node, long now)
     {

@@ -14,8 +14,6 @@ internal sealed class UserReplicator(
 
     protected override bool Merge(Replica<UserRecord> theirs) => people.Merge(theirs);
 
-    protected override UserRecord ForPreviousRelease(UserRecord record) => record.WithoutLimits();
-
     protected override void RetryWrite()
     {
         if (people.IsUnsaved) people.Merge(new([], []));

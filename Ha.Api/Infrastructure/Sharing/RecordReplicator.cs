@@ -67,9 +67,6 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
     /// <summary>Merges records of another node; true when the local replica has changed.</summary>
     protected abstract bool Merge(Replica<T> theirs);
 
-    /// <summary>The record without the fields that the previous release does not know.</summary>
-    protected virtual T ForPreviousRelease(T record) => record;
-
     /// <summary>Repeats a write that has failed. It is called every few seconds.</summary>
     protected virtual void RetryWrite()
     {
@@ -118,14 +115,8 @@ internal abstract class RecordReplicator<T>(AgentClient agent, PeerTopic topic, 
         return last.Item2;
     }
 
-    // The previous release ignores a message with an unknown field, and would miss the revocations in it.
     private List<PeerMessage> Messages(string? node, List<Replica<T>> parts) =>
-    [
-        .. from part in parts
-        let known = part with { Records = [.. part.Records.Select(ForPreviousRelease)] }
-        from sent in new[] { part, known }.Take(known.Records.SequenceEqual(part.Records) ? 1 : 2)
-        select Message(node, new() { Part = sent }),
-    ];
+        parts.ConvertAll(part => Message(node, new() { Part = part }));
 
     private PeerMessage Message(string? node, SyncMessage<T> message) =>
         topic.Message(JsonSerializer.Serialize(message, messageShape), node);

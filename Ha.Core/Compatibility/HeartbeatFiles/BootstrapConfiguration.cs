@@ -53,7 +53,8 @@ public sealed record BootstrapConfiguration
     public ConfigurationDocument Import() => StonithDevices.AddTo(
         HaresourcesImport.Import(Groups, HaCf.Nodes, HaCf.AutoFailback), HaCf.Stonith, HaCf.Nodes);
 
-    public EngineOptions ToEngineOptions(string localNode, Guid uuid, uint generation, ulong seed) => new()
+    public EngineOptions ToEngineOptions(
+        string localNode, Guid uuid, uint generation, ulong seed, EphemeralKey ephemeralKey) => new()
     {
         LocalNode = localNode.ToLowerInvariant(),
         Uuid = uuid,
@@ -63,6 +64,7 @@ public sealed record BootstrapConfiguration
         Media = [.. HaCf.Media.Select(m => m.ToString())],
         Destinations = [.. HaCf.Media.Select(static medium => (medium as UnicastMedium)?.Peer)],
         Keys = Keys,
+        EphemeralKey = ephemeralKey,
         Configuration = DocumentCompiler.Compile(Import(), HaCf.Nodes),
         Keepalive = HaCf.Keepalive,
         Deadtime = HaCf.Deadtime,

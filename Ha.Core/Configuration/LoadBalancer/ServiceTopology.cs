@@ -47,26 +47,6 @@ public sealed class ServiceTopology(ConfigurationDocument document)
                 .SequenceEqual(new ServiceTopology(other).TranslatedAddresses));
     }
 
-    /// <summary>What release 0.4.0 cannot read in a configuration; null if it can read everything.</summary>
-    public static string? FindLatestSetting(ConfigurationDocument configuration) =>
-        configuration.Services.Any(static service => service.Writes is not null) ? "the service setting `writes`"
-        : configuration.Options?.RequestSyslog is not null ? $"the option `{SyslogTarget.Option}`"
-        : configuration.Resources.Any(static resource => resource.SafeWithoutFencing is not null)
-            ? "the resource setting `safeWithoutFencing`"
-        : configuration.Services.Any(static one =>
-            one is not { PlainHttp: null, NotFound: null, RedirectStatus: not 303 }
-            || one.PathRules.Any(static rule => rule is not { AddPath: null, RedirectStatus: not 303 }))
-            ? "`plainHttp`, `notFound`, the redirect status 303 or a path rule's `addPath`"
-        : configuration.Services.Any(static one => one is { Mode: > ServiceMode.Http, TrustedProxies: not null })
-            ? "`trustedProxies` in another mode than `http`"
-        : configuration.Services.Select(ClientVerification.AuthoritiesOf).Any(AuthorityFile.HasList)
-            ? "a revocation list in `clientAuthorities`"
-        : configuration.Services.Select(one => AccessRules.Resolve(one, configuration.AccessLists))
-            .Select(AuthServer.SettingsIn)
-            .Any(static all => all.Any(auth => !ServiceEquality.AreEqual(auth, all.First())))
-            ? "different `forwardAuth` settings within a service"
-        : null;
-
     /// <summary>The services as the cluster's state lists them.</summary>
     public ImmutableArray<ServiceSnapshot> Summarize() =>
     [

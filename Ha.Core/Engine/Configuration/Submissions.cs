@@ -46,9 +46,7 @@ internal sealed class Submissions(
 
     /// <summary>Why the cluster cannot change to a valid configuration; null if it can.</summary>
     public CommandRejection? RefuseContent(OperatorCommand command, Func<ActiveConfiguration> wanted) =>
-        RefuseForHeartbeat(wanted) ?? PreviousRelease.Reject(nodes.Peers, running.Active, wanted,
-            ignoresAbsent: command.Force || command.DerivesFrom is { Length: > 1 })
-        ?? RefuseArbiter(command, wanted);
+        RefuseForHeartbeat(wanted) ?? RefuseArbiter(command, wanted);
 
     /// <summary>Runs on the coordinator.</summary>
     public void Begin(string id, OperatorCommand command)

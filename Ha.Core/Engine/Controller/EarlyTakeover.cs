@@ -39,19 +39,6 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
 
     public bool IsAllowed => !Scope.Addresses.IsEmpty && LocalObstacle == EarlyObstacle.None && !nodes.IsLeaving;
 
-    public bool HasOlderPeer
-    {
-        get
-        {
-            foreach (var peer in nodes.Peers)
-            {
-                if (IsOlder(peer)) return true;
-            }
-
-            return false;
-        }
-    }
-
     /// <summary>What on this node prevents a takeover in either direction.</summary>
     private EarlyObstacle LocalObstacle => Scope.Addresses.IsEmpty ? EarlyObstacle.None
         : Scope.Delay >= options.Deadtime ? EarlyObstacle.ShortDeadtime
@@ -125,19 +112,13 @@ internal sealed class EarlyTakeover(EngineOptions options, EngineStep step, Runn
         cause = (peer, EarlyTakeoverCause(nodes.LocalName, peer.Name));
     }
 
-    // The previous release does not know the obstacles of the lease.
     public NodeReport AddTo(NodeReport report, EarlyObstacle ofLease) =>
-        report with { EarlyObstacle = ObstacleWith(HasOlderPeer ? EarlyObstacle.None : ofLease) };
+        report with { EarlyObstacle = ObstacleWith(ofLease) };
 
     public EarlyTakeoverSnapshot Read(EarlyObstacle ofLease) => EarlyTakeoverStatus.Of(Scope, nodes.Peers
-        .Where(peer => IsLeased && IsOlder(peer))
-        .Select(static peer => (peer.Name, EarlyObstacle.PreviousRelease))
-        .Append((nodes.LocalName, ObstacleWith(ofLease)))
-        .Concat(nodes.Peers.Where(peer => peer.IsAlive || !IsLeased)
-            .Select(static peer => (peer.Name, peer.Report?.EarlyObstacle ?? EarlyObstacle.None))));
-
-    private static bool IsOlder(Peer peer) =>
-        peer.Product == NodeProduct.HaAppliance && peer.Heartbeats.Protocol < ClusterProtocol.Present;
+        .Where(peer => peer.IsAlive || !IsLeased)
+        .Select(static peer => (peer.Name, peer.Report?.EarlyObstacle ?? EarlyObstacle.None))
+        .Prepend((nodes.LocalName, ObstacleWith(ofLease))));
 
     private EarlyObstacle ObstacleWith(EarlyObstacle ofLease) =>
         ofLease != EarlyObstacle.None ? ofLease : LocalObstacle != EarlyObstacle.None ? LocalObstacle : owner.Obstacle;

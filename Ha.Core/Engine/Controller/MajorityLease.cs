@@ -96,7 +96,7 @@ internal sealed class MajorityLease
     {
         voter ??= new(step.At);
         FindOutstandingVote();
-        own.Advance(mayOffer: early.IsAllowed && !early.HasOlderPeer && step.At >= restartsUntil);
+        own.Advance(mayOffer: early.IsAllowed && step.At >= restartsUntil);
         foreach (var succession in successions)
         {
             fencing.ExtendForLease(succession.OpenUntil);

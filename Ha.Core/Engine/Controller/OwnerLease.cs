@@ -175,7 +175,7 @@ internal sealed class OwnerLease(EngineOptions options, EngineStep step, Running
         Array.Clear(voters);
     }
 
-    // Voters that never respond run an older release, or an operator has declared them off.
+    // An operator may have declared the voters off that never respond.
     private bool MayFree() => ballot is { Request.Verb: LeaseVerb.Withdraw, HasMajority: true }
         ? !MayBeReplaced() || IsConfirmed() : unanswered >= options.Deadtime * 3 && IsConfirmed();
 

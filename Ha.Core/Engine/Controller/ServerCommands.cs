@@ -14,10 +14,6 @@ internal sealed class ServerCommands(EngineStep step, NodeTable nodes, RunningCo
 
     public CommandRejection? Refuse(Command.SetServer command)
     {
-        // It would end the operation at once, and so report a busy server as idle.
-        if (command.Changes[0].Graceful == true && nodes.View is { } view && nodes.Find(view.Coordinator) is
-            { Heartbeats.Protocol: < ClusterProtocol.Present } older)
-            return new(RejectionCode.NotReady, ServerMessages.ServerNeedsNewCoordinator(older.Name).Text);
         var wanted = intents.Current;
         foreach (var change in command.Changes)
         {

@@ -72,8 +72,8 @@ internal sealed class JoinRules(EngineOptions options, EngineStep step, NodeTabl
     /// </summary>
     public ImmutableArray<Member> ReadMembers(Peer from, ViewId id, ViewMessage message)
     {
-        var names = message.Nodes ?? nodes.Names;
-        if (names.IndexOf(from.Name) != id.Proposer) return [];
+        var names = message.Nodes;
+        if (names.IsDefault || names.IndexOf(from.Name) != id.Proposer) return [];
         return [.. message.Members
             .Select(
                 member => member with { Node = member.Node < names.Length ? nodes.IndexOf(names[member.Node]) : -1 })

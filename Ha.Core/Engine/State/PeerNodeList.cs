@@ -11,12 +11,10 @@ internal sealed class PeerNodeList
 
     public bool Lacks(int node) => (missing & NodeTable.Bit(node)) != 0;
 
-    /// <summary>An older node reports an empty list.</summary>
     public void Read(ImmutableArray<string> list, ImmutableArray<string> ours)
     {
         IsInOtherOrder = false;
         missing = 0;
-        if (list.IsEmpty) return;
         var last = -1;
         for (var node = 0; node < ours.Length; node++)
         {

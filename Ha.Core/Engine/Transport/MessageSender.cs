@@ -46,8 +46,7 @@ internal sealed class MessageSender
         this.options = options;
         this.step = step;
         this.nodes = nodes;
-        if (options.EphemeralKey is { } key && !options.Keys.Active.Secret.IsEmpty)
-            Sessions = new SessionKeys(key, nodes.Names.Length);
+        if (!options.Keys.Active.Secret.IsEmpty) Sessions = new SessionKeys(options.EphemeralKey, nodes.Names.Length);
         Encryption = new MessageEncryption(options.Keys, Sessions);
         name = System.Text.Encoding.UTF8.GetBytes(nodes.LocalName);
         allMedia = options.Media.Length >= 64 ? ulong.MaxValue : (1UL << options.Media.Length) - 1;
@@ -62,7 +61,7 @@ internal sealed class MessageSender
 
     public ulong LastSequence { get; private set; }
 
-    /// <summary>Null if this node does not encrypt, or has no ephemeral key.</summary>
+    /// <summary>Null if this node does not encrypt.</summary>
     public SessionKeys? Sessions { get; }
 
     public MessageEncryption Encryption { get; }
@@ -90,7 +89,7 @@ internal sealed class MessageSender
         var isEncrypted = ClusterMessageTypes.MayCarrySecret(type.AsSpan(0, typeLength)) && Encrypts;
         if (isEncrypted)
         {
-            var recipients = SessionRecipients(to);
+            var recipients = SessionRecipients(Sessions!, to);
             if (recipients == 0) return;
             Encrypt(to, recipients);
         }
@@ -161,10 +160,9 @@ internal sealed class MessageSender
         if (lacksKey) Encoder.AddDecimal(ClusterFields.LacksKey, 1);
     }
 
-    // Null if a peer needs the message, and can read it only with the cluster key.
-    private ulong? SessionRecipients(Peer? to)
+    // Null for a report that a peer can read only with the cluster key. No other message ever uses that key.
+    private ulong? SessionRecipients(SessionKeys sessions, Peer? to)
     {
-        if (Sessions is null) return null;
         var isReport = type.AsSpan(0, typeLength).SequenceEqual(ClusterMessageTypes.Report)
             || type.AsSpan(0, typeLength).SequenceEqual(ClusterMessageTypes.ReportChanges);
         if (isReport && step.At < unlistedUntil) return null;
@@ -173,12 +171,10 @@ internal sealed class MessageSender
         {
             if ((to is not null && peer != to) || peer.Product is NodeProduct.Heartbeat or NodeProduct.Keepalived)
                 continue;
-            var hasKey = Sessions.IsSharedWith(peer.Index);
+            var hasKey = sessions.IsSharedWith(peer.Index);
             // A silent peer may have restarted with another key, and must still learn which resources run here.
             if (isReport && !(hasKey && peer.IsAlive)) return null;
             if (hasKey) recipients |= NodeTable.Bit(peer.Index);
-            // It runs the previous release. The echo rules out a replayed heartbeat.
-            else if (peer.IsAlive && peer.Echo.Exists) return null;
         }
 
         return recipients;

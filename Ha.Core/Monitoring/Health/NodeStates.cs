@@ -3,10 +3,7 @@ namespace Ha.Core.Monitoring.Health;
 /// <summary>The one name of each node state in <c>ha-agent status</c>, the dashboard and cluster health.</summary>
 public static class NodeStates
 {
-    /// <summary>
-    /// Whether the node is confirmed off. A snapshot of an older agent lacks <see cref="NodeSnapshot.MayStillServe"/>
-    /// and <see cref="NodeSnapshot.Loss"/>, and must not count as a confirmation.
-    /// </summary>
+    /// <summary>Whether the node is confirmed off.</summary>
     public static bool IsFenced(NodeSnapshot node) =>
         node is { State: NodeState.Dead, MayStillServe: false, Loss: NodeLoss.Dead };
 

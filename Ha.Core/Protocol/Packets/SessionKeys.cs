@@ -29,7 +29,7 @@ internal sealed class SessionKeys(EphemeralKey key, int nodes)
     /// <summary>Whether the peer's last heartbeat has asked for public keys.</summary>
     public bool IsRequestedBy(int peer) => requests[peer];
 
-    /// <summary>Takes the public key of a heartbeat, which is empty once it is known, or from 0.4.0.</summary>
+    /// <summary>Takes the public key of a heartbeat, which is empty once it is known.</summary>
     public void Learn(int peer, uint generation, ReadOnlySpan<byte> announced, bool isRequest)
     {
         requests[peer] = isRequest;

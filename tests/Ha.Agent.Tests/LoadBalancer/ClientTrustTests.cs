@@ -113,16 +113,6 @@ public sealed class ClientTrustTests : HaproxyScenario
         Assert.NotNull(Cluster.TryPut(open with { Deny = [] }));
     }
 
-    [Fact]
-    public void ProxiesOfATcpService_AreUnreadableForThePreviousRelease()
-    {
-        var site = Site("site") with { AcceptProxy = true, TrustedProxies = Trusted };
-
-        Assert.Null(ServiceTopology.FindLatestSetting(Cluster.Document with { Services = [site] }));
-        Assert.NotNull(ServiceTopology.FindLatestSetting(
-            Cluster.Document with { Services = [site with { Mode = ServiceMode.Tcp }] }));
-    }
-
     // The client's address as the server sees it; null if the request is rejected.
     private string? Seen(int port, string sender, string stated) => Haproxy.Host.Run(() =>
     {

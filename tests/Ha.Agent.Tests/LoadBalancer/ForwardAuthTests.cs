@@ -88,7 +88,6 @@ public sealed class ForwardAuthTests : HaproxyScenario
         ChangeRejection? PutUnconfirmed(params PathRule[] rules) => Cluster.Send(
             new() { Action = ServiceAction.Put, Service = site with { PathRules = [.. rules] } }, null).Rejection;
         Cluster.Put(site);
-        Assert.Null(ServiceTopology.FindLatestSetting(Cluster.Document));
 
         Assert.Null(PutUnconfirmed(For("admins"), For("staff")));
         Start();
@@ -96,7 +95,6 @@ public sealed class ForwardAuthTests : HaproxyScenario
         Assert.Equal([200, 200, 403, 400], [Status("/"), Status("/staff"), Status("/admins/x"), Status("//admins")]);
         Assert.Equal([null, "anna"], ((string[])["/", "/staff"]).Select(path =>
             Haproxy.Get($"http://a.test{path}", "-H", "X-Test: forged").Header("test")));
-        Assert.NotNull(ServiceTopology.FindLatestSetting(Cluster.Document));
         Assert.Equal(ChangeRejectionKind.Unconfirmed, PutUnconfirmed(For("staff"))?.Kind);
         Assert.Equal("/pathRules/0/access/forwardAuth/url",
             PutUnconfirmed(For("staff", 9601))?.Errors.Single().Pointer);

@@ -86,7 +86,6 @@ public sealed class RevocationTests : HaproxyScenario
         var earlier = site with { ClientAuthorities = files["middle.crt"] + files["root.crt"] };
         Assert.Equal([Everyone, "", Everyone], [Lost(earlier, site), Lost(site, earlier),
             Lost(earlier, site with { ClientAuthorities = files["root.crt"] })]);
-        Assert.NotNull(ServiceTopology.FindLatestSetting(Cluster.Document));
         Assert.All([files["root.crt"] + list, $"{chain}-----BEGIN X509 CRL-----\nAAAA\n-----END X509 CRL-----\n",
             chain + list[..^40]], pem => Assert.Equal("/clientAuthorities",
             Cluster.TryPut(site with { ClientAuthorities = pem })?.Errors.Single().Pointer));

@@ -97,14 +97,6 @@ public sealed class DataRiskTests
         Assert.Empty(TrustChecks.FindProblems(Stored(Database(1, fields: Accepts + Named)), "s1"));
     }
 
-    [Fact]
-    public void Statements_AreUnreadableForThePreviousRelease()
-    {
-        Assert.Null(ServiceTopology.FindLatestSetting(Stored(Database(2))));
-        Assert.NotNull(ServiceTopology.FindLatestSetting(Stored(Database(2, fields: ",'writes':'all'"))));
-        Assert.NotNull(ServiceTopology.FindLatestSetting(Stored(WithResource(Disk + ",'safeWithoutFencing':true"))));
-    }
-
     private static string WithResource(string fields, string fencing = "") =>
         $"{{'resources':[{{'id':'data',{fields}}}],'fencing':{{{fencing}}}}}";
 

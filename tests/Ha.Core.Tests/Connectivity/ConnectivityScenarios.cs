@@ -13,7 +13,7 @@ public sealed class ConnectivityScenarios
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private static bool IsActiveOnly(ScenarioCluster cluster, string node) =>
-        cluster.HoldersOf(Group).SequenceEqual([node]) && cluster.HoldersOf(Proxy).SequenceEqual([node]);
+        cluster.HunevensOf(Group).SequenceEqual([node]) && cluster.HunevensOf(Proxy).SequenceEqual([node]);
 
     private static (ScenarioCluster Cluster, PingRounds Pings) Running(
         Action<ScenarioCluster>? prepare = null, AutoFailback failback = AutoFailback.On, params string[] names)
@@ -116,12 +116,12 @@ public sealed class ConnectivityScenarios
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void OtherNodeIsOlder_OrInStandby_OrInMaintenance_NothingMoves()
+    public void OtherNodeLacksPingNodes_OrInStandby_OrInMaintenance_NothingMoves()
     {
-        var (older, rounds) = Running(one => one["s2"].IsOlder = true);
+        var (uneven, rounds) = Running(one => one["s2"].LacksPingNodes = true);
         rounds.Lose("s1");
-        older.Run(30 * Second);
-        Assert.True(IsActiveOnly(older, "s1"));
+        uneven.Run(30 * Second);
+        Assert.True(IsActiveOnly(uneven, "s1"));
 
         foreach (var kind in new[] { CommandKind.Standby, CommandKind.Maintenance })
         {
@@ -161,7 +161,7 @@ public sealed class ConnectivityScenarios
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void SplitWithVeto_TheIsolatedHolderReleasesBeforeTheOtherTakesOver()
+    public void SplitWithVeto_TheIsolatedHunevenReleasesBeforeTheOtherTakesOver()
     {
         var (cluster, pings) = Running(one => one.Reconfigure = configuration => configuration with
         {
@@ -171,7 +171,7 @@ public sealed class ConnectivityScenarios
         pings.Lose("s1");
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
+            Assert.True(cluster.HunevensOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return IsActiveOnly(cluster, "s2");
         }, 10 * Second);
         cluster.Run(30 * Second);
@@ -183,7 +183,7 @@ public sealed class ConnectivityScenarios
         cluster.HealAll();
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
+            Assert.True(cluster.HunevensOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return IsActiveOnly(cluster, "s1");
         }, 30 * Second);
     }

@@ -42,7 +42,7 @@ internal sealed class PingRounds
     {
         for (var ping = 0; ping < cluster.PingNodes.Length; ping++)
         {
-            if (cluster[name].IsOlder) break;
+            if (cluster[name].LacksPingNodes) break;
             var sight = Own == (name, ping) ? PingOutcome.Own
                 : lost.Contains((name, ping)) || luck.Next(0, 100) < Loses ? PingOutcome.Missed : PingOutcome.Answered;
             misses[(name, ping)] = sight == PingOutcome.Missed ? misses.GetValueOrDefault((name, ping)) + 1 : 0;

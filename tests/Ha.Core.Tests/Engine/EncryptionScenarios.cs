@@ -41,20 +41,17 @@ public sealed class EncryptionScenarios
         Assert.Empty(cluster["s2"].Heard);
     }
 
-    // The last two cases show that the eavesdropper finds each canary, in clear text and with the cluster key.
+    // The last case shows that the eavesdropper finds each canary in clear text.
     [Theory]
-    [InlineData(AuthenticationMethod.Sha256, true, true, false)]
-    [InlineData(AuthenticationMethod.Md5, true, true, false)]
-    [InlineData(AuthenticationMethod.Sha256, false, false, false)]
-    [InlineData(AuthenticationMethod.Sha256, false, true, true)]
-    [InlineData(AuthenticationMethod.Crc, true, false, true)]
+    [InlineData(AuthenticationMethod.Sha256, true, false)]
+    [InlineData(AuthenticationMethod.Md5, true, false)]
+    [InlineData(AuthenticationMethod.Crc, false, true)]
     public void CanariesInEveryKindOfMessage_Arrive_AndAreNotOnTheWire(
-        AuthenticationMethod method, bool isUpgraded, bool isKeyStolen, bool isVisible)
+        AuthenticationMethod method, bool isKeyStolen, bool isVisible)
     {
         var cluster = WithKey(method, method == AuthenticationMethod.Crc ? "" : Strong, "s1", "s2");
         var wire = new Eavesdropper(cluster);
         if (isKeyStolen) wire.Steal(cluster["s1"].Keys.Active);
-        cluster["s2"].HasSessionKeys = isUpgraded;
         cluster.LosesEvery = 9;
         PlantInDocument(cluster, "canary-document");
         Start(cluster);
@@ -83,36 +80,52 @@ public sealed class EncryptionScenarios
         Assert.Equal(method == AuthenticationMethod.Crc, wire.Types.Any(IsClearText));
     }
 
+    // The report shows that the eavesdropper reads what the cluster key has encrypted.
     [Fact]
-    public void RollingUpgrade_TheClusterKeyRevealsOnlyWhatARunningOlderNodeMustRead()
+    public void NodeIsDown_TheClusterKeyRevealsOnlyReports()
     {
         var cluster = WithKey(AuthenticationMethod.Sha256, Strong, "s1", "s2", "s3");
         var wire = new Eavesdropper(cluster);
         wire.Steal(cluster["s1"].Keys.Active);
-        cluster["s3"].HasSessionKeys = false;
         Start(cluster);
-
-        Send("s2", "canary-direct");
-        Send(null, "canary-mixed");
         cluster["s3"].KillAgent();
         cluster.Run(Long);
-        Send(null, "canary-absent");
-        cluster["s3"].HasSessionKeys = true;
-        Restart(cluster, "s3");
-        Restart(cluster, "s2");
-        Send(null, "canary-upgraded");
 
-        Assert.Equal((4, 2), (cluster["s2"].Heard.Count, cluster["s3"].Heard.Count));
-        Assert.Equal(["mixed"],
-            ((string[])["direct", "mixed", "absent", "upgraded"]).Where(kind => wire.HasSeen($"canary-{kind}")));
-        Assert.DoesNotContain(cluster.Names.SelectMany(name => cluster[name].Events),
-            static happened => happened.Kind == EventKind.MalformedPacket);
+        cluster["s1"].Relay(null, "users", "canary-message");
+        cluster["s1"].See(ScenarioCluster.Proxy, "", "canary-report");
+        cluster.Run(Second);
 
-        void Send(string? to, string text)
+        Assert.Single(cluster["s2"].Heard);
+        Assert.Equal((false, true), (wire.HasSeen("canary-message"), wire.HasSeen("canary-report")));
+    }
+
+    // A message without a slot for its recipient is lost, so a member's key must never be missing.
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void NodesRestartOnALossyLink_MembersGetEachMessage_AndTheClusterKeyRevealsNone(int losesEvery)
+    {
+        var cluster = WithKey(AuthenticationMethod.Sha256, Strong, "s1", "s2");
+        var wire = new Eavesdropper(cluster);
+        wire.Steal(cluster["s1"].Keys.Active);
+        Start(cluster);
+
+        foreach (var (round, name) in ((string[])["s1", "s2", "s2", "s1"]).Index())
         {
-            cluster["s1"].Relay(to, "users", text);
-            cluster.Run(Second);
+            cluster.LosesEvery = losesEvery;
+            cluster[name].KillAgent();
+            cluster[name].Start();
+            cluster.RunUntil(() => cluster[name].Snapshot.View?.Members.Length == 2, Long);
+            cluster.LosesEvery = 0;
+            foreach (var sender in cluster.Names) cluster[sender].Relay(null, "users", $"canary-{round}");
+            cluster.Run(2 * Second);
+
+            Assert.All(cluster.Names, receiver => Assert.Equal(round + 1, cluster[receiver].Heard.Count));
         }
+
+        Assert.False(wire.HasSeen("canary"));
     }
 
     [Theory]

@@ -1,7 +1,5 @@
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
-using Ha.Core.Engine.Configuration;
-using Ha.Core.Engine.State;
 using Ha.Core.Monitoring.Health;
 using Ha.Core.Protocol.Packets;
 
@@ -10,7 +8,7 @@ namespace Ha.Core.Tests.Engine;
 /// <summary>A node shares a cluster with the previous release, and with no older one.</summary>
 public sealed class OlderPeerScenarios
 {
-    private const string Group = ScenarioCluster.Group, TooOld = "5", Previous = "6";
+    private const string Group = ScenarioCluster.Group, TooOld = "6", Previous = "7";
 
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(30);
 
@@ -154,26 +152,6 @@ public sealed class OlderPeerScenarios
 
         Assert.All(cluster.Names, name => Assert.Equal(2, cluster[name].Snapshot.View!.Members.Length));
         Assert.Equal(["s1"], cluster.HoldersOf(Group));
-    }
-
-    [Theory]
-    [InlineData(6, NodeState.Online, false, null, "new", true)]
-    [InlineData(7, NodeState.Online, false, null, "new", false)]
-    [InlineData(6, NodeState.Online, false, null, null, false)]
-    [InlineData(6, NodeState.Online, false, "new", "new", false)]
-    [InlineData(6, NodeState.Left, false, null, "new", true)]
-    [InlineData(6, NodeState.Left, true, null, "new", false)]
-    public void FirstSettingThatAPeerCannotRead_IsRejected(
-        int protocol, NodeState state, bool ignoresAbsent, string? present, string? wanted, bool isRejected)
-    {
-        var options = cluster.Options("s1", 1);
-        var peer = new NodeTable(options).Peers.Single();
-        (peer.State, peer.Product, peer.Heartbeats.Protocol) = (state, NodeProduct.HaAppliance, protocol);
-
-        var rejection = PreviousRelease.Reject([peer], options.Configuration with { LatestServiceSetting = present },
-            () => options.Configuration with { LatestServiceSetting = wanted }, ignoresAbsent);
-
-        Assert.Equal(isRejected ? RejectionCode.InvalidConfiguration : null, rejection?.Code);
     }
 
     private void ServeAlone(string node)

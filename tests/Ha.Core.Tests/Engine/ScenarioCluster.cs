@@ -209,7 +209,7 @@ internal sealed class ScenarioCluster
         VerifiesMoves = true,
         ObservesServers = ObservesServers,
         Keys = this[name].Keys,
-        EphemeralKey = this[name].HasSessionKeys ? Ha.Tests.SimulatedKey.Of($"{name} {generation}") : null,
+        EphemeralKey = Ha.Tests.SimulatedKey.Of($"{name} {generation}"),
         Configuration = this[name].History.Current is { } kept
             ? Reconfigure(DocumentCompiler.Compile(kept.Document, this[name].Lists ?? Names))
             : throw new InvalidOperationException("no document"),
@@ -222,7 +222,7 @@ internal sealed class ScenarioCluster
         Seed = (ulong)Names.IndexOf(name) + 7,
         Ping = new PingSettings
         {
-            Nodes = this[name].IsOlder ? [] : PingNodes,
+            Nodes = this[name].LacksPingNodes ? [] : PingNodes,
             Deadping = TimeSpan.FromSeconds(2),
             MovesGroups = HasIpfail,
         },

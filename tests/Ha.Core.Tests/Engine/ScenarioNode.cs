@@ -32,9 +32,6 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public AuthenticationKeys Keys { get; set; } =
         new(1, [new AuthenticationKey(1, AuthenticationMethod.Sha1, "7c1e5a90b3d8f246e0a1c4b7"u8.ToArray())]);
 
-    /// <summary>False for a node that encrypts as the previous release does.</summary>
-    public bool HasSessionKeys { get; set; } = true;
-
     /// <summary>The nodes of its ha.cf; null: those of the cluster.</summary>
     public ImmutableArray<string>? Lists { get; set; }
 
@@ -238,8 +235,8 @@ internal sealed partial class ScenarioNode(ScenarioCluster cluster, string name,
     public void Sees(string resource, string? hardware, bool own = false) =>
         Step(new AddressesMapped([new AddressMapping(resource, hardware, own)]));
 
-    /// <summary>It tells nothing of ping nodes.</summary>
-    public bool IsOlder { get; set; }
+    /// <summary>Its ha.cf names no ping nodes.</summary>
+    public bool LacksPingNodes { get; set; }
 
     /// <summary>Its agent has asked a ping node.</summary>
     public void ReceivesPing(int node, PingOutcome sight) => Step(new PingCompleted(node, sight));

@@ -73,7 +73,8 @@ public class ParserFuzzTests
         Assert.NotEmpty(configuration.HaCf.Media);
         Assert.True(configuration.HaCf.Deadtime > 2 * configuration.HaCf.Keepalive);
         Assert.True(configuration.HaCf.Initdead >= configuration.HaCf.Deadtime);
-        Assert.Equal(7u, configuration.ToEngineOptions("s1", Guid.Empty, 7, 1).Generation);
+        var options = configuration.ToEngineOptions("s1", Guid.Empty, 7, 1, Ha.Tests.SimulatedKey.Of("s1"));
+        Assert.Equal(7u, options.Generation);
     }
 
     private static string Text(SplitMix64 random)

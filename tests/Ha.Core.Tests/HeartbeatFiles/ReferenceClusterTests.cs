@@ -77,7 +77,7 @@ public class ReferenceClusterTests
         var configuration = Read("s2", out _)!;
         var uuid = new Guid(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
 
-        var options = configuration.ToEngineOptions("S2", uuid, 7, 99);
+        var options = configuration.ToEngineOptions("S2", uuid, 7, 99, Ha.Tests.SimulatedKey.Of("s2"));
 
         Assert.Equal(("s2", uuid, 7u, 99ul), (options.LocalNode, options.Uuid, options.Generation, options.Seed));
         Assert.Equal(["ucast eth0 192.168.1.202"], options.Media.ToArray());

@@ -21,7 +21,7 @@ public sealed class FailoverCandidateTests
     }
 
     [Fact]
-    public void DeadNodeInSnapshotOfOlderAgent_IsUnreachable()
+    public void DeadNodeWithoutAConfirmation_IsUnreachable()
     {
         var verdict = VerdictRules.Of(Cluster() with { Nodes = [Node("s1"), Node("s2", NodeState.Dead)] }, Now);
 
