@@ -64,8 +64,6 @@ internal sealed class AddressFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnEffect<GuardAddresses>(guard => Keeper.Guard(guard.Resources));
-        routes.OnEffect<SetGate>(Keeper.Obey);
         routes.OnMessage(PeerTopics.Clients, clients.Receive);
         routes.OnBlockingRequest(ControlMethod.PrepareRestart, call =>
         {

@@ -72,11 +72,6 @@ internal sealed class ConfigurationFeature : Feature
             routes.OnRequestAsync(method, call => agents.RespondAsync(call.Request).WaitAsync(call.Cancellation));
         routes.OnMessage(PeerTopics.ValidationRequest,
             new PeerValidationResponder(reader, documents, agent.Inputs.SendToPeers).Receive);
-        routes.OnEffect<RespondToCommand>(agent.Commands.Complete);
-        routes.OnEffect<ReadDocument>(request => DocumentReader.Read(request, agent.Inputs.TryPost));
-        routes.OnEffect<StoreConfiguration>(Activate);
-        routes.OnEffect<StoreIntents>(changed => agent.Store.Store(changed.Intents));
-        routes.OnEffect<RememberFullView>(_ => agent.Store.RememberFullView());
     }
 
     public override ClusterSnapshot Complete(ClusterSnapshot snapshot) => stored.Complete(
@@ -162,7 +157,7 @@ internal sealed class ConfigurationFeature : Feature
         };
     }
 
-    private void Activate(StoreConfiguration adopted)
+    public void Activate(StoreConfiguration adopted)
     {
         var before = Current();
         agent.Store.Store(adopted.History, adopted.Sides);

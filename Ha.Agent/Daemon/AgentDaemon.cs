@@ -29,11 +29,21 @@ using Ha.Core.Compatibility.HeartbeatFiles;
 namespace Ha.Agent.Daemon;
 
 /// <summary>One run of the agent, from the new generation to the last flushed log line.</summary>
-internal sealed class AgentDaemon : IDisposable
+internal sealed partial class AgentDaemon : IDisposable
 {
     private readonly AgentContext agent;
     private readonly FeatureSet features;
+    private readonly OwnAddressFeature own;
     private readonly HeartbeatFeature heartbeat;
+    private readonly HaproxyFeature haproxy;
+    private readonly LoadBalancerFeature balancer;
+    private readonly AddressFeature addresses;
+    private readonly ResourceFeature resources;
+    private readonly CheckFeature checks;
+    private readonly ProbeFeature probes;
+    private readonly MoveFeature moves;
+    private readonly SafetyFeature safety;
+    private readonly ConfigurationFeature configuration;
     private readonly ControlFeature control;
     private readonly StopRequests stops;
 
@@ -48,36 +58,38 @@ internal sealed class AgentDaemon : IDisposable
             .Concat(start.Findings.Except(warnings.Findings)).Select(static finding => $"{finding}");
 
         var journal = features.Add(new JournalFeature(agent));
-        var own = features.Add(new OwnAddressFeature(agent));
+        own = features.Add(new OwnAddressFeature(agent));
         heartbeat = features.Add(
-            new HeartbeatFeature(agent, features, [.. lasting, .. watchdog.Warnings], start.Intents, own.Missing));
-        var haproxy = features.Add(new HaproxyFeature(agent, heartbeat.Jitter));
-        var balancer = features.Add(new LoadBalancerFeature(agent, haproxy.Host));
+            new HeartbeatFeature(agent, this, [.. lasting, .. watchdog.Warnings], start.Intents, own.Missing));
+        haproxy = features.Add(new HaproxyFeature(agent, heartbeat.Jitter));
+        balancer = features.Add(new LoadBalancerFeature(agent, haproxy.Host));
         features.Add(new ServerCommandFeature(agent.View, haproxy.Instances, balancer.FindService));
         var cloud = CloudFeature.Of(agent);
-        var addresses = features.Add(new AddressFeature(agent, haproxy.Instances, cloud, balancer.SwitchOffBridge));
+        addresses = features.Add(new AddressFeature(agent, haproxy.Instances, cloud, balancer.SwitchOffBridge));
         stops = new(agent, addresses.PrepareRestart);
-        features.Add(new ResourceFeature(agent, addresses.Operations, haproxy.Instances, cloud, heartbeat.Completed));
+        resources = features.Add(
+            new ResourceFeature(agent, addresses.Operations, haproxy.Instances, cloud, heartbeat.Completed));
         features.Add(cloud);
-        var checks = features.Add(new CheckFeature(agent, haproxy.Instances));
+        checks = features.Add(new CheckFeature(agent, haproxy.Instances));
         features.Add(EventHooks.Of(agent));
         features.Add(new RoleHooks(agent));
         features.Add(Director.Of(agent, checks.Kinds));
-        var probes = new ProbeFeature(agent, features, haproxy, addresses.Keeper);
+        probes = new ProbeFeature(agent, features, haproxy, addresses.Keeper);
         features.Add(new ForwardingFeature(agent, addresses, haproxy.Instances, checks.Kinds, probes));
         features.Add(new BlockFeature(agent, haproxy.Instances));
         features.Add(probes);
         features.Add(new ConnectivityFeature(agent, addresses.Keeper));
         features.Add(new IncidentFeature(agent, haproxy.Instances, probes.Readings));
         features.Add(new NodeDrills(agent, haproxy));
-        features.Add(new MoveFeature(agent.View, addresses.Keeper));
+        moves = features.Add(new MoveFeature(agent.View, addresses.Keeper));
         features.Add(BackupFeature.Of(agent));
         features.Add(new SettingsFeature(agent, features.Add(BackupSchedule.Of(agent)), haproxy.Instances));
         features.Add(RebootFeature.Of(agent));
         features.Add(new SetupFileFeature(SetupFileCopies.Of(agent.Paths)));
         features.Add(RespawnedPrograms.Of(agent, () => stops.Take(PosixSignal.SIGTERM)));
-        var safety = features.Add(new SafetyFeature(agent, watchdog.Open));
-        features.Add(new ConfigurationFeature(agent, features, warnings, safety, balancer, haproxy.Instances));
+        safety = features.Add(new SafetyFeature(agent, watchdog.Open));
+        configuration = features.Add(
+            new ConfigurationFeature(agent, features, warnings, safety, balancer, haproxy.Instances));
         control = features.Add(new ControlFeature(agent, access, journal.Journal, features.Routes));
     }
 

@@ -60,7 +60,6 @@ internal sealed class HeartbeatFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnEffect<RenewAuthority>(renewal => agent.Authority.Extend(renewal.Until));
         routes.OnRequest(ControlMethod.Jitter, call => call.Reply with
         {
             Jitter = Jitter.Read(LoopClocks.System.Now()) with

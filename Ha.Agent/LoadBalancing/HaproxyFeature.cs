@@ -60,7 +60,6 @@ internal sealed class HaproxyFeature : Feature
 
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnEffect<ApplyServerIntents>(Instances.Apply);
         routes.OnBlockingRequest(ControlMethod.Haproxy, call => call.Reply with { Haproxy = Instances.Status() });
         routes.OnBlockingRequest(ControlMethod.HaproxyTexts, call =>
             call.Reply with { HaproxyTexts = [.. Instances.All.Select(static haproxy => haproxy.ReadTexts())] });

@@ -151,8 +151,6 @@ internal sealed class LoadBalancerFeature : Feature
         routes.OnMessage(PeerTopics.UrlRequests, testRequests.Receive);
         routes.OnMessage(PeerTopics.Files, Files.Receive);
         routes.OnMessage(PeerTopics.TablePeers, Peers.Receive);
-        routes.OnEffect<TryConfiguration>(Files.Try);
-        routes.OnEffect<EndTrial>(Files.Try);
     }
 
     public override void Start() => Files.Start(generated);

@@ -19,7 +19,7 @@ internal sealed class CheckFeature : Feature
 
     public CheckKinds Kinds { get; }
 
-    public override void Register(FeatureRoutes routes) => routes.OnEffect<RunCheck>(checks.Run);
+    public void Run(RunCheck check) => checks.Run(check);
 
     public override void Dispose() => checks.Dispose();
 }

@@ -51,10 +51,12 @@ internal sealed class ProbeFeature : Feature
     /// <inheritdoc cref="Prober.PeersOf"/>
     public IEnumerable<IPAddress> PeersOf(IPAddress vip) => prober.PeersOf(vip);
 
+    public void Probe(ProbeHost request) => prober.Request(request);
+
+    public void ProbeAddresses() => prober.RequestAddresses();
+
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnEffect<ProbeHost>(prober.Request);
-        routes.OnEffect<ProbeAddresses>(_ => prober.RequestAddresses());
         watch.Register(routes);
         observations.Register(routes);
     }

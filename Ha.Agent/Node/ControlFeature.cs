@@ -15,11 +15,12 @@ internal sealed class ControlFeature(AgentContext agent, ControlAccess access, E
     private readonly PeerMessages messages = new();
     private ControlServer? server;
 
+    /// <summary>Passes a peer's message to the subscribers.</summary>
+    public void Deliver(SideMessageReceived message) =>
+        Deliver(new PeerMessage(message.Topic, message.Text) { Node = message.Peer });
+
     public override void Register(FeatureRoutes routes)
     {
-        // The engine's effect arrives here only if no feature owns the topic.
-        routes.OnEffect<SideMessageReceived>(message =>
-            Deliver(new PeerMessage(message.Topic, message.Text) { Node = message.Peer }));
         routes.OnRequest(ControlMethod.SendToPeers, call =>
             call.Request.Message is not { Topic: not null, Text: not null } message
                 ? call.Fail("method 'tell' requires the field 'message' with 'topic' and 'text'")

@@ -31,11 +31,11 @@ internal sealed class OwnAddressFeature : Feature
 
     public ImmutableArray<string> Missing => [.. missing.Select(static address => address.ToString())];
 
-    public override void Register(FeatureRoutes routes) => routes.OnEffect<RememberOwnAddress>(own =>
+    public void Remember(RememberOwnAddress own)
     {
         if (file.Remember(own.Medium, IPAddress.Parse(own.Address)) is { } content)
             agent.Files.Write(OwnAddressFile.Name, content);
-    });
+    }
 
     public override void Start()
     {

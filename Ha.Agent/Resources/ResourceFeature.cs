@@ -34,9 +34,10 @@ internal sealed class ResourceFeature : Feature
         pitfalls = new(agent.View.Configuration, reports.OfResource, reports.OfResolved);
     }
 
+    public void Run(IReadOnlyList<RunOperation> batch) => operations.Run(batch);
+
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnOperations(operations.Run);
         routes.OnRequest(ControlMethod.Results,
             call => call.Reply with { Results = operations.Results.Read(call.Request.Resource, agent.Node) });
     }

@@ -44,12 +44,14 @@ internal sealed class SafetyFeature : Feature
 
     public FenceDevices Fences { get; }
 
+    public void Query(QueryArbiter query) => arbiter.Submit(query);
+
+    public void Ask(AskWitness vote) => votes.Send(vote);
+
+    public void Store(StoreCession ceded) => cession.Store(ceded);
+
     public override void Register(FeatureRoutes routes)
     {
-        routes.OnEffect<FenceNode>(Fences.Run);
-        routes.OnEffect<QueryArbiter>(arbiter.Submit);
-        routes.OnEffect<AskWitness>(votes.Send);
-        routes.OnEffect<StoreCession>(cession.Store);
         routes.OnBlockingRequest(ControlMethod.Power, call => call.Request.Node is { } node
             ? call.Reply with { Power = Fences.QueryStatus(node) } : call.Fail("method power needs the field node"));
     }

@@ -4,7 +4,7 @@ namespace Ha.Core.Driver;
 /// Which virtual IPs of this node received packets from other hosts during the last <see cref="Interval"/>. The driver
 /// reports each interval while it holds a virtual IP and has no contact with a node that may still serve.
 /// </summary>
-public sealed class ClientTrafficSeen(ImmutableArray<string> resources) : ClusterInput
+public sealed class ClientTrafficSeen(ImmutableArray<string> resources) : FencingInput
 {
     /// <summary>Time between two reports; the same on every node, because nodes compare their counts.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);

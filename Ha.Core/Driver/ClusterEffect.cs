@@ -6,12 +6,7 @@ using Ha.Core.Model.Safety;
 namespace Ha.Core.Driver;
 
 /// <summary>A request from an engine step to its driver. Effects are executed in order.</summary>
-public abstract class ClusterEffect
-{
-    private protected ClusterEffect()
-    {
-    }
-}
+public closed class ClusterEffect;
 
 /// <summary>
 /// Send these bytes over media. The instance and its buffer belong to the <see cref="EffectList"/> and are valid until

@@ -6,12 +6,13 @@ namespace Ha.Core.Driver;
 /// <summary>
 /// Everything that can happen to a node. The driver hands one at a time to <c>ClusterEngine.Step</c>.
 /// </summary>
-public abstract class ClusterInput
-{
-    private protected ClusterInput()
-    {
-    }
-}
+public closed class ClusterInput;
+
+/// <summary>An input that concerns only this node's resources and health checks.</summary>
+public closed class ResourceInput : ClusterInput;
+
+/// <summary>An input that concerns only fencing, the arbiter or the evidence of a partition.</summary>
+public closed class FencingInput : ClusterInput;
 
 /// <summary>
 /// A datagram came in. One instance is meant to be reused by the driver for every packet: the engine keeps no reference
@@ -93,7 +94,7 @@ public sealed class MediumChanged(int medium, bool works, string detail) : Clust
 }
 
 /// <summary>Exactly one follows each <see cref="Driver.FenceNode"/>.</summary>
-public sealed class FenceCompleted : ClusterInput
+public sealed class FenceCompleted : FencingInput
 {
     /// <summary><see cref="Driver.FenceNode.Number"/> of the effect.</summary>
     public required long Number { get; init; }
@@ -110,7 +111,7 @@ public sealed class FenceCompleted : ClusterInput
 }
 
 /// <summary>Exactly one follows each <see cref="Driver.QueryArbiter"/>.</summary>
-public sealed class ArbiterResponded : ClusterInput
+public sealed class ArbiterResponded : FencingInput
 {
     /// <summary><see cref="Driver.QueryArbiter.Number"/> of the effect.</summary>
     public required long Number { get; init; }

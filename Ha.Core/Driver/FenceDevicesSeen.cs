@@ -1,7 +1,7 @@
 namespace Ha.Core.Driver;
 
 /// <summary>The status of all fence devices that this node would use, after each polling round. Idempotent.</summary>
-public sealed class FenceDevicesSeen(ImmutableArray<FenceDeviceState> devices) : ClusterInput
+public sealed class FenceDevicesSeen(ImmutableArray<FenceDeviceState> devices) : FencingInput
 {
     public ImmutableArray<FenceDeviceState> Devices { get; } = devices;
 

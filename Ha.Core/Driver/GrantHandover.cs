@@ -9,7 +9,7 @@ public enum Uplink
 }
 
 /// <summary>The result of pinging the default gateway has changed.</summary>
-public sealed class GatewayChanged(Uplink state) : ClusterInput
+public sealed class GatewayChanged(Uplink state) : FencingInput
 {
     public Uplink State { get; } = state;
 }
@@ -23,4 +23,4 @@ public sealed class StoreCession(bool hasCeded) : ClusterEffect
     public bool HasCeded { get; } = hasCeded;
 }
 
-public sealed class CessionStored : ClusterInput;
+public sealed class CessionStored : FencingInput;

@@ -2,7 +2,7 @@ namespace Ha.Core.Driver;
 
 /// <summary>The result of one ping. Immutable, so the driver reuses one instance per ping node and result.</summary>
 /// <param name="node">Index of the ping node, as in <see cref="PingSettings.Nodes"/>.</param>
-public sealed class PingCompleted(int node, PingOutcome sight) : ClusterInput
+public sealed class PingCompleted(int node, PingOutcome sight) : FencingInput
 {
     public int Node { get; } = node;
 

@@ -1,7 +1,7 @@
 namespace Ha.Core.Driver;
 
 /// <summary>Exactly one follows each <see cref="Driver.RunOperation"/>.</summary>
-public sealed class OperationCompleted : ClusterInput
+public sealed class OperationCompleted : ResourceInput
 {
     /// <summary><see cref="Driver.RunOperation.Number"/> of the effect.</summary>
     public required long Number { get; init; }
@@ -22,13 +22,13 @@ public sealed class OperationCompleted : ClusterInput
 
 /// <summary>Batches operations that completed together, so that they cause only one decision.</summary>
 /// <param name="results">In the order in which they ended; never empty.</param>
-public sealed class OperationsCompleted(ImmutableArray<OperationCompleted> results) : ClusterInput
+public sealed class OperationsCompleted(ImmutableArray<OperationCompleted> results) : ResourceInput
 {
     public ImmutableArray<OperationCompleted> Results { get; } = results;
 }
 
 /// <summary>Exactly one follows each <see cref="Driver.RunCheck"/>.</summary>
-public sealed class CheckCompleted : ClusterInput
+public sealed class CheckCompleted : ResourceInput
 {
     /// <summary><see cref="Driver.RunCheck.Number"/> of the effect.</summary>
     public required long Number { get; init; }
@@ -52,7 +52,7 @@ public sealed class CheckCompleted : ClusterInput
 /// monitor will confirm it.
 /// </summary>
 /// <param name="detail">The problem, as a clause.</param>
-public sealed class ResourceDisturbed(string resource, Message detail) : ClusterInput
+public sealed class ResourceDisturbed(string resource, Message detail) : ResourceInput
 {
     public string Resource { get; } = resource;
 
@@ -76,7 +76,7 @@ public sealed class ConditionSeen(string resource, WaitCondition waitsFor) : Clu
 /// </summary>
 /// <param name="resource">The id of the VIP resource.</param>
 /// <param name="drain">Null once draining has ended.</param>
-public sealed class ClientsDraining(string resource, ClientDrain? drain) : ClusterInput
+public sealed class ClientsDraining(string resource, ClientDrain? drain) : ResourceInput
 {
     public string Resource { get; } = resource;
 
@@ -90,7 +90,7 @@ public sealed class ClientsDraining(string resource, ClientDrain? drain) : Clust
 /// <param name="hash">Lower-case hex SHA-256 of the files that the service has loaded or would load; empty if they are
 /// unreadable.</param>
 /// <param name="problem">The validation error, as one sentence without secrets; empty if valid.</param>
-public sealed class ServiceConfigurationSeen(string resource, string hash, string problem) : ClusterInput
+public sealed class ServiceConfigurationSeen(string resource, string hash, string problem) : ResourceInput
 {
     public string Resource { get; } = resource;
 
@@ -101,14 +101,14 @@ public sealed class ServiceConfigurationSeen(string resource, string hash, strin
 
 /// <summary>The owner of some VIPs has changed, or the driver has claimed or released some.</summary>
 /// <param name="mappings">Only the changed mappings.</param>
-public sealed class AddressesMapped(ImmutableArray<AddressMapping> mappings) : ClusterInput
+public sealed class AddressesMapped(ImmutableArray<AddressMapping> mappings) : ResourceInput
 {
     public ImmutableArray<AddressMapping> Mappings { get; } = mappings;
 }
 
 /// <summary>The host's MAC addresses, default routes or MTU have changed.</summary>
 public sealed class HostNetworkSeen(
-    ImmutableArray<string> hardware, ImmutableArray<string>? defaultRouteSources, int? mtu) : ClusterInput
+    ImmutableArray<string> hardware, ImmutableArray<string>? defaultRouteSources, int? mtu) : ResourceInput
 {
     public ImmutableArray<string> Hardware { get; } = hardware;
 

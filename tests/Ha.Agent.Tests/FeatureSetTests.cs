@@ -30,16 +30,15 @@ public sealed class FeatureSetTests : IDisposable
     }
 
     [Fact]
-    public void PeerMessage_GoesToTheOwnerOfItsTopic_OrElseToTheOwnerOfTheEffect()
+    public void PeerMessage_GoesToTheOwnerOfItsTopic()
     {
         using var features = new FeatureSet(publication);
         features.Routes.OnMessage(PeerTopics.Drill, message => calls.Add($"owner {message.Text}"));
-        features.Routes.OnEffect<SideMessageReceived>(message => calls.Add($"subscribers {message.Text}"));
 
-        features.Execute(new SideMessageReceived("s2", PeerTopics.Drill.Name, "1"));
-        features.Execute(new SideMessageReceived("s2", "of a later release", "2"));
+        Assert.True(features.Routes.TryDeliver(new SideMessageReceived("s2", PeerTopics.Drill.Name, "1")));
+        Assert.False(features.Routes.TryDeliver(new SideMessageReceived("s2", "of a later release", "2")));
 
-        Assert.Equal(["owner 1", "subscribers 2"], calls);
+        Assert.Equal(["owner 1"], calls);
     }
 
     [Fact]

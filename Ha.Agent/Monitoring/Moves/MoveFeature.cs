@@ -26,11 +26,7 @@ internal sealed class MoveFeature : Feature
     public MoveFeature(NodeView view, VirtualIpKeeper keeper) =>
         (this.view, responder, thread) = (view, new(view, keeper, reached), new("moves", Turn, view.Warn));
 
-    public override void Register(FeatureRoutes routes)
-    {
-        routes.OnEffect<VerifyMove>(Begin);
-        routes.OnMessage(PeerTopics.MoveProbes, Receive);
-    }
+    public override void Register(FeatureRoutes routes) => routes.OnMessage(PeerTopics.MoveProbes, Receive);
 
     public override void Observe(ClusterSnapshot snapshot) => reached.Observe(snapshot, LoopClocks.Monotonic);
 
@@ -40,7 +36,7 @@ internal sealed class MoveFeature : Feature
         responder.Dispose();
     }
 
-    private void Begin(VerifyMove move)
+    public void Begin(VerifyMove move)
     {
         moves[$"{Guid.NewGuid():N}"] = new(move, LoopClocks.Monotonic);
         thread.Wake();

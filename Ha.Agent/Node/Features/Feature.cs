@@ -9,7 +9,7 @@ namespace Ha.Agent.Node.Features;
 /// </summary>
 internal abstract class Feature : IDisposable
 {
-    /// <summary>Claims control methods, peer topics and effects of the engine.</summary>
+    /// <summary>Claims control methods and peer topics.</summary>
     public virtual void Register(FeatureRoutes routes)
     {
     }

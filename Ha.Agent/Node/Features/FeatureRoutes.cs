@@ -4,15 +4,12 @@ using Ha.Core.Driver;
 namespace Ha.Agent.Node.Features;
 
 /// <summary>
-/// The one owner of each control method, peer topic and effect. It is filled while the agent starts, and then only
-/// read.
+/// The one owner of each control method and peer topic. It is filled while the agent starts, and then only read.
 /// </summary>
 internal sealed class FeatureRoutes
 {
     private readonly Dictionary<ControlMethod, Func<ControlCall, Task<ControlReply>>> methods = [];
     private readonly Dictionary<string, Action<SideMessageReceived>> topics = new(StringComparer.Ordinal);
-    private readonly Dictionary<Type, Action<ClusterEffect>> effects = [];
-    private Action<IReadOnlyList<RunOperation>>? operations;
 
     public IEnumerable<ControlMethod> Methods => methods.Keys;
 
@@ -31,14 +28,6 @@ internal sealed class FeatureRoutes
     /// <param name="receive">Runs on the loop, and must not block.</param>
     public void OnMessage(PeerTopic topic, Action<SideMessageReceived> receive) => topics.Add(topic.Name, receive);
 
-    /// <param name="execute">Runs on the loop, and must not block.</param>
-    public void OnEffect<T>(Action<T> execute)
-        where T : ClusterEffect => effects.Add(typeof(T), effect => execute((T)effect));
-
-    /// <param name="run">Takes all resource operations of one step, because virtual IPs start in batches.</param>
-    public void OnOperations(Action<IReadOnlyList<RunOperation>> run) =>
-        operations = operations is null ? run : throw new InvalidOperationException("operations have an owner");
-
     public Task<ControlReply> RespondAsync(ControlCall call) =>
         methods.TryGetValue(call.Request.Method, out var respond) ? respond(call)
             : Task.FromResult(call.Fail($"this agent does not support the method {call.Request.Method}"));
@@ -50,9 +39,4 @@ internal sealed class FeatureRoutes
         receive(message);
         return true;
     }
-
-    public void Execute(ClusterEffect effect) => effects[effect.GetType()](effect);
-
-    public void Run(IReadOnlyList<RunOperation> batch) =>
-        (operations ?? throw new InvalidOperationException("operations have no owner"))(batch);
 }

@@ -1,12 +1,11 @@
 using Ha.Agent.Node.Loop;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 
 namespace Ha.Agent.Node.Features;
 
-/// <summary>Takes all features through their lifecycle, and passes the engine's effects to them.</summary>
-internal sealed class FeatureSet : IEffectSink, IDisposable
+/// <summary>Takes all features through their lifecycle.</summary>
+internal sealed class FeatureSet : IDisposable
 {
     private readonly Publication publication;
     private volatile Feature[] all = [];
@@ -39,16 +38,10 @@ internal sealed class FeatureSet : IEffectSink, IDisposable
 
     public IEnumerable<ServiceFinding> FindProblems() => all.SelectMany(static feature => feature.FindProblems());
 
-    public void Run(IReadOnlyList<RunOperation> operations) => Routes.Run(operations);
-
-    public void Execute(ClusterEffect effect)
+    public void Observe(ClusterEvent happened)
     {
-        if (effect is AppendEvent append)
-        {
-            foreach (var feature in all) feature.Observe(append.Event);
-            publication.Announce();
-        }
-        else if (effect is not SideMessageReceived message || !Routes.TryDeliver(message)) Routes.Execute(effect);
+        foreach (var feature in all) feature.Observe(happened);
+        publication.Announce();
     }
 
     public void Halt(bool isClean)

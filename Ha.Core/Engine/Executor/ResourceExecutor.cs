@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Core.Engine.Transport;
 
 namespace Ha.Core.Engine.Executor;
@@ -73,52 +72,20 @@ internal sealed class ResourceExecutor
         checks.AdvanceTime();
     }
 
-    public void Handle(ClusterInput input)
+    public Handled Handle(ResourceInput input) => input switch
     {
-        switch (input)
-        {
-            case OperationCompleted done:
-                Complete(done);
-                break;
-            case OperationsCompleted several:
-                foreach (var done in several.Results) Complete(done);
-                break;
-            case CheckCompleted check:
-                checks.Complete(check);
-                break;
-            case ResourceDisturbed disturbed:
-                MonitorNow(disturbed);
-                break;
-            case ServiceConfigurationSeen seen:
-                Files.Note(seen);
-                break;
-            case FileSetsInstalled installed:
-                Files.Note(installed);
-                break;
-            case ClientsDraining drain:
-                Resources.NoteDrain(drain);
-                break;
-            case AddressesMapped mapped:
-                claims.Note(mapped);
-                break;
-            case HostNetworkSeen network:
-                if (network.CauseSince(Network, options.LocalNode) is { } cause)
-                {
-                    step.NoteCause(cause);
-                    step.RequestPlan();
-                }
+        OperationCompleted done => Handled.By(Complete, done),
+        OperationsCompleted several => Handled.By(Complete, several),
+        CheckCompleted check => Handled.By(checks.Complete, check),
+        ResourceDisturbed disturbed => Handled.By(MonitorNow, disturbed),
+        ServiceConfigurationSeen seen => Handled.By(Files.Note, seen),
+        FileSetsInstalled installed => Handled.By(Files.Note, installed),
+        ClientsDraining drain => Handled.By(Resources.NoteDrain, drain),
+        AddressesMapped mapped => Handled.By(claims.Note, mapped),
+        HostNetworkSeen network => Handled.By(Note, network),
+    };
 
-                Network = network;
-                step.RequestReport();
-                step.RequestSnapshot();
-                break;
-            case LoopStalled:
-                checks.DiscountStall();
-                break;
-            default:
-                throw new UnreachableException($"unknown input type {input.GetType().Name}");
-        }
-    }
+    public void DiscountStall() => checks.DiscountStall();
 
     /// <returns>True if this changes whether a virtual IP can run here.</returns>
     public bool NoteCondition(ConditionSeen seen)
@@ -191,6 +158,24 @@ internal sealed class ResourceExecutor
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting without a coordinator action");
         if (resource.StopFailure is not null)
             throw new InvariantBrokenException($"{resource.Definition.Id} is starting after a failed stop");
+    }
+
+    private void Note(HostNetworkSeen network)
+    {
+        if (network.CauseSince(Network, options.LocalNode) is { } cause)
+        {
+            step.NoteCause(cause);
+            step.RequestPlan();
+        }
+
+        Network = network;
+        step.RequestReport();
+        step.RequestSnapshot();
+    }
+
+    private void Complete(OperationsCompleted several)
+    {
+        foreach (var done in several.Results) Complete(done);
     }
 
     private void Complete(OperationCompleted done)

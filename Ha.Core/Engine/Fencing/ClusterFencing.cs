@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ha.Core.Engine.Executor;
 using Ha.Core.Engine.Membership;
 using Ha.Core.Engine.Transport;
@@ -110,39 +109,21 @@ internal sealed class ClusterFencing
         }
     }
 
-    public void Handle(ClusterInput input)
+    public Handled Handle(FencingInput input) => input switch
     {
-        switch (input)
-        {
-            case FenceCompleted fenced:
-                fencer.Complete(fenced, step.Now, step.Effects);
-                break;
-            case FenceDevicesSeen seen:
-                NoteDevices(seen);
-                break;
-            case ArbiterResponded response:
-                arbiter.Receive(response);
-                break;
-            case CessionStored:
-                arbiter.Cession.NoteStored();
-                break;
-            case GatewayChanged gateway:
-                Connectivity.Gateway = gateway.State;
-                break;
-            case PingCompleted ping:
-                Connectivity.Receive(ping);
-                break;
-            case ClientTrafficSeen traffic:
-                // A node that cannot send still receives its clients' packets.
-                if (!membership.Network.IsCutOff) Connectivity.Split.Note(traffic);
-                break;
-            case LoopStalled stall:
-                fencer.DiscountStall(stall.Gap);
-                Connectivity.DiscountStall(stall.Gap);
-                break;
-            default:
-                throw new UnreachableException($"unknown input type {input.GetType().Name}");
-        }
+        FenceCompleted fenced => Handled.By(Complete, fenced),
+        FenceDevicesSeen seen => Handled.By(NoteDevices, seen),
+        ArbiterResponded response => Handled.By(arbiter.Receive, response),
+        CessionStored => Handled.By(arbiter.Cession.NoteStored),
+        GatewayChanged gateway => Handled.By(Note, gateway),
+        PingCompleted ping => Handled.By(Connectivity.Receive, ping),
+        ClientTrafficSeen traffic => Handled.By(Note, traffic),
+    };
+
+    public void DiscountStall(TimeSpan gap)
+    {
+        fencer.DiscountStall(gap);
+        Connectivity.DiscountStall(gap);
     }
 
     public void NoteHeartbeat(Peer peer, in HeartbeatMessage message)
@@ -332,6 +313,16 @@ internal sealed class ClusterFencing
     private SafetyTimes OwnTimes() =>
         new(SelfFencing.TakeoverDelayOf(running.Safety, options.Deadtime), running.Safety.AuthorityValidity,
             options.HasWatchdog ? running.Safety.Watchdog : null);
+
+    private void Complete(FenceCompleted fenced) => fencer.Complete(fenced, step.Now, step.Effects);
+
+    private void Note(GatewayChanged gateway) => Connectivity.Gateway = gateway.State;
+
+    // A node that cannot send still receives its clients' packets.
+    private void Note(ClientTrafficSeen traffic)
+    {
+        if (!membership.Network.IsCutOff) Connectivity.Split.Note(traffic);
+    }
 
     private void NoteDevices(FenceDevicesSeen seen)
     {
