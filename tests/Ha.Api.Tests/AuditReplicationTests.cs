@@ -191,30 +191,15 @@ public sealed class AuditReplicationTests : IDisposable
     }
 
     [Fact]
-    public void NewEntry_GoesOnlyToPeersThatSentAnOfferInThisView()
+    public void NewEntry_ReachesAllPeers_InOneMessage()
     {
-        var s1 = cluster.Add("s1");
-        cluster.Add("s2");
-        cluster.Add("s3");
-        cluster.Run(5);
-        cluster.Heal();
-        cluster.Delivers = static (from, _) => from != "s3";
+        var (s1, s2, s3) = (cluster.Add("s1"), cluster.Add("s2"), cluster.Add("s3"));
         cluster.Run(5);
 
         s1.Log(1);
 
         Assert.Equal(1, cluster.EntriesSentIn(5));
-        Assert.Equal("s2", Assert.Single(cluster.Sent).Message.Node);
-    }
-
-    [Fact]
-    public void PeerThatIgnoresTheTopic_GetsOnlyOffers()
-    {
-        var s1 = cluster.Add("s1");
-        s1.Log(1);
-
-        Assert.Equal(0, cluster.EntriesSentIn(70));
-        Assert.Equal(3, cluster.Sent.Count);
+        AssertSame(1, s1, s2, s3);
     }
 
     [Theory]

@@ -13,7 +13,7 @@ public sealed class ConnectivityScenarios
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private static bool IsActiveOnly(ScenarioCluster cluster, string node) =>
-        cluster.HunevensOf(Group).SequenceEqual([node]) && cluster.HunevensOf(Proxy).SequenceEqual([node]);
+        cluster.HoldersOf(Group).SequenceEqual([node]) && cluster.HoldersOf(Proxy).SequenceEqual([node]);
 
     private static (ScenarioCluster Cluster, PingRounds Pings) Running(
         Action<ScenarioCluster>? prepare = null, AutoFailback failback = AutoFailback.On, params string[] names)
@@ -161,7 +161,7 @@ public sealed class ConnectivityScenarios
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
-    public void SplitWithVeto_TheIsolatedHunevenReleasesBeforeTheOtherTakesOver()
+    public void SplitWithVeto_TheIsolatedHolderReleasesBeforeTheOtherTakesOver()
     {
         var (cluster, pings) = Running(one => one.Reconfigure = configuration => configuration with
         {
@@ -171,7 +171,7 @@ public sealed class ConnectivityScenarios
         pings.Lose("s1");
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HunevensOf(Group).Count() <= 1, cluster.Transcript.ToString());
+            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return IsActiveOnly(cluster, "s2");
         }, 10 * Second);
         cluster.Run(30 * Second);
@@ -183,7 +183,7 @@ public sealed class ConnectivityScenarios
         cluster.HealAll();
         cluster.RunUntil(() =>
         {
-            Assert.True(cluster.HunevensOf(Group).Count() <= 1, cluster.Transcript.ToString());
+            Assert.True(cluster.HoldersOf(Group).Count() <= 1, cluster.Transcript.ToString());
             return IsActiveOnly(cluster, "s1");
         }, 30 * Second);
     }
