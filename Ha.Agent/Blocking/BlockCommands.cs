@@ -2,9 +2,11 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Blocking;
 
-/// <summary>What a request decides: its new entries and outcome, or a rejection.</summary>
-internal sealed record BlockDecision(
-    List<BlockEntry> Entries, BlockOutcome? Outcome, ChangeRejection? Rejection = null);
+/// <summary>What a request decides.</summary>
+internal union BlockDecision(AcceptedBlocks, ChangeRejection);
+
+/// <param name="Entries">The new entries.</param>
+internal sealed record AcceptedBlocks(List<BlockEntry> Entries, BlockOutcome Outcome);
 
 /// <summary>Answers one request about blocks from the table, without changing it. Pure.</summary>
 internal sealed class BlockCommands(BlockTable table, SparedNetworks spared, long now)
@@ -82,7 +84,7 @@ internal sealed class BlockCommands(BlockTable table, SparedNetworks spared, lon
         return Active.Count() + added is > ClientBlock.MaxCount and var count && added > 0
             ? Rejected(ChangeRejectionKind.TooLarge, $"The cluster would have {count} blocks, but holds at most "
                 + $"{ClientBlock.MaxCount}. Lift some, or combine addresses into networks.")
-            : new(entries, new(entries.Count, networks.Count - skipped - entries.Count)
+            : new AcceptedBlocks(entries, new(entries.Count, networks.Count - skipped - entries.Count)
             {
                 Skipped = skipped, Warnings = [.. warnings],
             });
@@ -112,7 +114,7 @@ internal sealed class BlockCommands(BlockTable table, SparedNetworks spared, lon
         }
 
         var unchanged = Math.Max(0, networks.Count - entries.Count);
-        return new(entries, new(entries.Count, unchanged) { Warnings = [.. warnings] });
+        return new AcceptedBlocks(entries, new(entries.Count, unchanged) { Warnings = [.. warnings] });
     }
 
     private static bool HasText(BlockEntry entry, string text) =>
@@ -140,11 +142,11 @@ internal sealed class BlockCommands(BlockTable table, SparedNetworks spared, lon
         return (networks, errors);
     }
 
-    private static BlockDecision Invalid(List<ProblemError> errors) => new([], null,
-        new() { Kind = ChangeRejectionKind.Invalid, Detail = "No block was changed.", Errors = [.. errors] });
+    private static ChangeRejection Invalid(List<ProblemError> errors) =>
+        new() { Kind = ChangeRejectionKind.Invalid, Detail = "No block was changed.", Errors = [.. errors] };
 
-    private static BlockDecision Rejected(ChangeRejectionKind kind, string detail) =>
-        new([], null, new() { Kind = kind, Detail = detail });
+    private static ChangeRejection Rejected(ChangeRejectionKind kind, string detail) =>
+        new() { Kind = kind, Detail = detail };
 
     private string? FindObstacle(BlockNetwork network) => network.Contains(BlockNetwork.AllIPv4)
         ? "includes every IPv4 client" : spared.RoleOf(network) is { } role ? $"is {role}" : null;

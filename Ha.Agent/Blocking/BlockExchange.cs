@@ -2,36 +2,6 @@ using Ha.Core.Primitives;
 
 namespace Ha.Agent.Blocking;
 
-/// <summary>A message about blocks between two agents.</summary>
-/// <param name="Version">Changes with each command on the sender, and with the membership.</param>
-/// <param name="Confirms">The receiver's version that the sender has stored and applied.</param>
-/// <param name="Asks">Whether the sender awaits the confirmation of its version.</param>
-internal sealed record BlockMessage(long Version, long Confirms, bool Asks)
-{
-    /// <summary>The entries that have changed since the version before.</summary>
-    public byte[]? Change { get; init; }
-
-    /// <summary>A request for entries, or the request that <see cref="Page"/> answers.</summary>
-    public BlockCursor? Cursor { get; init; }
-
-    public ImmutableArray<ulong>? Digests { get; init; }
-
-    public byte[]? Page { get; init; }
-
-    public bool? HasMore { get; init; }
-}
-
-/// <param name="Version">The version that the reader has when it has read all pages.</param>
-/// <param name="After">The last network that it has read.</param>
-internal sealed record BlockCursor(long Version, string? After = null);
-
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
-[JsonSerializable(typeof(BlockMessage))]
-internal sealed partial class BlockJson : JsonSerializerContext;
-
 /// <summary>
 /// Keeps the members' tables equal. A node repeats its version until each member has confirmed it. A small change
 /// travels with the version; a member that lacks more pulls the differing buckets, one page at a time. Pure.
@@ -75,7 +45,7 @@ internal sealed class BlockExchange(BlockTable table, long firstVersion, Action<
         var (page, hasMore) = BlockPages.Write(entries).First();
         foreach (var (name, peer) in peers)
         {
-            send(name, Status(peer) with { Change = hasMore ? null : page });
+            send(name, hasMore ? Status(peer) : new BlockChange(version, peer.Applied, IsUnconfirmed(peer), page));
             if (peer.Cursor is null) (peer.Attempts, peer.Due) = (1, now + FirstRetry);
         }
     }
@@ -83,25 +53,24 @@ internal sealed class BlockExchange(BlockTable table, long firstVersion, Action<
     public void Receive(string from, BlockMessage message, MonotonicTime now)
     {
         if (!peers.TryGetValue(from, out var peer)) return;
-        (peer.Version, peer.Asks) = (message.Version, message.Asks);
-        if (message.Confirms <= version) peer.Confirmed = message.Confirms;
-        if (message.Change is { } change && BlockPages.Read(change) is { } changed)
+        (peer.Version, peer.Asks) = (message.Header.Version, message.Header.Asks);
+        if (message.Header.Confirms <= version) peer.Confirmed = message.Header.Confirms;
+        if (message is BlockChange change && BlockPages.Read(change.Change) is { } changed)
         {
             changed.ForEach(table.Merge);
-            if (peer.Merged == message.Version - 1) peer.Merged = message.Version;
+            if (peer.Merged == change.Version - 1) peer.Merged = change.Version;
         }
-
-        if (message is { Cursor: { } asked, Digests: { Length: BlockTable.Buckets } digests })
+        else if (message is PageRequest { Cursor: var asked, Digests: { Length: BlockTable.Buckets } digests })
         {
             var after = BlockNetwork.TryParse(asked.After);
             var (page, hasMore) = BlockPages.Write(table.Differing(digests, after)).First();
-            send(from, Status(peer) with { Cursor = asked, Page = page, HasMore = hasMore });
+            send(from, new PageResponse(version, peer.Applied, IsUnconfirmed(peer), asked, page, hasMore));
         }
-        else if (message is { Cursor: { } cursor, Page: { } page } && cursor == peer.Cursor
-            && BlockPages.Read(page) is { } entries)
+        else if (message is PageResponse { Cursor: var cursor } response && cursor == peer.Cursor
+            && BlockPages.Read(response.Page) is { } entries)
         {
             entries.ForEach(table.Merge);
-            peer.Cursor = message.HasMore == true && entries is [.., var last]
+            peer.Cursor = response.HasMore && entries is [.., var last]
                 ? cursor with { After = $"{last.Network}" } : null;
             if (peer.Cursor is null) peer.Merged = cursor.Version;
             // All members may be pulling from the same node.
@@ -117,8 +86,8 @@ internal sealed class BlockExchange(BlockTable table, long firstVersion, Action<
     {
         foreach (var (name, peer) in peers.Where(peer => IsWaiting(peer.Value) && peer.Value.Due <= now))
         {
-            var status = Status(peer);
-            send(name, peer.Cursor is null ? status : status with { Cursor = peer.Cursor, Digests = table.Digests });
+            send(name, peer.Cursor is not { } cursor ? Status(peer)
+                : new PageRequest(version, peer.Applied, IsUnconfirmed(peer), cursor, table.Digests));
             var delay = FirstRetry * Math.Pow(2, Math.Min(peer.Attempts++, 8));
             peer.Due = now + (delay < MaxRetry ? delay : MaxRetry);
         }
@@ -140,7 +109,7 @@ internal sealed class BlockExchange(BlockTable table, long firstVersion, Action<
 
     private bool IsWaiting(Peer peer) => peer.Cursor is not null || IsUnconfirmed(peer);
 
-    private BlockMessage Status(Peer peer) => new(version, peer.Applied, IsUnconfirmed(peer));
+    private BlockStatus Status(Peer peer) => new(version, peer.Applied, IsUnconfirmed(peer));
 
     private sealed class Peer
     {

@@ -114,7 +114,7 @@ internal sealed class BlockFeature : Feature
             others.Select(static node => node.Name));
         for (var left = MaxQueued; left > 0 && messages.TryDequeue(out var received); left--)
         {
-            if (BlockJson.Default.BlockMessage.ParseOrDefault(received.Text) is { } message)
+            if (BlockJson.Default.BlockMessage.ParseOrDefault(received.Text) is { Value: not null } message)
                 exchange.Receive(received.Peer, message, LoopClocks.Monotonic);
         }
 
@@ -139,25 +139,31 @@ internal sealed class BlockFeature : Feature
     private void Take(Request request, Parts own, SparedNetworks spared)
     {
         var (call, commands) = (request.Call, new BlockCommands(own.Table, spared, Now));
-        var decision = call.Request.Blocks switch
+        var reply = call.Request.Blocks switch
         {
-            { Add: { } add } => commands.Add(add, call.Actor),
-            { Lift: { } lift } => commands.Lift(lift, call.Actor),
-            _ => null,
+            ListBlocks(var query) => call.Reply with { Blocks = commands.List(query) },
+            AddBlocks(var add) => Begin(commands.Add(add, call.Actor)),
+            LiftBlocks(var lift) => Begin(commands.Lift(lift, call.Actor)),
+            null => call.Fail("method blocks needs the field blocks, with list, add or lift"),
         };
-        if (decision is not { Outcome: { } outcome })
-        {
-            request.Reply.SetResult(decision is not null ? call.Reply with { Rejection = decision.Rejection }
-                : call.Request.Blocks?.List is { } query ? call.Reply with { Blocks = commands.List(query) }
-                : call.Fail("method blocks needs the field blocks, with list, add or lift"));
-            return;
-        }
+        if (reply is not null) request.Reply.SetResult(reply);
 
-        own.Exchange.Change(decision.Entries, LoopClocks.Monotonic);
+        // Null for a change, whose reply waits for the other members.
+        ControlReply? Begin(BlockDecision decision)
+        {
+            if (decision is AcceptedBlocks accepted) Change(request, own, accepted);
+            return decision is ChangeRejection rejection ? call.Reply with { Rejection = rejection } : null;
+        }
+    }
+
+    private void Change(Request request, Parts own, AcceptedBlocks accepted)
+    {
+        var (entries, outcome) = accepted;
+        own.Exchange.Change(entries, LoopClocks.Monotonic);
         changes.Add((request, outcome, own.Exchange.Version, LoopClocks.Monotonic + Patience));
         // No event: fail2ban may make thousands of changes a day.
-        if (decision.Entries is not [var first, ..]) return;
-        agent.Reports.Log(LogLevel.Info, $"{call.Actor} {(first.Terms.Until == 0 ? "unblocked" : "blocked")} "
+        if (entries is not [var first, ..]) return;
+        agent.Reports.Log(LogLevel.Info, $"{request.Call.Actor} {(first.Terms.Until == 0 ? "unblocked" : "blocked")} "
             + $"{first.Network}{(outcome.Changed > 1 ? $" and {outcome.Changed - 1} more" : "")}");
     }
 

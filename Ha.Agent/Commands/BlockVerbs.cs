@@ -24,7 +24,7 @@ internal static class BlockVerbs
     {
         var reason = Valued("--reason", "TEXT", "Show this reason in the list");
         yield return Verb("block", "Reject clients in all services on all nodes, and close their connections",
-            (paths, line) => Change(paths, line, "blocked", "already blocked as long", given => new(Add: new()
+            (paths, line) => Change(paths, line, "blocked", "already blocked as long", given => new AddBlocks(new()
             {
                 Addresses = given ?? throw UsageError("name an address, or use --file"),
                 Until = DateTimeOffset.UtcNow + line.GetValue(For), Reason = line.GetValue(reason),
@@ -36,7 +36,7 @@ internal static class BlockVerbs
         yield return Verb("unblock", "Admit blocked clients again",
             (paths, line) => Change(paths, line, "unblocked", "no such block", given =>
                 (given is null && line.GetValue(withReason) is null) == line.GetValue(all)
-                    ? new(Lift: new(given, line.GetValue(withReason)))
+                    ? new LiftBlocks(new(given, line.GetValue(withReason)))
                     : throw UsageError("use either --all, or addresses, --file or --with-reason")),
             withReason, all, AddressFile, AsJson, Addresses);
 
@@ -77,7 +77,7 @@ internal static class BlockVerbs
             ?? throw new RequestFailedException("the agent's response has no outcome");
 
         foreach (var warning in outcome.Warnings) Console.Error.WriteLine($"warning: {warning}");
-        var until = call.Add?.Until is { } end && outcome.Changed > 0 ? $" until {Time(end)}" : "";
+        var until = call is AddBlocks({ Until: { } end }) && outcome.Changed > 0 ? $" until {Time(end)}" : "";
         Console.Out.WriteLine(line.GetValue(AsJson) ? JsonSerializer.Serialize(outcome, HaJson.Default.BlockOutcome)
             : words is [var only] ? $"{only.Word}: {(outcome.Changed > 0 ? done + until : kept)}"
             : $"{done}{until}: {outcome.Changed}{(outcome.Unchanged > 0 ? $"; {kept}: {outcome.Unchanged}" : "")}"
@@ -99,7 +99,7 @@ internal static class BlockVerbs
         do
         {
             var query = new BlockQuery(search, blocks.Count, Math.Min(limit - blocks.Count, BlockQuery.MaxLimit));
-            page = agent.Request(new(ControlMethod.Blocks) { Blocks = new(List: query) }).Blocks
+            page = agent.Request(new(ControlMethod.Blocks) { Blocks = new ListBlocks(query) }).Blocks
                 ?? throw new RequestFailedException("the agent's response has no blocks");
             blocks.AddRange(page.Items);
         }

@@ -32,7 +32,7 @@ internal sealed class EventsCommand(bool json, bool verbose)
             // The agent sends a keepalive each second: ten missing ones mean that it hangs.
             var push = agent.Next(10 * ControlProtocol.AliveInterval) ??
                 throw new RequestFailedException("the agent has not responded for 10 s");
-            if (push.Entry is { } entry && IsShown(entry)) PrintNew(entry);
+            if (push is EntryPush(var entry) && IsShown(entry)) PrintNew(entry);
             if (Stopwatch.GetElapsedTime(repeatsSince) >= FoldInterval) PrintRepeats();
         }
     }

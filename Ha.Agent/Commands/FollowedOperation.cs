@@ -33,8 +33,8 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
         {
             var push = agent.Next(left);
             if (HasEffects) PrintWarning(push);
-            var snapshot = push?.Snapshot;
-            if (snapshot?.Operations.FirstOrDefault(operation => operation.Id == id) is not { } seen) continue;
+            if (push is not SnapshotPush(var snapshot)) continue;
+            if (snapshot.Operations.FirstOrDefault(operation => operation.Id == id) is not { } seen) continue;
             steps.Show((Last = seen).Steps);
             switch (seen.State)
             {
@@ -66,7 +66,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
         {
             var push = agent.Next(left);
             PrintWarning(push);
-            snapshot = push?.Snapshot ?? snapshot;
+            if (push is SnapshotPush(var later)) snapshot = later;
         }
 
         Console.Out.WriteLine(snapshot.Groups.All(static group => group.State == GroupState.Active)
@@ -86,7 +86,7 @@ internal sealed class FollowedOperation(string id, long newest, DateTimeOffset r
     // Older warnings on other subjects arrive late if this node has missed them.
     private void PrintWarning(ControlPush? push)
     {
-        if (push?.Entry is { Event: { Kind: EventKind.ConfigurationWarning } reported }
+        if (push is EntryPush({ Event: { Kind: EventKind.ConfigurationWarning } reported })
             && (reported.Subject == AgentReports.Document || reported.At >= requestedAt))
             Console.Error.WriteLine(ScriptIds.MaskUnknown($"warning: {reported.Node}: {reported.Sentence}"));
     }

@@ -59,8 +59,7 @@ internal static class DoctorEndpoints
         // Acknowledgements of warnings that have ended stay, so the oldest make room.
         var next = present.Acknowledgements.ExceptBy(added.Select(static one => one.Id), static one => one.Id)
             .Concat(added).TakeLast(AcknowledgedFinding.MaxCount);
-        var result = await SubmitAsync(present, next, reason, commands, context);
-        return result.Accepted is { } accepted ? accepted : result.Problem!;
+        return await SubmitAsync(present, next, reason, commands, context);
     }
 
     private static async Task<Results<AcceptedOperation, ProblemResult>> WithdrawAsync(
@@ -69,12 +68,12 @@ internal static class DoctorEndpoints
         var present = (await PresentCluster.FetchAsync(agent, context.RequestAborted)).Document;
         if (present.Acknowledgements.All(known => known.Id != id))
             return new ProblemResult(ProblemType.NotFound, "No finding with this id is acknowledged.");
-        var result = await SubmitAsync(
+        return await SubmitAsync(
             present, present.Acknowledgements.Where(known => known.Id != id), reason: null, commands, context);
-        return result.Accepted is { } accepted ? accepted : result.Problem!;
     }
 
-    private static Task<CommandResult> SubmitAsync(ConfigurationDocument present, IEnumerable<AcknowledgedFinding> next,
+    private static Task<Results<AcceptedOperation, ProblemResult>> SubmitAsync(
+        ConfigurationDocument present, IEnumerable<AcknowledgedFinding> next,
         string? reason, CommandSender commands, HttpContext context) => commands.SendAsync(context,
         CommandSender.Command(context, CommandKind.Configure, reason) with
         {

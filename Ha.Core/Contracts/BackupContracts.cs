@@ -26,7 +26,13 @@ public sealed record BackupRequest
     public override string ToString() => nameof(BackupRequest);
 }
 
-/// <summary>The result of a request for a backup or support bundle. Exactly one of the parts is set.</summary>
-/// <param name="Path">The archive. The agent deletes it when the connection that requested it ends.</param>
-/// <param name="Failure">Why there is no archive.</param>
-public sealed record BackupResult(string? Path = null, string? Failure = null);
+/// <summary>The result of a request for a backup or support bundle.</summary>
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+public union BackupResult(WrittenArchive, ArchiveFailure);
+
+/// <summary>An archive on the agent's disk.</summary>
+/// <param name="Path">The agent deletes the file when the connection that requested it ends.</param>
+public sealed record WrittenArchive(string Path);
+
+/// <summary>Why there is no archive.</summary>
+public sealed record ArchiveFailure(string Failure);

@@ -48,11 +48,18 @@ public sealed record BlockQuery(string? Search, int Skip, int Limit)
     public const int MaxLimit = 3000;
 }
 
-/// <summary>A request about blocks on the control socket. Exactly one of the parts is set.</summary>
-/// <param name="List">Lists blocks.</param>
-/// <param name="Add">Adds blocks.</param>
-/// <param name="Lift">Lifts blocks.</param>
-public sealed record BlockCall(BlockQuery? List = null, BlockRequest? Add = null, UnblockRequest? Lift = null);
+/// <summary>A request about blocks on the control socket.</summary>
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+public union BlockCall(ListBlocks, AddBlocks, LiftBlocks);
+
+/// <summary>Lists blocks.</summary>
+public sealed record ListBlocks(BlockQuery List);
+
+/// <summary>Adds blocks.</summary>
+public sealed record AddBlocks(BlockRequest Add);
+
+/// <summary>Lifts blocks.</summary>
+public sealed record LiftBlocks(UnblockRequest Lift);
 
 /// <summary>The blocks that match a search.</summary>
 /// <param name="Items">One page of them, newest first.</param>

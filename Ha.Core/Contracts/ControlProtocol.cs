@@ -18,7 +18,7 @@ public static class ControlProtocol
     /// <summary>Largest page of <see cref="ControlMethod.Events"/>.</summary>
     public const int MaxEventsPage = 500;
 
-    /// <summary>Time between two <see cref="ControlPush.Alive"/> pushes to a subscriber.</summary>
+    /// <summary>Time between two <see cref="AlivePush"/>es to a subscriber.</summary>
     public static readonly TimeSpan AliveInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>File name of the socket in the runtime directory.</summary>
@@ -122,7 +122,7 @@ public sealed record ControlRequest()
     public string? ToVersion { get; init; }
 }
 
-/// <summary>The answer to one request. Exactly one of the parts is set, or none for subscribe.</summary>
+/// <summary>The answer to one request. Each <see cref="ControlMethod"/> names the parts that it sets.</summary>
 public sealed record ControlReply
 {
     /// <summary>Id of the request; 0 when the request could not be read at all.</summary>
@@ -252,23 +252,23 @@ public sealed record ControlReply
     public SettingsPreview? SettingsPreview { get; init; }
 }
 
-/// <summary>Something sent to a subscriber. Exactly one of the parts is set.</summary>
-public sealed record ControlPush
-{
-    /// <summary>
-    /// The new snapshot: sent at once on subscribing, then after each change, coalesced while the client is slow.
-    /// </summary>
-    public ClusterSnapshot? Snapshot { get; init; }
+/// <summary>Something sent to a subscriber.</summary>
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+public union ControlPush(SnapshotPush, EntryPush, AlivePush, MessagePush);
 
-    /// <summary>An event, in journal order.</summary>
-    public JournalEntry? Entry { get; init; }
+/// <summary>
+/// The new snapshot: sent at once on subscribing, then after each change, coalesced while the client is slow.
+/// </summary>
+public sealed record SnapshotPush(ClusterSnapshot Snapshot);
 
-    /// <summary>The heartbeat loop's liveness report, each <see cref="ControlProtocol.AliveInterval"/>.</summary>
-    public AliveSign? Alive { get; init; }
+/// <summary>An event, in journal order.</summary>
+public sealed record EntryPush(JournalEntry Entry);
 
-    /// <summary>What a client of another node's socket says (<see cref="ControlMethod.SendToPeers"/>).</summary>
-    public PeerMessage? Message { get; init; }
-}
+/// <summary>The heartbeat loop's liveness report, each <see cref="ControlProtocol.AliveInterval"/>.</summary>
+public sealed record AlivePush(AliveSign Alive);
+
+/// <summary>What a client of another node's socket says (<see cref="ControlMethod.SendToPeers"/>).</summary>
+public sealed record MessagePush(PeerMessage Message);
 
 /// <summary>A message from a program on one node to the same program on other nodes.</summary>
 /// <param name="Topic">The name of one of the <see cref="PeerTopics"/>. Receivers ignore unknown topics.</param>

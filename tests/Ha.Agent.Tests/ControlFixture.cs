@@ -132,7 +132,7 @@ internal sealed class ControlFixture : IAsyncDisposable
     {
         var path = Path.Combine(RuntimeDirectory, "backup");
         File.WriteAllText(path, passphrase);
-        return new(path);
+        return new WrittenArchive(path);
     }
 
     public ControlClient Connect() => ControlClient.Connect(RuntimeDirectory);
@@ -248,7 +248,7 @@ internal sealed class RawClient : IDisposable
 
     public ControlReply Reply() => JsonSerializer.Deserialize(Line()!, HaJson.Default.ControlReply)!;
 
-    public ControlPush Push() => JsonSerializer.Deserialize(Line()!, HaJson.Default.ControlPush)!;
+    public ControlPush Push() => JsonSerializer.Deserialize(Line()!, HaJson.Default.ControlPush);
 
     public void Dispose() => socket.Dispose();
 }

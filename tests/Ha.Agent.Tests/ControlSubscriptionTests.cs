@@ -34,7 +34,7 @@ public sealed class ControlSubscriptionTests
 
         var seen = new List<long>();
         while (seen.Count == 0 || seen[^1] != 600)
-            if (client.Next(TimeSpan.FromSeconds(60))!.Snapshot is { } snapshot) seen.Add(snapshot.Version);
+            if (Next(client) is SnapshotPush(var snapshot)) seen.Add(snapshot.Version);
 
         Assert.Equal(seen.Order(), seen);
         Assert.True(seen.Count < 400, $"{seen.Count} of 501 snapshots were sent");
@@ -71,7 +71,7 @@ public sealed class ControlSubscriptionTests
         client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe });
         var signs = new List<AliveSign>();
         while (signs.Count < 2)
-            if (client.Next(TimeSpan.FromSeconds(60))!.Alive is { } sign) signs.Add(sign);
+            if (Next(client) is AlivePush(var sign)) signs.Add(sign);
 
         Assert.Equal(7, signs[1].SnapshotVersion);
         Assert.True(signs[1].At > signs[0].At);
@@ -93,8 +93,8 @@ public sealed class ControlSubscriptionTests
 
     private static void Take(ControlClient client, List<long> positions)
     {
-        var push = client.Next(TimeSpan.FromSeconds(60));
-        Assert.NotNull(push);
-        if (push.Entry is { } entry) positions.Add(entry.Position);
+        if (Next(client) is EntryPush(var entry)) positions.Add(entry.Position);
     }
+
+    private static ControlPush Next(ControlClient client) => Assert.NotNull(client.Next(TimeSpan.FromSeconds(60)));
 }

@@ -17,7 +17,7 @@ public sealed class BackupTests
         api.Agent.OnBackup = request =>
         {
             passphrases.Add(request.Passphrase);
-            return passphrases.Count == 1 ? new(archive) : new(Failure: "the disk is full");
+            return passphrases.Count == 1 ? new WrittenArchive(archive) : new ArchiveFailure("the disk is full");
         };
 
         foreach (var right in (string[])["administer", "configure"])
@@ -60,7 +60,7 @@ public sealed class BackupTests
         await ApiApplication.ProblemAsync(await lesser.PostAsync(Route, null), HttpStatusCode.Forbidden, "forbidden");
         await ApiApplication.ProblemAsync(
             await api.Client.PostAsync(Route, null), HttpStatusCode.Conflict, "backup-failed");
-        api.Agent.SupportBundle = new(archive);
+        api.Agent.SupportBundle = new WrittenArchive(archive);
         using var download = await api.Client.PostAsync(Route, null);
 
         Assert.Equal("bundle", await download.Content.ReadAsStringAsync());
@@ -76,7 +76,7 @@ public sealed class BackupTests
         var user = await TokenUserTests.AddAsync(api.Client, """{"name":"anna","rights":["operate","administer"]}""");
         using var lesser = api.NewClient(user.Token);
         using ByteArrayContent archive = new([1]), large = new(new byte[NpmUpload.MaxBytes + 1]);
-        api.Agent.SupportBundle = new(api.StateFile("result"));
+        api.Agent.SupportBundle = new WrittenArchive(api.StateFile("result"));
         await File.WriteAllTextAsync(api.StateFile("result"), Result);
 
         using var refused = await lesser.PostAsync(Route, archive);

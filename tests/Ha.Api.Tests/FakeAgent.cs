@@ -61,7 +61,8 @@ internal sealed class FakeAgent : IAsyncDisposable
     public Func<DrillRequest, DrillReport?> OnDrill { get; set; } = static _ => null;
 
     /// <summary>What a request for a backup is answered with.</summary>
-    public Func<BackupRequest, BackupResult> OnBackup { get; set; } = static _ => new(Failure: "no backup is prepared");
+    public Func<BackupRequest, BackupResult> OnBackup { get; set; } =
+        static _ => new ArchiveFailure("no backup is prepared");
 
     /// <summary>The response to a request for a support bundle.</summary>
     public static SettingsChange Invitation { get; } = new()
@@ -70,7 +71,7 @@ internal sealed class FakeAgent : IAsyncDisposable
         State = CommandState.Running, JoinCommand = "ha-agent setup --join 192.168.1.202 --code 7K3QX",
     };
 
-    public BackupResult SupportBundle { get; set; } = new(Failure: "no bundle is prepared");
+    public BackupResult SupportBundle { get; set; } = new ArchiveFailure("no bundle is prepared");
 
     /// <summary>Responds to requests about files, services and certificates; by default as an older agent.</summary>
     public Func<ControlRequest, Task<ControlReply>> OnLoadBalancer { get; set; } =
@@ -142,7 +143,7 @@ internal sealed class FakeAgent : IAsyncDisposable
         {
             snapshot = next.IncidentsVersion < snapshot.IncidentsVersion
                 ? next with { IncidentsVersion = snapshot.IncidentsVersion } : next;
-            Push(new ControlPush { Snapshot = snapshot });
+            Push(new SnapshotPush(snapshot));
         }
     }
 
@@ -171,7 +172,7 @@ internal sealed class FakeAgent : IAsyncDisposable
                     WasMissed = wasMissed,
                 };
                 journal = journal.Add(entry);
-                Push(new ControlPush { Entry = entry });
+                Push(new EntryPush(entry));
             }
         }
     }
@@ -179,7 +180,7 @@ internal sealed class FakeAgent : IAsyncDisposable
     // Not under the gate of the one that speaks: two may speak to each other at once.
     private void Receive(PeerMessage reported) => _ = Task.Run(() =>
     {
-        lock (gate) Push(new ControlPush { Message = reported });
+        lock (gate) Push(new MessagePush(reported));
     });
 
     public void ReplaceJournal(params ReadOnlySpan<ClusterEvent> events)
@@ -193,7 +194,7 @@ internal sealed class FakeAgent : IAsyncDisposable
 
     public void SignalAlive(long lastLoopMs = 1)
     {
-        lock (gate) Push(new ControlPush { Alive = new AliveSign(Sample.Noon, snapshot.Version, lastLoopMs, 0.5) });
+        lock (gate) Push(new AlivePush(new AliveSign(Sample.Noon, snapshot.Version, lastLoopMs, 0.5)));
     }
 
     /// <summary>Sends subscribers something that is no push.</summary>
@@ -359,9 +360,9 @@ internal sealed class FakeAgent : IAsyncDisposable
         var pushes = Channel.CreateUnbounded<string>();
         lock (gate)
         {
-            pushes.Writer.TryWrite(Line(new ControlPush { Snapshot = snapshot }));
+            pushes.Writer.TryWrite(Line(new SnapshotPush(snapshot)));
             foreach (var entry in journal.Where(entry => entry.Position > (request.After ?? long.MaxValue)))
-                pushes.Writer.TryWrite(Line(new ControlPush { Entry = entry }));
+                pushes.Writer.TryWrite(Line(new EntryPush(entry)));
             subscribers.Add(pushes);
         }
         try

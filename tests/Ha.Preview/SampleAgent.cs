@@ -55,7 +55,7 @@ internal static class SampleAgent
                     Differences = [SampleLoadBalancer.Difference],
                 },
             },
-            { Blocks.List: not null } => reply with { Blocks = new([], 0) },
+            { Blocks: ListBlocks } => reply with { Blocks = new([], 0) },
             { Method: ControlMethod.Changes } => reply with { Changes = [] },
             _ => reply with { Rejection = new() { Kind = ChangeRejectionKind.Forbidden, Detail = Notice } },
         };

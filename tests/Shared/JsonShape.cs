@@ -70,7 +70,8 @@ internal static class JsonShape
         (node as JsonArray ?? (IEnumerable<JsonNode?>)[node]).OfType<JsonNode>();
 
     private static JsonNode? Resolve(JsonNode root, string pointer) =>
-        pointer.Split('/').Skip(1).Aggregate((JsonNode?)root, static (node, name) => node![name]);
+        pointer.Split('/').Skip(1).Aggregate((JsonNode?)root, static (node, name) =>
+            node is JsonArray choices ? choices[int.Parse(name)] : node![name]);
 
     // The exporter cannot see into the product's enum converters.
     private static JsonNode WithEnumValues(JsonSchemaExporterContext context, JsonNode schema)

@@ -36,10 +36,9 @@ internal sealed class ChangeSteps(FileSets sets, Func<ControlCall, Task<ControlR
 
     public void Run(FileChange change, CancellationToken limit)
     {
-        var (queued, rejection) = Sets.Submit(change);
-        RejectedException.ThrowIf(rejection);
+        var queued = Sets.Submit(change).OrThrow();
         ThrowIfFailed(
-            Await(() => Sets.Find(queued!.Id) is { State: not RolloutState.Running } end ? end : null, limit));
+            Await(() => Sets.Find(queued.Id) is { State: not RolloutState.Running } end ? end : null, limit));
     }
 
     public RiskReview? Run(ControlCall call, OperatorCommand command, Confirmation? confirmation)

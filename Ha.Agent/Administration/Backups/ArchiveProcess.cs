@@ -55,16 +55,16 @@ internal sealed class ArchiveProcess(AgentPaths paths)
     private BackupResult ForDownload(string[] command, string input)
     {
         if (Interlocked.Exchange(ref downloadsRunning, 1) == 1)
-            return new(null, "another archive is being written on this node; retry when it has finished");
+            return new ArchiveFailure("another archive is being written on this node; retry when it has finished");
         try
         {
             var path = Run(command, input);
             ControlAccess.OfThisMachine().Protect(path, Staging.OwnerOnly | UnixFileMode.GroupRead, Staging.OwnerOnly);
-            return new(path, null);
+            return new WrittenArchive(path);
         }
         catch (Exception e) when (e is BackupException or IOException or UnauthorizedAccessException)
         {
-            return new(null, e.Message);
+            return new ArchiveFailure(e.Message);
         }
         finally
         {

@@ -47,7 +47,7 @@ internal sealed class UndoPlanner(
         };
         // A service that returns is the last one, wherever it stood.
         return !DeclaredConfiguration.Compare(
-            Sorted(services.Plan(request, present).Proposed?.Reading.Document ?? present), Sorted(next)).Any();
+            Sorted(services.Plan(request, present).Document ?? present), Sorted(next)).Any();
 
         static ConfigurationDocument Sorted(ConfigurationDocument document) => document with
         {

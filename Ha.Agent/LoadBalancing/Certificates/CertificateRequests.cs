@@ -29,12 +29,7 @@ internal sealed class CertificateRequests(CertificateSources sources, Certificat
             {
                 IsRehearsed = request.Force != true,
             });
-            return reply with
-            {
-                Rollout = result.Rollout is { } rollout && !warnings.IsEmpty
-                    ? rollout with { Warnings = warnings } : result.Rollout,
-                Rejection = result.Rejection,
-            };
+            return result.AddTo(reply, warnings);
         }
         catch (CertificateException rejected)
         {

@@ -114,8 +114,11 @@ internal sealed class Renewals(CertificateSources sources, IAcmeClient client)
         {
             IsRehearsed = outcome.Pem is not null && MayBeRejected(stored),
         });
-        return result.Rollout is { } started ? outcome with { RolloutId = started.Id }
-            : Postpone(outcome, result.Rejection?.Detail);
+        return result switch
+        {
+            Rollout started => outcome with { RolloutId = started.Id },
+            ChangeRejection rejection => Postpone(outcome, rejection.Detail),
+        };
     }
 
     private Outcome Postpone(Outcome outcome, string? cause) => outcome with

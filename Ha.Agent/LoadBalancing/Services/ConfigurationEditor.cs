@@ -7,8 +7,13 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.LoadBalancing.Services;
 
-/// <summary>The configuration that a change leads to, or why it is rejected. Exactly one is set.</summary>
-internal sealed record EditPlan(ProposedConfiguration? Proposed, ChangeRejection? Rejection = null);
+/// <summary>The configuration that a change leads to, or why it is rejected.</summary>
+internal union EditPlan(ProposedConfiguration, ChangeRejection)
+{
+    /// <summary>Null if the change is rejected.</summary>
+    public readonly ConfigurationDocument? Document =>
+        this is ProposedConfiguration proposed ? proposed.Reading.Document : null;
+}
 
 /// <summary>The version that contains a change, unless it was rejected.</summary>
 internal sealed record EditResult(ConfigurationVersion Version, ChangeRejection? Rejection = null)
@@ -72,8 +77,8 @@ internal sealed class ConfigurationEditor(Func<NodeConfigurations> store,
                 while (IsRollingOut()) await PauseAsync(PollInterval);
                 if (Conflict is { } conflict) return new(default, conflict);
                 var basis = Current;
-                var (proposed, rejection) = plan(basis);
-                if (proposed is null) return new(default, rejection);
+                var planned = plan(basis);
+                if (planned is not ProposedConfiguration proposed) return new(default, (ChangeRejection)planned.Value!);
                 var hash = History.Find(basis.Version)?.Hash ?? "";
                 // A repeated change may be one that has timed out because of the disk.
                 if (proposed.Hash == hash) return await ConfirmAsync(basis) with { IsUnchanged = true };

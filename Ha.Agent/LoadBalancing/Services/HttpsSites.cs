@@ -103,18 +103,23 @@ internal sealed class HttpsSites(ServiceHost host, ConfigurationEditor editor, S
     }
 
     // The order itself follows the rollout of the placeholder.
-    private async Task<ChangeRejection?> InstallAsync(FileChange change)
+    private async Task<ChangeRejection?> InstallAsync(FileChange change) => change.Edits.IsEmpty ? null
+        : host.Submit(change) switch
+        {
+            Rollout started => await AwaitFailureAsync(started),
+            ChangeRejection rejection => rejection,
+        };
+
+    private async Task<ChangeRejection?> AwaitFailureAsync(Rollout rollout)
     {
-        if (change.Edits.IsEmpty) return null;
-        var (rollout, rejection) = host.Submit(change);
         var began = editor.Clock.GetTimestamp();
-        while (rollout?.State == RolloutState.Running && editor.Clock.GetElapsedTime(began) < MaxWait)
+        while (rollout.State == RolloutState.Running && editor.Clock.GetElapsedTime(began) < MaxWait)
         {
             await Task.Delay(PollInterval, editor.Clock);
             rollout = host.FindRollout(rollout.Id) ?? rollout;
         }
 
-        return rollout is null or { State: RolloutState.Succeeded } ? rejection
+        return rollout.State == RolloutState.Succeeded ? null
             : Unavailable("the certificate was not installed: "
                 + (rollout.Errors is [var error, ..] ? $"{error.Node}: {error.Message}" : "its rollout has not ended"));
     }

@@ -74,6 +74,6 @@ internal sealed class PendingMigration(
     {
         var proposed = ProposedConfiguration.ReadEdit(ConfigurationText.Write(files.Migrated(present)), facts, present);
         return proposed.Refusal is { } invalid
-            ? new(null, new() { Kind = ChangeRejectionKind.Invalid, Detail = invalid.Detail }) : new(proposed);
+            ? new ChangeRejection { Kind = ChangeRejectionKind.Invalid, Detail = invalid.Detail } : proposed;
     }
 }

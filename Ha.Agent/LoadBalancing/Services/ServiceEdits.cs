@@ -32,8 +32,10 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
     {
         if (Unfinished >= RecentRollouts.MaxQueued)
         {
-            return new(null,
-                new() { Kind = ChangeRejectionKind.Unavailable, Detail = "too many changes are queued; retry later" });
+            return new ChangeRejection
+            {
+                Kind = ChangeRejectionKind.Unavailable, Detail = "too many changes are queued; retry later",
+            };
         }
 
         var (edit, limit) = (host.NewId(), Task.Delay(ResponseLimit, editor.Clock));
@@ -46,7 +48,7 @@ internal sealed class ServiceEdits(ServiceHost host, ConfigurationEditor editor)
         }
 
         return await Task.WhenAny(result, limit) == result && await result is { Rejection: { } rejection }
-            ? new(null, rejection) : new(Describe(id, set, result), null);
+            ? rejection : Describe(id, set, result);
 
         async Task<EditResult> RunAsync() => first is not null && await first is { } failure ? new(default, failure)
             : await editor.ApplyAsync(plan, actor, reason, edit, isForced);

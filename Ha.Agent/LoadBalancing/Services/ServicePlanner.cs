@@ -78,7 +78,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
     public EditPlan Validate(ConfigurationDocument next, ConfigurationDocument present)
     {
         var proposed = Read(next, present);
-        return proposed.Refusal is { } refusal ? Reject(ChangeRejectionKind.Invalid, refusal.Detail) : new(proposed);
+        return proposed.Refusal is { } refusal ? Reject(ChangeRejectionKind.Invalid, refusal.Detail) : proposed;
     }
 
     private static bool IsRemoval(ServiceRequest request) =>
@@ -107,7 +107,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
 
         var proposed = Read(next, document);
         var found = proposed.Reading.Document is { } valid ? files.Check(valid, document) : proposed.Reading.Findings;
-        return Errors(found, "/to") is [var error, ..] ? Invalid("/to", error.Detail) : new(proposed);
+        return Errors(found, "/to") is [var error, ..] ? Invalid("/to", error.Detail) : proposed;
 
         static EditPlan Invalid(string pointer, string detail) =>
             Reject(ChangeRejectionKind.Invalid, [new ProblemError(pointer, detail)]);
@@ -133,7 +133,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         var proposed = Read(document with { AccessLists = lists }, document);
         var findings = proposed.Reading.Document is { } next ? files.Check(next, document) : proposed.Reading.Findings;
         return Errors(findings, $"/accessLists/{index}") is [_, ..] errors
-            ? Reject(ChangeRejectionKind.Invalid, errors) : new(proposed);
+            ? Reject(ChangeRejectionKind.Invalid, errors) : proposed;
     }
 
     private EditPlan Put(
@@ -180,7 +180,7 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
         }
 
         return Errors(files.Check(valid, document), $"/services/{index}") is [_, ..] conflicts
-            ? Reject(ChangeRejectionKind.Invalid, conflicts) : new(proposed);
+            ? Reject(ChangeRejectionKind.Invalid, conflicts) : proposed;
     }
 
     private ImmutableArray<ProblemError> FindPrivileged(ServiceDefinition submitted, ConfigurationDocument document,
@@ -214,11 +214,11 @@ internal sealed class ServicePlanner(ServiceHost host, ServiceGenerator files, C
     ];
 
     private static EditPlan Reject(ChangeRejectionKind kind, string detail) =>
-        new(null, new() { Kind = kind, Detail = detail });
+        new ChangeRejection { Kind = kind, Detail = detail };
 
-    private static EditPlan Reject(ChangeRejectionKind kind, ImmutableArray<ProblemError> errors) => new(null, new()
+    private static EditPlan Reject(ChangeRejectionKind kind, ImmutableArray<ProblemError> errors) => new ChangeRejection
     {
         Kind = kind, Errors = errors,
         Detail = errors is [var only] ? only.Detail : $"the change has {errors.Length} errors; nothing was changed",
-    });
+    };
 }

@@ -58,7 +58,7 @@ internal sealed class ServiceRequests(
         if (editor.Conflict is { } conflict) return conflict;
         var current = editor.Current;
         var plan = Plan(request, current);
-        return plan.Proposed?.Reading.Document is not { } next ? plan.Rejection
+        return plan.Document is not { } next ? plan.Rejection
             : files.Risks.Review(current, next) is var risks && risks.Permits(confirmation) ? null
             : ChangeRejection.Of(risks);
     }
@@ -120,11 +120,11 @@ internal sealed class ServiceRequests(
         var applying = Edits.ApplyAsync(set ?? "", current =>
         {
             var plan = Plan(request, current);
-            if (plan.Proposed?.Reading.Document is not { } next) return plan;
+            if (plan.Document is not { } next) return plan;
             var risks = files.Risks.ReviewWithoutRemovals(current, next);
             IEnumerable<ChangeRisk> All() => risks.Risks.Concat(files.Risks.OfRemovals(current, next));
             if (!risks.Permits(control.Confirmation))
-                return new(null, ChangeRejection.Of(risks with { Risks = [.. All()] }));
+                return ChangeRejection.Of(risks with { Risks = [.. All()] });
             review = () => [.. All().Select(static risk => risk.Text).Union(
                 FileErrors.OrDefault(() => changeWarnings.Find(request, current, next).ToList()) ?? [])];
             return plan;
@@ -132,13 +132,7 @@ internal sealed class ServiceRequests(
         // Servers may respond slowly, so they are asked beside the rollout, unless the change is still queued.
         var warnings = review?.Invoke();
         var change = await applying;
-        var found = warnings ?? review?.Invoke() ?? [];
-        return reply with
-        {
-            Rollout = change.Rollout is { } rollout && !found.IsDefaultOrEmpty
-                ? rollout with { Warnings = found } : change.Rollout,
-            Rejection = change.Rejection,
-        };
+        return change.AddTo(reply, warnings ?? review?.Invoke() ?? []);
     }
 
     private static string ReasonOf(ServiceRequest request) => request.Address is { } change
@@ -150,7 +144,7 @@ internal sealed class ServiceRequests(
     private EditPlan Plan(ServiceRequest request, ConfigurationDocument current)
     {
         var plan = planner.Plan(request, current);
-        return plan.Rejection is null && host.Unavailable() is { } unavailable ? new(null, unavailable) : plan;
+        return plan is ProposedConfiguration && host.Unavailable() is { } unavailable ? unavailable : plan;
     }
 
     private async Task<ControlReply> PreviewAsync(ServiceRequest request, bool isForced, ControlReply reply)
@@ -161,7 +155,8 @@ internal sealed class ServiceRequests(
         {
             var before = editor.Current;
             var plan = Plan(request, before);
-            if (plan.Proposed?.Reading.Document is not { } after) return reply with { Rejection = plan.Rejection };
+            if (plan is ChangeRejection rejection) return reply with { Rejection = rejection };
+            var after = plan.Document!;
             var preview = (Subject(request, after) ?? Subject(request, before)) is { } subject
                 ? previews.Create(subject, before, after, request) : new() { Path = "", Generated = "" };
             if (preview is null) return Unavailable(reply, files.UnknownFiles("HAProxy"));

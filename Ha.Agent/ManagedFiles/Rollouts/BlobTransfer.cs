@@ -56,7 +56,7 @@ internal sealed class BlobTransfer(RolloutContext context)
         {
             if (download.IsDone || (download.IsOptional && isUrgent)
                 || !context.IsDue(MonotonicTime.Max(download.RequestAt, _nextRequest))) continue;
-            context.Effects.Send(peer, new Packet(Fetch: download.NextRequest()));
+            context.Effects.Send(peer, new FetchPacket(download.NextRequest()));
             context.StepBy(download.RequestAt = context.Now + ResendInterval);
             // All peers may be pulling from the same node.
             _nextRequest = context.Now + (ChunkInterval * context.Peers.Count() * (download.IsOptional ? 4 : 1));
@@ -87,7 +87,7 @@ internal sealed class BlobTransfer(RolloutContext context)
             if (room == 0) break;
         }
 
-        context.Effects.Send(peer, new Packet(Parts: [.. parts]));
+        context.Effects.Send(peer, new PartsPacket([.. parts]));
     }
 
     private BlobPart Open(string hash)

@@ -51,7 +51,7 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
         }
 
         if (!task.IsCompleted) return;
-        context.Effects.Send(peer, new Packet(Answer: task.Exception is { } failure
+        context.Effects.Send(peer, new AnswerPacket(task.Exception is { } failure
             ? new(query.Id, null, context.Error(failure).Message) : new(query.Id, task.Result, null)));
     }
 
@@ -88,7 +88,7 @@ internal sealed class DiskQueries(RolloutContext context, BlobTransfer transfer)
         }
 
         if (!context.IsDue(pending.ResendAt)) return null;
-        context.Effects.Send(pending.Peer, new Packet(Query: pending.Query));
+        context.Effects.Send(pending.Peer, new QueryPacket(pending.Query));
         context.StepBy(pending.ResendAt = context.Now + ResendInterval);
         return null;
     }

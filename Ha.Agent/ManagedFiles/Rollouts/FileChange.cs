@@ -51,8 +51,24 @@ internal sealed record FileEdit(string Path, ManagedFile? File, string? Expected
     public const string Absent = "";
 }
 
-/// <summary>The rollout that a change has started, or why it has not. Exactly one is set.</summary>
-internal sealed record ChangeResult(Rollout? Rollout, ChangeRejection? Rejection);
+/// <summary>The rollout that a change has started, or why it has not.</summary>
+internal union ChangeResult(Rollout, ChangeRejection)
+{
+    /// <param name="warnings">What the user should know of a change that has started.</param>
+    public readonly ControlReply AddTo(ControlReply reply, ImmutableArray<string> warnings) => this switch
+    {
+        Rollout rollout when warnings.IsDefaultOrEmpty => reply with { Rollout = rollout },
+        Rollout rollout => reply with { Rollout = rollout with { Warnings = warnings } },
+        ChangeRejection rejection => reply with { Rejection = rejection },
+    };
+
+    /// <exception cref="RejectedException">The change has not started.</exception>
+    public readonly Rollout OrThrow() => this switch
+    {
+        Rollout rollout => rollout,
+        ChangeRejection rejection => throw new RejectedException(rejection),
+    };
+}
 
 /// <summary>All files of <see cref="FileOrigin.Services"/> in a set, or why they cannot be generated.</summary>
 internal sealed record Generation(ImmutableArray<GeneratedFile> Files, ImmutableArray<FileError> Errors);

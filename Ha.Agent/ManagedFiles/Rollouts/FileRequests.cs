@@ -49,9 +49,7 @@ internal sealed class FileRequests(
             RejectedException.ThrowIf(sets.Unavailable());
             var change = build(new RequestedChange(sets, request, actor)) with { IsRehearsed = control.Force != true };
             var warnings = WarningsOf(change);
-            var (rollout, rejection) = sets.Submit(change);
-            if (rollout is not null && !warnings.IsEmpty) rollout = rollout with { Warnings = warnings };
-            return reply with { Rollout = rollout, Rejection = rejection };
+            return sets.Submit(change).AddTo(reply, warnings);
         }
     }
 

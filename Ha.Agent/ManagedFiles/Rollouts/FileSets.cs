@@ -142,7 +142,7 @@ internal sealed class FileSets : IDisposable
 
     public ChangeResult Submit(FileChange change)
     {
-        if (Unavailable() is { } unavailable) return new(null, unavailable);
+        if (Unavailable() is { } unavailable) return unavailable;
         var content = Committed(change.Set);
         var definition = (change.Checked ?? change).Definition;
         if (content is null && definition is null)
@@ -162,7 +162,7 @@ internal sealed class FileSets : IDisposable
             if (!_node.Recent.TrySubmit(submission, LoopClocks.Monotonic))
                 return Reject(ChangeRejectionKind.Unavailable, "too many changes are queued; retry in a moment");
             _threads.Wake();
-            return new(RecentRollouts.Queued(submission.Id, change.Set), null);
+            return RecentRollouts.Queued(submission.Id, change.Set);
         }
         catch (Exception error) when (RevisionStore.IsFailure(error))
         {
@@ -171,10 +171,15 @@ internal sealed class FileSets : IDisposable
     }
 
     /// <summary>Has all members validate a change, and a standby rehearse it, as its rollout would. Blocks.</summary>
-    public ImmutableArray<FileError> Check(FileChange change)
+    public ImmutableArray<FileError> Check(FileChange change) =>
+        Submit(new(change.Set, change.Author, "", []) { Checked = change }) switch
+        {
+            Rollout queued => AwaitErrors(queued),
+            ChangeRejection rejection => [_context.Error(rejection.Detail)],
+        };
+
+    private ImmutableArray<FileError> AwaitErrors(Rollout queued)
     {
-        var (queued, rejection) = Submit(new(change.Set, change.Author, "", []) { Checked = change });
-        if (queued is null) return [_context.Error(rejection!.Detail)];
         for (var clock = Stopwatch.StartNew(); clock.Elapsed < CheckLimit; Thread.Sleep(CheckPollInterval))
         {
             if (Find(queued.Id) is { State: not RolloutState.Running } ended) return ended.Errors;
@@ -254,8 +259,8 @@ internal sealed class FileSets : IDisposable
     private static FileChange Bounded(FileChange change) =>
         change with { Reason = OneLine.Of(RolloutContext.Shorten(change.Reason, MaxReasonLength)) };
 
-    private static ChangeResult Reject(ChangeRejectionKind kind, string detail) =>
-        new(null, new() { Kind = kind, Detail = detail });
+    private static ChangeRejection Reject(ChangeRejectionKind kind, string detail) =>
+        new() { Kind = kind, Detail = detail };
 
     private FileChange ChangeOf(string set, ImmutableArray<StagedFiles>? staged) =>
         staged?.FirstOrDefault(files => files.Set == set) is { } found
@@ -279,7 +284,7 @@ internal sealed class FileSets : IDisposable
         while (packets.Count < MaxInbox && _inbox.TryTake(out var message))
         {
             Interlocked.Decrement(ref _inboxCount);
-            if (RolloutJson.Default.Packet.ParseOrDefault(message.Text) is { } packet)
+            if (RolloutJson.Default.Packet.ParseOrDefault(message.Text) is { Value: not null } packet)
                 packets.Add((message.Peer, packet));
         }
 

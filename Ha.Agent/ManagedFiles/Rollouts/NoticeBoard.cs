@@ -56,17 +56,17 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
     public void Publish(Notice notice)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(notice, RolloutJson.Default.Notice);
-        var index = _own.FindIndex(entry =>
-            entry.Notice.Set?.Name == notice.Set?.Name && entry.Notice.Rollout?.Id == notice.Rollout?.Id);
+        var index = _own.FindIndex(entry => SubjectOf(entry.Notice) == SubjectOf(notice));
         if (index >= 0 && _own[index].Json.AsSpan().SequenceEqual(json)) return;
         if (index >= 0) _own.RemoveAt(index);
         _own.Add(new Entry(++_last, notice, json));
         Store(Of(context.Node), notice);
         context.StepBy(context.Now);
-        if (_own.Count(static entry => entry.Notice.Rollout is not null) <= MaxRollouts) return;
+        if (_own.Count(static entry => entry.Notice is RolloutNotice) <= MaxRollouts) return;
         var awaited = Submissions.Select(static queued => queued.Submission.Id).ToHashSet();
         var oldest = _own.FindIndex(entry =>
-            entry.Notice.Rollout is { State: not RolloutState.Running } ended && !awaited.Contains(ended.Id));
+            entry.Notice is RolloutNotice({ State: not RolloutState.Running } ended)
+            && !awaited.Contains(ended.Id));
         if (oldest >= 0 && oldest < _own.Count - 1) _own.RemoveAt(oldest);
     }
 
@@ -84,7 +84,7 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
             member.IsKnown |= batch.IsComplete;
         }
 
-        context.Effects.Send(peer, new Packet(Ack: new(_view, member.Received)));
+        context.Effects.Send(peer, new AckPacket(new(_view, member.Received)));
     }
 
     public void Receive(string peer, NoticeAck ack)
@@ -104,7 +104,7 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
             var bytes = 0;
             var batch = _own.Where(entry => entry.Number > member.Acknowledged)
                 .TakeWhile((entry, index) => (bytes += entry.Json.Length) <= BatchBytes || index == 0).ToList();
-            context.Effects.Send(peer, new Packet(Notices: new(_view, member.Acknowledged, batch[^1].Number,
+            context.Effects.Send(peer, new NoticesPacket(new(_view, member.Acknowledged, batch[^1].Number,
                 IsComplete: batch[^1].Number == _last, [.. batch.Select(static entry => entry.Notice)])));
             context.StepBy(member.ResendAt = context.Now + ResendInterval);
         }
@@ -112,12 +112,28 @@ internal sealed class NoticeBoard(RolloutContext context, RecentRollouts recent)
 
     private Member Of(string node) => _members.TryGetValue(node, out var member) ? member : _members[node] = new();
 
+    private static (string? Set, string? Rollout) SubjectOf(Notice notice) => notice switch
+    {
+        NodeNotice => default,
+        SetNotice(var set) => (set.Name, null),
+        RolloutNotice(var rollout) => (null, rollout.Id),
+    };
+
     private void Store(Member member, Notice notice)
     {
-        member.Status = notice.Node ?? member.Status;
-        foreach (var submission in notice.Node?.Queue ?? []) recent.Note(submission, context.Now);
-        if (notice.Set is { } set) member.Sets[set.Name] = set;
-        if (notice.Rollout is { } rollout) recent.Update(rollout, context.Now);
+        switch (notice)
+        {
+            case NodeNotice(var status):
+                member.Status = status;
+                foreach (var submission in status.Queue) recent.Note(submission, context.Now);
+                break;
+            case SetNotice(var set):
+                member.Sets[set.Name] = set;
+                break;
+            case RolloutNotice(var rollout):
+                recent.Update(rollout, context.Now);
+                break;
+        }
     }
 
     private sealed record Entry(long Number, Notice Notice, byte[] Json);

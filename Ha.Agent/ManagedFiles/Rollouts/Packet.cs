@@ -3,9 +3,23 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
-/// <summary>A side message about managed files (docs/internals/wire-format.md). One of its parts is set.</summary>
-internal sealed record Packet(NoticeBatch? Notices = null, NoticeAck? Ack = null, BlobRequest? Fetch = null,
-    ImmutableArray<BlobPart>? Parts = null, DiskQuery? Query = null, DiskResponse? Answer = null);
+/// <summary>
+/// A side message about managed files (docs/internals/wire-format.md). The name of its one field tells its kind.
+/// </summary>
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+internal union Packet(NoticesPacket, AckPacket, FetchPacket, PartsPacket, QueryPacket, AnswerPacket);
+
+internal sealed record NoticesPacket(NoticeBatch Notices);
+
+internal sealed record AckPacket(NoticeAck Ack);
+
+internal sealed record FetchPacket(BlobRequest Fetch);
+
+internal sealed record PartsPacket(ImmutableArray<BlobPart> Parts);
+
+internal sealed record QueryPacket(DiskQuery Query);
+
+internal sealed record AnswerPacket(DiskResponse Answer);
 
 /// <summary>The sender's notices with numbers above <paramref name="After"/>, up to <paramref name="Last"/>.</summary>
 internal sealed record NoticeBatch(string View, long After, long Last, bool IsComplete, ImmutableArray<Notice> Items);
@@ -14,7 +28,14 @@ internal sealed record NoticeBatch(string View, long After, long Last, bool IsCo
 internal sealed record NoticeAck(string View, long Last);
 
 /// <summary>A part of a node's state. It replaces the previous notice about the same subject.</summary>
-internal sealed record Notice(NodeStatus? Node = null, SetStatus? Set = null, Rollout? Rollout = null);
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+internal union Notice(NodeNotice, SetNotice, RolloutNotice);
+
+internal sealed record NodeNotice(NodeStatus Node);
+
+internal sealed record SetNotice(SetStatus Set);
+
+internal sealed record RolloutNotice(Rollout Rollout);
 
 /// <summary>A node's configuration, and the unfinished changes that were submitted on it.</summary>
 /// <param name="ConfigurationHash">Empty without a configuration.</param>

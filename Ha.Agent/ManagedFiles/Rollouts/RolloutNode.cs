@@ -80,8 +80,8 @@ internal sealed class RolloutNode
         if (isNewView) EnterView();
         foreach (var (peer, packet) in packets) Receive(peer, packet);
         Recent.Expire(_context);
-        _board.Publish(new Notice(
-            Node: new(cluster.Configuration?.Version, Recent.Queue, cluster.ConfigurationHash, Plans.Step())));
+        _board.Publish(new NodeNotice(
+            new(cluster.Configuration?.Version, Recent.Queue, cluster.ConfigurationHash, Plans.Step())));
         var running = Recent.Where(static rollout => rollout.State == RolloutState.Running);
         foreach (var name in _board.SetsOfPeers.Concat(cluster.ImplicitSets).Concat(Trials.Open?.Sets ?? []))
             Open(name);
@@ -110,12 +110,16 @@ internal sealed class RolloutNode
     private void Receive(string peer, Packet packet)
     {
         if (!_context.Peers.Contains(peer)) return;
-        if (packet.Notices is { } notices) _board.Receive(peer, notices);
-        if (packet.Ack is { } ack) _board.Receive(peer, ack);
-        if (packet.Fetch is { } request) _transfer.Receive(peer, request);
-        if (packet.Parts is { } parts) _transfer.Receive(peer, parts);
-        if (packet.Query is { } query) Queries.Receive(peer, query);
-        if (packet.Answer is { } response) Queries.Receive(response);
+        Action receive = packet switch
+        {
+            NoticesPacket(var notices) => () => _board.Receive(peer, notices),
+            AckPacket(var ack) => () => _board.Receive(peer, ack),
+            FetchPacket(var request) => () => _transfer.Receive(peer, request),
+            PartsPacket(var parts) => () => _transfer.Receive(peer, parts),
+            QueryPacket(var query) => () => Queries.Receive(peer, query),
+            AnswerPacket(var response) => () => Queries.Receive(response),
+        };
+        receive();
     }
 
     private Roles Open(string name)
@@ -132,7 +136,7 @@ internal sealed class RolloutNode
             (set.Coordinator ??= new(set.Replica, _context, _board, _transfer, Recent)).Step(Trials.Open);
         set.Participant.Step();
         // In one notice, so that no member sees the end of an order without the commit.
-        _board.Publish(new Notice(Set: set.Participant.Status with { Order = set.Coordinator?.Order }));
+        _board.Publish(new SetNotice(set.Participant.Status with { Order = set.Coordinator?.Order }));
     }
 
     // A submitter keeps its change queued until it learns the outcome, which may date from an earlier membership.
@@ -141,7 +145,7 @@ internal sealed class RolloutNode
         foreach (var (_, submission) in _board.Submissions)
         {
             if (Recent.Find(submission.Id) is { State: not RolloutState.Running } ended)
-                _board.Publish(new Notice(Rollout: ended));
+                _board.Publish(new RolloutNotice(ended));
         }
     }
 

@@ -55,7 +55,7 @@ internal sealed class SetCoordinator(
         if (_trial is { IsAdopted: false }) _run.Cancel(NotAdopted);
         _run.Step();
         var rollout = _trial is null ? _run.Rollout : FollowTrial(_trial, _run);
-        board.Publish(new Notice(Rollout: rollout));
+        board.Publish(new RolloutNotice(rollout));
         if (rollout.State == RolloutState.Running) return;
         (_run, _trial) = (null, null);
         context.StepBy(context.Now);
@@ -170,7 +170,7 @@ internal sealed class SetCoordinator(
         && rollout.Set == replica.Name && RecentRollouts.IsSubmitted(rollout.Id));
 
     private void Interrupt(Rollout rollout, string cause) =>
-        board.Publish(new Notice(Rollout: RecentRollouts.Interrupted(rollout, context.Node, cause)));
+        board.Publish(new RolloutNotice(RecentRollouts.Interrupted(rollout, context.Node, cause)));
 
     private RolloutRun Begin(Rollout rollout, Func<Func<Proposal>?> prepare) =>
         new(rollout, context.NewId(), prepare, replica, context, board);

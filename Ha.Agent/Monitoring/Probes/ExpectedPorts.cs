@@ -38,7 +38,7 @@ internal sealed class ExpectedPorts
         {
             var before = entries.GetValueOrDefault(port.Number);
             // A port leaves the configuration before HAProxy closes it. That makes it no other program's port.
-            if (port.Origin.Program is "haproxy" or "" && before is not null
+            if (port.Origin is ProgramOrigin("haproxy" or "") && before is not null
                 && isConfigured?.Invoke(before.Port.Origin) == true)
             {
                 next[port.Number] = before;
@@ -57,7 +57,7 @@ internal sealed class ExpectedPorts
             if (isRequired?.Invoke(number) == true)
                 next.TryAdd(number, missing with { Port = missing.Port with { IsListening = false } });
             if (next.ContainsKey(number) || isRetired(missing.Port.Origin)) continue;
-            var others = found.Where(other => other.Port.Origin == missing.Port.Origin).ToList();
+            var others = found.Where(other => other.Port.Origin.Equals(missing.Port.Origin)).ToList();
             var hasConfiguration = isConfigured?.Invoke(missing.Port.Origin) == true;
             // The same process still has other ports, or the configuration no longer names it: a reload has removed it.
             if (missing.Process is not null

@@ -24,7 +24,7 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
     /// <summary>The ports that the configurations of the group's HAProxies bind.</summary>
     public IEnumerable<ServicePort> Configured(ResourceGroup group, IPAddress address) =>
         haproxies.BindsOf(group.Id, address).DistinctBy(static bind => bind.Port.Number).Select(static bind =>
-            new ServicePort(bind.Port.Number, ProtocolOf(bind.Port), new PortOrigin(bind.Resource))
+            new ServicePort(bind.Port.Number, ProtocolOf(bind.Port), new ResourceOrigin(bind.Resource))
             {
                 HasNoDefaultRoute = !bind.Port.HasDefaultRoute, IsGenerated = bind.Port.IsGenerated,
             });
@@ -63,7 +63,8 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
             if (resource is null && !(isBound && IsUnmanagedService(owner, hasHaproxy))) continue;
             var protocol = checkPorts.Find(port => port.Number == number && port.Protocol != ProbeProtocol.Tcp)
                 ?.Protocol ?? GuessProtocol(number);
-            var origin = resource is null ? new PortOrigin(Program: owner?.Name ?? "") : new PortOrigin(resource.Id);
+            PortOrigin origin =
+                resource is null ? new ProgramOrigin(owner?.Name ?? "") : new ResourceOrigin(resource.Id);
             found.Add(new FoundPort(new ServicePort(number, protocol, origin), owner?.Process));
         }
 
@@ -107,7 +108,7 @@ internal sealed class PortSearch(ClientRequests haproxies, Func<ResourceDefiniti
         var target = host == "localhost" ? IPAddress.Loopback : IPAddress.TryParse(host, out var ip) ? ip : null;
         return target is not null && (target.Equals(address)
             || (IPAddress.IsLoopback(target) && listening.Exists(listener => listener.EndPoint.Port == port)))
-            ? new ServicePort(port, protocol, new PortOrigin(Check: check.Id)) : null;
+            ? new ServicePort(port, protocol, new CheckOrigin(check.Id)) : null;
     }
 
     private static (string? Host, int Port, string Protocol) TargetOf(CheckDefinition check)

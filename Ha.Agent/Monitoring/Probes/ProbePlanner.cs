@@ -109,30 +109,30 @@ internal sealed class ProbePlanner(
         // With a cleanup, an operator confirms that the missing ports are gone for good.
         public bool IsRetired(PortOrigin origin) => HasCleanup || origin switch
         {
-            { Resource: { } id } => Configuration.Find(id) is null,
-            { Check: { } id } => !Configuration.Checks.Any(check => check.Id == id),
-            _ => false,
+            ResourceOrigin(var id) => Configuration.Find(id) is null,
+            CheckOrigin(var id) => !Configuration.Checks.Any(check => check.Id == id),
+            ProgramOrigin => false,
         };
 
         // Null unless the origin is a resource that runs on this node.
         public ResourceDefinition? Running(PortOrigin origin) =>
-            origin.Resource is { } id && StateOf(id, Cluster.Node)?.State == ResourceState.Started
+            origin is ResourceOrigin(var id) && StateOf(id, Cluster.Node)?.State == ResourceState.Started
                 ? Configuration.Find(id) : null;
 
         // HAProxy logs every ClientHello as a failed handshake. Its monitor or an HTTP probe notices if it freezes.
         public string? QuietRevision(ServicePort port, ImmutableArray<ServicePort> all, string? holder)
         {
-            if (port is not { Protocol: ProbeProtocol.Tls, Origin.Resource: { } id }
+            if (port is not { Protocol: ProbeProtocol.Tls, Origin: ResourceOrigin(var id) }
                 || Configuration.Find(id) is not { } resource || !ClientRequests.IsHaproxy(resource)) return null;
             return HaproxySettings.Knows(resource)
-                || all.Any(other => other.Protocol == ProbeProtocol.Http && other.Origin == port.Origin)
+                || all.Any(other => other.Protocol == ProbeProtocol.Http && other.Origin.Equals(port.Origin))
                 ? StateOf(id, holder)?.Configuration?.Hash ?? "" : null;
         }
 
         // Null unless the port's service is a clone that runs on this node.
         public ProbeRoute? StandbyRoute(ProbeTarget target)
         {
-            if (target.Port.Origin.Resource is not { } id || Configuration.GroupOf(id) is not { IsClone: true }
+            if (target.Port.Origin is not ResourceOrigin(var id) || Configuration.GroupOf(id) is not { IsClone: true }
                 || StateOf(id, Cluster.Node)?.State != ResourceState.Started) return null;
             var listeners = Listeners.FindAll(listener =>
                 listener.EndPoint.Port == target.Port.Number && listener.Covers(target.Address));

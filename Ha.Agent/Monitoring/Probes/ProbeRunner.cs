@@ -55,7 +55,8 @@ internal sealed class ProbeRunner(Func<DateTimeOffset> clock, Func<PortKey, Scan
             entry.On = target.Peer ?? (target.IsStandby ? node : holder);
             entry.IsActive = cluster.Groups.Any(group => group.Id == target.Group && group.State == GroupState.Active);
             entry.HasEmptyBackend = cluster.EmptyBackends.Any(backend =>
-                backend.Node == holder && backend.Resource == target.Port.Origin.Resource && !backend.IsPartial);
+                backend.Node == holder && !backend.IsPartial
+                && target.Port.Origin is ResourceOrigin(var resource) && backend.Resource == resource);
             var others = theirs[(target.Address.ToString(), target.Port.Number)];
             if (!target.IsStandby) Describe(entry, cluster, others.Where(static probe => !probe.IsStandby).ToList());
             if (target.Peer is null) continue;

@@ -8,11 +8,18 @@ internal static class ProbeProtocol
     public const string Http = "http";
 }
 
-/// <summary>The reason why a port counts as a part of the service. Exactly one member is set.</summary>
+/// <summary>The reason why a port counts as a part of the service.</summary>
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+internal union PortOrigin(ResourceOrigin, ProgramOrigin, CheckOrigin);
+
 /// <param name="Resource">The id of the resource that serves the port.</param>
+internal sealed record ResourceOrigin(string Resource);
+
 /// <param name="Program">The name of an unmanaged program that listens on the virtual IP.</param>
+internal sealed record ProgramOrigin(string Program);
+
 /// <param name="Check">The id of the health check that names the port.</param>
-internal sealed record PortOrigin(string? Resource = null, string? Program = null, string? Check = null);
+internal sealed record CheckOrigin(string Check);
 
 /// <summary>A TCP port that clients of a virtual IP use.</summary>
 /// <param name="Protocol">A <see cref="ProbeProtocol"/>.</param>

@@ -92,7 +92,7 @@ internal sealed class ControlClient : IDisposable
         Request(new(ControlMethod.SendToPeers) { Message = request });
         for (var clock = Stopwatch.StartNew(); !responses.IsComplete && timeout - clock.Elapsed is { Ticks: > 0 } left;)
         {
-            if (subscription.Next(left)?.Message is { } message) responses.Take(message);
+            if (subscription.Next(left) is MessagePush(var message)) responses.Take(message);
         }
     }
 

@@ -81,7 +81,7 @@ internal sealed class ControlConnection(Socket socket, ControlPeer peer, Control
                 if (request.Method is ControlMethod.Backup or ControlMethod.SupportBundle or ControlMethod.ImportNpm)
                     DeleteArchive();
                 var reply = await sources.Routes.RespondAsync(new(request, peer.Name, cancellation));
-                archiveFile = reply.Backup?.Path ?? archiveFile;
+                if (reply.Backup is WrittenArchive archive) archiveFile = archive.Path;
                 return reply with { Id = request.Id };
         }
     }

@@ -31,14 +31,14 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
 
             (var messages, received) = sources.Messages.After(received);
             foreach (var message in messages)
-                await send(ControlLine.Of(new ControlPush { Message = message }), cancellation);
+                await send(ControlLine.Of(new MessagePush(message)), cancellation);
             var more = await PushEventsAsync(position, cancellation);
             var all = more == position;
             position = more;
             if (nextAlive - LoopClocks.Monotonic <= TimerError)
             {
                 nextAlive = LoopClocks.Monotonic + LoopClocks.UntilPoll(ControlProtocol.AliveInterval);
-                await send(ControlLine.Of(new ControlPush { Alive = sources.AliveSign() }), cancellation);
+                await send(ControlLine.Of(new AlivePush(sources.AliveSign())), cancellation);
             }
 
             if (all) await updates.WaitAsync(Left(nextAlive), cancellation);
@@ -56,7 +56,7 @@ internal sealed class Subscription(ControlSources sources, Func<ReadOnlyMemory<b
         var entries = sources.ReadEvents(position, Page);
         if (entries.Length == 0) return position;
         var lines = new ArrayBufferWriter<byte>();
-        foreach (var entry in entries) lines.Write(ControlLine.Of(new ControlPush { Entry = entry }));
+        foreach (var entry in entries) lines.Write(ControlLine.Of(new EntryPush(entry)));
         await send(lines.WrittenMemory, cancellation);
         return entries[^1].Position;
     }

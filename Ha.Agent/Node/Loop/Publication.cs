@@ -164,7 +164,7 @@ internal sealed class PublishedSnapshot(ClusterSnapshot snapshot, long number)
     public long Number { get; } = number;
 
     /// <summary>The line that is pushed. Two subscribers may both make it at first; the result is the same.</summary>
-    public byte[] PushLine => pushLine ??= ControlLine.Of(new ControlPush { Snapshot = Snapshot });
+    public byte[] PushLine => pushLine ??= ControlLine.Of(new SnapshotPush(Snapshot));
 }
 
 /// <summary>The decision state and the snapshot of the same moment.</summary>

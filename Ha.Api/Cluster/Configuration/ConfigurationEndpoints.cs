@@ -110,12 +110,12 @@ internal static class ConfigurationEndpoints
             request.Node is { Length: > 0 and <= MaxNameLength } ? null : new("/node", "Must be a node's name."),
             request.Name is null or { Length: <= MaxNameLength } ? null : new("/name", "Must be an object's name."));
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
-        return ToResponse(await commands.SendAsync(context,
+        return await commands.SendAsync(context,
             CommandSender.Command(context, CommandKind.Configure, request.Reason) with
             {
                 Resolves = new(request.Node, request.Name), Force = request.Force == true,
             },
-            $"resolve {request.Node} {request.Name} {request.Force == true} {request.Reason}"));
+            $"resolve {request.Node} {request.Name} {request.Force == true} {request.Reason}");
     }
 
     private static async Task<DocumentResult> Present(AgentClient agent, CancellationToken cancel) =>
@@ -213,7 +213,7 @@ internal static class ConfigurationEndpoints
         {
             Document = document, ExpectedVersion = expected, Force = force == "true",
         };
-        return ToResponse(await commands.SendAsync(context, command, fingerprint));
+        return await commands.SendAsync(context, command, fingerprint);
     }
 
     private static async Task<Results<AcceptedOperation, ProblemResult>> RollBack(
@@ -225,12 +225,12 @@ internal static class ConfigurationEndpoints
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         var kept = await HistoryAsync(agent, context.RequestAborted);
         if (!MayExist(wanted, kept)) return Unknown(request.Version, kept);
-        return ToResponse(await commands.SendAsync(context,
+        return await commands.SendAsync(context,
             CommandSender.Command(context, CommandKind.RollBack, request.Reason) with
             {
                 ToVersion = request.Version, Force = request.Force == true,
             },
-            $"rollback {request.Version} {request.Reason}{(request.Force == true ? " forced" : "")}"));
+            $"rollback {request.Version} {request.Reason}{(request.Force == true ? " forced" : "")}");
     }
 
     // A node that was offline lacks the versions of that time, and the coordinator may have them. Any other unknown
@@ -238,12 +238,6 @@ internal static class ConfigurationEndpoints
     private static bool MayExist(ConfigurationVersion wanted, ImmutableArray<ConfigurationView> kept) =>
         kept.Any(view => ConfigurationVersion.TryParse(view.Version, out var stored)
             && (stored == wanted || (stored > wanted && wanted is { Epoch: > 0, Update: 0 })));
-
-    private static Results<AcceptedOperation, ProblemResult> ToResponse(CommandResult result) => result switch
-    {
-        { Accepted: { } accepted } => accepted,
-        { Problem: var problem } => problem!,
-    };
 
     private static async Task<ConfigurationView> FetchAsync(
         AgentClient agent, string? version, CancellationToken cancel)

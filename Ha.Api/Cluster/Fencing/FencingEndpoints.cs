@@ -103,11 +103,7 @@ internal static class FencingEndpoints
 
     private static async Task<Results<AcceptedOperation, ProblemResult>> SendAsync(
         CommandSender commands, HttpContext context, OperatorCommand command, string fingerprint) =>
-        await commands.SendAsync(context, command, fingerprint) switch
-        {
-            { Accepted: { } accepted } => accepted,
-            { Problem: var problem } => problem!,
-        };
+        await commands.SendAsync(context, command, fingerprint);
 
     private static ProblemResult? Refuse(string name, string? reason, AgentClient agent)
     {

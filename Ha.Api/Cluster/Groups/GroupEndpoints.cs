@@ -53,10 +53,6 @@ internal static class GroupEndpoints
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         var command = CommandSender.Command(context, CommandKind.Cleanup, request?.Reason) with { Group = groupId };
         var fingerprint = $"cleanup {groupId} {request?.Reason}".Trim();
-        return await commands.SendAsync(context, command, fingerprint) switch
-        {
-            { Accepted: { } accepted } => accepted,
-            { Problem: var problem } => problem!,
-        };
+        return await commands.SendAsync(context, command, fingerprint);
     }
 }

@@ -65,11 +65,7 @@ internal static class NodeEndpoints
             Node = name, Force = change.Force == true, Until = change.Until,
         };
         var fingerprint = $"mode {name} {change.Mode} {change.Force == true} {change.Until:O} {change.Reason}";
-        return await commands.SendAsync(context, command, fingerprint) switch
-        {
-            { Accepted: { } accepted } => accepted,
-            { Problem: var problem } => problem!,
-        };
+        return await commands.SendAsync(context, command, fingerprint);
     }
 
     private static ProblemResult Unknown(string name, ClusterSnapshot snapshot) => new(ProblemType.UnknownNode,

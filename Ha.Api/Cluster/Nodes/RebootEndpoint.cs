@@ -27,8 +27,7 @@ internal static class RebootEndpoint
         var errors = Text.Collect(Text.CheckNode(name, "name"), Text.CheckReason(request?.Reason, "/reason"));
         if (!errors.IsEmpty) return ProblemResult.Malformed(errors);
         var standby = CommandSender.Command(context, CommandKind.Standby, request?.Reason) with { Node = name };
-        var result = await commands.SendAsync(
+        return await commands.SendAsync(
             context, RebootRules.Request(standby, clock.GetUtcNow()), $"reboot {name} {request?.Reason}");
-        return result.Accepted is { } accepted ? accepted : result.Problem!;
     }
 }

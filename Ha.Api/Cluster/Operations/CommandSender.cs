@@ -32,19 +32,20 @@ internal sealed class CommandSender(
     };
 
     /// <param name="fingerprint">The path and body, to which an idempotency key is bound.</param>
-    public async Task<CommandResult> SendAsync(HttpContext context, OperatorCommand command, string fingerprint)
+    public async Task<Results<AcceptedOperation, ProblemResult>> SendAsync(
+        HttpContext context, OperatorCommand command, string fingerprint)
     {
         await AuditCommands.RecordAsync(context, command, Describe(command), agent);
         var key = KeyReading.From(context.Request, command.Actor, fingerprint);
-        if (key.Error is { } error) return new(null, ProblemResult.Malformed([error]));
+        if (key.Error is { } error) return ProblemResult.Malformed([error]);
         if (key.Hash is not null)
         {
             command = command with { Id = "key-" + key.Hash[..40] }; // the agent executes each id only once
             var earlier = keys.Remember(key.Hash, key.Fingerprint!);
             if (earlier.OtherRequest)
-                return new(null, new ProblemResult(ProblemType.KeyReused, ProblemType.KeyReused.Help));
+                return new ProblemResult(ProblemType.KeyReused, ProblemType.KeyReused.Help);
             if (earlier.ResultId is not null && operations.Find(earlier.ResultId) is { } made)
-                return new(new AcceptedOperation(made), null);
+                return new AcceptedOperation(made);
         }
         var confirmation = ConfirmationQuery.Of(context.Request);
         if (confirmation is not null) AuditNote.Of(context).Set("confirm", AuditNote.Word(true));
@@ -55,12 +56,12 @@ internal sealed class CommandSender(
         if (response.Rejection is { } rejection)
         {
             log.CommandAnswered(command.Actor, Describe(command), $"rejected: {rejection.Detail}");
-            return new(null, rejection.ToProblem() with { Review = reply.Review });
+            return rejection.ToProblem() with { Review = reply.Review };
         }
         var accepted = operations.Accept(Queued(response.OperationId!, command));
         if (key.Hash is not null) keys.Complete(key.Hash, accepted.Id);
         log.CommandAnswered(command.Actor, Describe(command), $"operation {accepted.Id}");
-        return new(new AcceptedOperation(accepted), null);
+        return new AcceptedOperation(accepted);
     }
 
     private CommandSnapshot Queued(string id, OperatorCommand command) => new()
@@ -80,9 +81,6 @@ internal sealed class CommandSender(
     private static string Describe(OperatorCommand command) =>
         CommandText.Title(command with { Node = command.Node ?? "this node" });
 }
-
-/// <summary>Exactly one member is set.</summary>
-internal readonly record struct CommandResult(AcceptedOperation? Accepted, ProblemResult? Problem);
 
 /// <summary>202 Accepted, with the location of the pending operation.</summary>
 internal sealed record AcceptedOperation(CommandSnapshot Operation)

@@ -53,10 +53,6 @@ internal static class VerdictEndpoints
             Enabled = change.Enabled, Until = change.Until,
         };
         var fingerprint = $"maintenance {change.Enabled} {change.Until:O} {change.Reason}";
-        return await commands.SendAsync(context, command, fingerprint) switch
-        {
-            { Accepted: { } accepted } => accepted,
-            { Problem: var problem } => problem!,
-        };
+        return await commands.SendAsync(context, command, fingerprint);
     }
 }

@@ -48,11 +48,7 @@ internal static class TakeoverEndpoints
                 Node = request.To, Set = request.Kind ?? GroupSet.All, Force = request.Force == true,
             };
         var fingerprint = "takeover " + JsonSerializer.Serialize(request, HaJson.Default.TakeoverRequest);
-        return await commands.SendAsync(context, command, fingerprint) switch
-        {
-            { Accepted: { } accepted } => accepted,
-            { Problem: var problem } => problem!,
-        };
+        return await commands.SendAsync(context, command, fingerprint);
     }
 
     private static ImmutableArray<ProblemError> Check(TakeoverRequest request) => Text.Collect(

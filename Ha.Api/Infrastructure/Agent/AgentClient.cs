@@ -66,9 +66,15 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         RequestAsync(new(ControlMethod.ImportNpm) { Npm = upload },
             BackupRequest.TimeLimit + CommandTimeout, static reply => Open(reply.Backup), cancel);
 
-    private static (Stream? Archive, string Failure) Open(BackupResult? backup)
+    private static (Stream? Archive, string Failure) Open(BackupResult? backup) => backup switch
     {
-        if (backup?.Path is not { } file) return (null, backup?.Failure ?? "The agent returned no archive.");
+        WrittenArchive archive => Open(archive.Path),
+        ArchiveFailure failed => (null, failed.Failure),
+        null => (null, "The agent returned no archive."),
+    };
+
+    private static (Stream? Archive, string Failure) Open(string file)
+    {
         try
         {
             return (File.OpenRead(file), "");
@@ -171,21 +177,22 @@ internal sealed class AgentClient(ApiOptions options, TimeProvider clock, ILogge
         Checked(await connection.ReceiveAsync(HaJson.Default.ControlReply, cancel), request);
         connected();
         log.AgentConnected(path);
-        while (await connection.ReceiveAsync(HaJson.Default.ControlPush, cancel) is { } push) Apply(push);
+        while (await connection.ReceiveAsync(HaJson.Default.ControlPush, cancel) is { Value: not null } push)
+            Apply(push);
         throw new EndOfStreamException("the agent closed the subscription");
     }
 
     private void Apply(ControlPush push)
     {
         var receivedAt = clock.GetTimestamp();
-        if (push.Snapshot is { } snapshot)
+        if (push is SnapshotPush(var snapshot))
             SetState(now => now with { Connected = true, Snapshot = snapshot, ReceivedAt = receivedAt });
-        else if (push.Alive is { } alive)
+        else if (push is AlivePush(var alive))
             SetState(now => now with { Connected = true, Alive = alive, ReceivedAt = receivedAt },
                 quietly: state.Connected);
-        else if (push.Entry is { } entry)
+        else if (push is EntryPush(var entry))
             Publish(entry);
-        else if (push.Message is { } message)
+        else if (push is MessagePush(var message))
             foreach (var listener in Listeners()) listener.PostMessage(message);
     }
 

@@ -43,7 +43,7 @@ internal sealed class ControlConnection : IAsyncDisposable
 
     /// <summary>The next line, or null when the agent closed the connection.</summary>
     /// <exception cref="InvalidDataException">The line is too long or malformed.</exception>
-    public async Task<T?> ReceiveAsync<T>(JsonTypeInfo<T> type, CancellationToken cancel) where T : class
+    public async Task<T?> ReceiveAsync<T>(JsonTypeInfo<T> type, CancellationToken cancel)
     {
         while (true)
         {
@@ -54,7 +54,7 @@ internal sealed class ControlConnection : IAsyncDisposable
                 reader.AdvanceTo(result.Buffer.GetPosition(1, end));
                 return message;
             }
-            if (result.IsCompleted) return null;
+            if (result.IsCompleted) return default;
             if (result.Buffer.Length > ControlProtocol.MaxLineBytes)
                 throw new InvalidDataException(
                     $"The agent sent a line of more than {ControlProtocol.MaxLineBytes} bytes on its control socket.");
@@ -62,7 +62,7 @@ internal sealed class ControlConnection : IAsyncDisposable
         }
     }
 
-    private static T Parse<T>(ReadOnlySequence<byte> line, JsonTypeInfo<T> type) where T : class
+    private static T Parse<T>(ReadOnlySequence<byte> line, JsonTypeInfo<T> type)
     {
         try
         {

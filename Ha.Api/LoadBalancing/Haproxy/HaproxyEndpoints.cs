@@ -156,11 +156,7 @@ internal static class HaproxyEndpoints
         };
         var fingerprint = $"server {backend}/{server} "
             + JsonSerializer.Serialize(change, HaJson.Default.ServerStateChange);
-        return await commands.SendAsync(context, command, fingerprint) switch
-        {
-            { Accepted: { } accepted } => accepted,
-            { Problem: var problem } => problem!,
-        };
+        return await commands.SendAsync(context, command, fingerprint);
     }
 
     private static ImmutableArray<ResourceSnapshot> Resources(ClusterSnapshot snapshot) =>

@@ -49,7 +49,8 @@ internal static class BlockEndpoints
         if (!Unsigned.TryParse(cursor ?? "0", out int skip)) errors.Add(new("?cursor", "Must come from 'nextLink'."));
         if (errors.Count > 0) return ProblemResult.Malformed(errors.ToImmutable());
         var reply = await agent.ReadAsync(
-            new(ControlMethod.Blocks) { Blocks = new(List: new(search, skip, count)) }, context.RequestAborted);
+            new(ControlMethod.Blocks) { Blocks = new ListBlocks(new(search, skip, count)) },
+            context.RequestAborted);
         return reply.Blocks is not { } page ? AgentQueues.ProblemOf(reply) : TypedResults.Ok(page.Total - skip <= count
             ? page : page with { NextLink = NextPage.Link(context.Request, $"{skip + count}") });
     }
@@ -60,7 +61,7 @@ internal static class BlockEndpoints
         var note = AuditNote.Of(context);
         note.Reason = request.Reason;
         note.Set("until", request.Until?.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'"));
-        return await ChangeAsync(new(Add: request), request.Addresses, agent, context);
+        return await ChangeAsync(new AddBlocks(request), request.Addresses, agent, context);
     }
 
     private static async Task<IResult> LiftAsync(
@@ -71,7 +72,7 @@ internal static class BlockEndpoints
         if (Text.CheckReason(withReason, "?withReason") is { } error) return ProblemResult.Malformed(error);
         AuditNote.Of(context).Set("withReason", withReason);
         var lift = new UnblockRequest(address is null ? null : [address], withReason);
-        return await ChangeAsync(new(Lift: lift), lift.Addresses ?? [], agent, context);
+        return await ChangeAsync(new LiftBlocks(lift), lift.Addresses ?? [], agent, context);
     }
 
     private static async Task<IResult> ChangeAsync(

@@ -18,7 +18,7 @@ internal sealed class FrameExchange(FrameStore store, TimeProvider clock)
     public PeerMessage Request(string peer)
     {
         var now = clock.GetUtcNow().ToUnixTimeSeconds();
-        return Message(peer, new(Request: new([.. Tier.All.Select(tier => Resume(peer, tier, now))], now)));
+        return Message(peer, new FramesRequested(new([.. Tier.All.Select(tier => Resume(peer, tier, now))], now)));
     }
 
     /// <summary>Processes a peer's message.</summary>
@@ -29,9 +29,9 @@ internal sealed class FrameExchange(FrameStore store, TimeProvider clock)
         {
             return JsonSerializer.Deserialize(text, FrameJson.Default.FrameMessage) switch
             {
-                { Request: { } request } => (Respond(localNode, peer, request), false),
-                { Response: { } response } => (null, Accept(peer, response)),
-                _ => (null, false),
+                FramesRequested(var request) => (Respond(localNode, peer, request), false),
+                FramesSent(var response) => (null, Accept(peer, response)),
+                null => (null, false),
             };
         }
         catch (JsonException)
@@ -55,7 +55,7 @@ internal sealed class FrameExchange(FrameStore store, TimeProvider clock)
         .Take(Tier.All.Length)
         .Select(from => new FrameResponse(from, store.ReadParts(localNode, from, request.To, ResponseBytes)))
         .Where(static response => response.Parts.Count > 0)
-        .Select(response => Message(peer, new(Response: response))).FirstOrDefault();
+        .Select(response => Message(peer, new FramesSent(response))).FirstOrDefault();
 
     private bool Accept(string peer, FrameResponse response)
     {

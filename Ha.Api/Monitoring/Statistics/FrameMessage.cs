@@ -3,7 +3,12 @@ using System.Text.Json.Serialization;
 namespace Ha.Api.Monitoring.Statistics;
 
 /// <summary>A request for a node's own frames, or the response.</summary>
-internal sealed record FrameMessage(FrameRequest? Request = null, FrameResponse? Response = null);
+[JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
+internal union FrameMessage(FramesRequested, FramesSent);
+
+internal sealed record FramesRequested(FrameRequest Request);
+
+internal sealed record FramesSent(FrameResponse Response);
 
 /// <summary>Requests the next blocks of the first listed tier that has any.</summary>
 /// <param name="From">The first missing block of each tier.</param>

@@ -43,9 +43,9 @@ public sealed class BlockCommandTests : IDisposable
     [InlineData(null)]
     public void InvalidAddress_IsNamed_AndNothingIsBlocked(string? address)
     {
-        var rejection = Add("203.0.113.1", address!).Rejection;
+        var rejection = RejectionOf(Add("203.0.113.1", address!));
 
-        Assert.Equal("/addresses/1", Assert.Single(rejection!.Errors).Pointer);
+        Assert.Equal("/addresses/1", Assert.Single(rejection.Errors).Pointer);
         Assert.Empty(List());
     }
 
@@ -53,9 +53,9 @@ public sealed class BlockCommandTests : IDisposable
     public void WhatTheClusterNeeds_IsSkipped_OrStaysAdmittedInsideANetwork()
     {
         Assert.All(["192.168.1.202", "10.1.2.0/24", "0.0.0.0/0", "::/0"],
-            address => Assert.Equal(ChangeRejectionKind.Conflict, Add(address).Rejection?.Kind));
+            address => Assert.Equal(ChangeRejectionKind.Conflict, RejectionOf(Add(address)).Kind));
 
-        var outcome = Add("192.168.1.202", "192.168.1.0/24", "203.0.113.7").Outcome!;
+        var outcome = OutcomeOf(Add("192.168.1.202", "192.168.1.0/24", "203.0.113.7"));
 
         Assert.Equal((2, 0, 1, 2), (outcome.Changed, outcome.Unchanged, outcome.Skipped, outcome.Warnings.Length));
     }
@@ -68,7 +68,7 @@ public sealed class BlockCommandTests : IDisposable
             new() { Addresses = ["203.0.113.7", "203.0.113.8"], Until = now.AddHours(1), Reason = "jail" }, "root"));
         Assert.Equal(["203.0.113.8", "203.0.113.7"], List());
 
-        var lifted = Apply(Commands.Lift(new(["203.0.113.7", "203.0.113.8"], "jail"), "root")).Outcome!;
+        var lifted = OutcomeOf(Apply(Commands.Lift(new(["203.0.113.7", "203.0.113.8"], "jail"), "root")));
 
         Assert.Equal((1, 1, 1), (lifted.Changed, lifted.Unchanged, lifted.Warnings.Length));
         Assert.Equal(["203.0.113.7"], List());
@@ -127,12 +127,18 @@ public sealed class BlockCommandTests : IDisposable
 
     private static BlockNetwork Parse(string text) => BlockNetwork.TryParse(text)!.Value;
 
+    private static BlockOutcome OutcomeOf(BlockDecision decision) =>
+        Assert.IsType<AcceptedBlocks>(decision.Value).Outcome;
+
+    private static ChangeRejection RejectionOf(BlockDecision decision) =>
+        Assert.IsType<ChangeRejection>(decision.Value);
+
     private BlockDecision Add(params ImmutableArray<string> addresses) =>
         Apply(Commands.Add(new() { Addresses = addresses }, "root"));
 
     private BlockDecision Apply(BlockDecision decision)
     {
-        decision.Entries.ForEach(table.Merge);
+        if (decision is AcceptedBlocks accepted) accepted.Entries.ForEach(table.Merge);
         return decision;
     }
 

@@ -107,7 +107,7 @@ public sealed class BlockExchangeTests
             {
                 if (random.NextDouble() < loss) wire.Add((from, to, text));
                 if (random.NextDouble() >= loss)
-                    nodes[to].Exchange.Receive(from, BlockJson.Default.BlockMessage.ParseOrDefault(text)!, now);
+                    nodes[to].Exchange.Receive(from, BlockJson.Default.BlockMessage.ParseOrDefault(text), now);
             }
 
             foreach (var (_, exchange) in nodes.Values)

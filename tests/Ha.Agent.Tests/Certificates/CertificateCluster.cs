@@ -100,7 +100,7 @@ internal sealed class CertificateCluster : TimeProvider, IDisposable
                 : [new() { Node = "s2", Message = isWorse ? "worse" : "disk full", IsRegression = isWorse }],
         };
         Changed?.Invoke();
-        return new(rollouts[id], null);
+        return rollouts[id];
     }
 }
 

@@ -21,8 +21,8 @@ public sealed class AddressChangeTests : IDisposable
     {
         var change = new AddressChange { From = Vip, To = address };
 
-        var both = Plan(change, cluster.Document).Proposed!.Reading.Document!;
-        var moved = Plan(change with { CloseOld = true }, both).Proposed!.Reading.Document!;
+        var both = Plan(change, cluster.Document).Document!;
+        var moved = Plan(change with { CloseOld = true }, both).Document!;
 
         Assert.Equal([$"{Vip}:80", $"{host}:80", $"{Vip}:9000-9003", $"{host}:9000-9003"],
             both.Services.SelectMany(static service => service.Listen));
@@ -36,7 +36,8 @@ public sealed class AddressChangeTests : IDisposable
     [InlineData(Vip, "192.0.2.110/24", "/to")]
     [InlineData(Vip, "10.0.0.1", "/to")]
     public void InvalidAddress_IsRejectedAtItsField(string from, string to, string field) => Assert.Equal(
-        field, Assert.Single(Plan(new() { From = from, To = to }, cluster.Document).Rejection!.Errors).Pointer);
+        field,
+        Assert.Single(((ChangeRejection)Plan(new() { From = from, To = to }, cluster.Document).Value!).Errors).Pointer);
 
     private EditPlan Plan(AddressChange change, ConfigurationDocument document) =>
         cluster.Planner.Plan(new() { Action = ServiceAction.ChangeAddress, Address = change }, document);

@@ -128,7 +128,7 @@ public sealed class PathLeakTests : HaproxyScenario
                     && paths.DefaultIfEmpty("").Any(prefix => IsWithin(path, prefix))).Select(Rule)],
             };
             document = Cluster.Planner.Plan(new() { Action = ServiceAction.Add, Service = service }, document)
-                .Proposed?.Reading.Document ?? document;
+                .Document ?? document;
         }
 
         return document.Services;

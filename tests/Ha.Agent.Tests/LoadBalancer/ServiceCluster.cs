@@ -206,7 +206,7 @@ internal sealed class ServiceCluster : IDisposable
     {
         Content = FileEdits.Apply(Content, change.Edits);
         Submitted.Add(change);
-        return new(new() { Id = "files", Set = Set, State = RolloutState.Succeeded }, null);
+        return new Rollout { Id = "files", Set = Set, State = RolloutState.Succeeded };
     }
 
     private CommandAnswer Submit(OperatorCommand command, ProposedConfiguration proposed)

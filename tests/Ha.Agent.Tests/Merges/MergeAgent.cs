@@ -50,7 +50,8 @@ internal sealed class MergeAgent : IDisposable
             CheckNewAddress = static _ => null, States = static () => [],
             Http2Names = static _ => [], NewId = NewId,
             FindRollout = id => rollouts!.Recent.Find(id), Check = static (_, _) => [],
-            Submit = change => new(Submit(change) is { } id ? RecentRollouts.Queued(id, change.Set) : null, null),
+            Submit = change => Submit(change) is { } id ? RecentRollouts.Queued(id, change.Set)
+                : new ChangeRejection { Kind = ChangeRejectionKind.Unavailable, Detail = "no change is possible" },
             Configurations = () => engine.Configurations, Cluster = () => engine.Snapshot,
         };
         var generator = new ServiceGenerator(services, static (_, known) => known);

@@ -200,7 +200,7 @@ public sealed class FileRequestTests : IDisposable
         Change("s1", choice);
         Change("s1", Put("newer"));
 
-        Assert.Equal(ChangeRejectionKind.Outdated, _nodes["s1"].Submit(late).Rejection?.Kind);
+        Assert.True(_nodes["s1"].Submit(late) is ChangeRejection { Kind: ChangeRejectionKind.Outdated });
     }
 
     [Fact]
@@ -308,7 +308,7 @@ public sealed class FileRequestTests : IDisposable
         {
             Path = path, Hash = sets.Blobs.Add(content), Size = content.Length, Origin = origin, IsSecret = true,
         };
-        var id = sets.Submit(new(FakeService.Set, "anna", "", [new(path, file)])).Rollout!.Id;
+        var id = sets.Submit(new(FakeService.Set, "anna", "", [new(path, file)])).OrThrow().Id;
         Wait.Until(() => sets.Find(id)!.State == RolloutState.Succeeded, "the rollout", 30);
     }
 

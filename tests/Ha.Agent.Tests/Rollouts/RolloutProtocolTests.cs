@@ -270,7 +270,7 @@ public sealed class RolloutProtocolTests
         var chunks = new List<int>();
         _cluster.OnWire = packet =>
         {
-            if (packet.Parts is { } parts) chunks.Add(parts.Sum(static part => part.Data!.Length));
+            if (packet is PartsPacket(var parts)) chunks.Add(parts.Sum(static part => part.Data!.Length));
             return packet;
         };
         var files = Enumerable.Range(0, 2000)
@@ -289,8 +289,8 @@ public sealed class RolloutProtocolTests
     [Fact]
     public void ContentThatDoesNotMatchItsHash_IsNotInstalled()
     {
-        _cluster.OnWire = static packet => packet.Parts is [{ Length: 3 } part]
-            ? new Packet(Parts: [part with { Data = [1, 2, 3] }]) : packet;
+        _cluster.OnWire = static packet => packet is PartsPacket([{ Length: 3 } part])
+            ? new PartsPacket([part with { Data = [1, 2, 3] }]) : packet;
 
         Assert.Equal(RolloutState.Rejected, _cluster.Put(1, "one").State);
         _cluster.AssertEverywhere(null);

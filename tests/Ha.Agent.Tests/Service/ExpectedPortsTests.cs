@@ -12,10 +12,10 @@ public sealed class ExpectedPortsTests
     public void LastPortOfAnAddress_LeavesTheConfigurationBeforeItCloses_AndIsNoLongerExpected()
     {
         var port = new ServicePort(80, ProbeProtocol.Http, new("haproxy"));
-        FoundPort[][] rounds = [[new(port)], [new(port with { Origin = new(Program: "haproxy") }, 7)], []];
+        FoundPort[][] rounds = [[new(port)], [new(port with { Origin = new ProgramOrigin("haproxy") }, 7)], []];
 
         foreach (var found in rounds)
-            ports.Update(found, static _ => false, DateTimeOffset.UnixEpoch, origin => origin == port.Origin);
+            ports.Update(found, static _ => false, DateTimeOffset.UnixEpoch, origin => origin.Equals(port.Origin));
 
         Assert.Empty(ports.Ports);
     }

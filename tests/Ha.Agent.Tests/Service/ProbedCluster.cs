@@ -77,5 +77,5 @@ internal static class ProbedCluster
     }
 
     public static ProbeTarget Target(int port, string protocol = ProbeProtocol.Tcp) => new(Group, "address",
-        IPAddress.Parse(Address), new ServicePort(port, protocol, new PortOrigin("service")), ProbeRoute.Service);
+        IPAddress.Parse(Address), new ServicePort(port, protocol, new ResourceOrigin("service")), ProbeRoute.Service);
 }

@@ -18,13 +18,12 @@ public sealed class BlockRouteTests(SharedApi shared) : IClassFixture<SharedApi>
         Assert.Equal(HttpStatusCode.Forbidden, (await viewer.GetAsync("/api/v1/blocks")).StatusCode);
         Assert.Equal(HttpStatusCode.Forbidden, (await viewer.PostAsync("/api/v1/blocks", request)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await user.PostAsync("/api/v1/blocks", request)).StatusCode);
-        Assert.Equal(("203.0.113.7", "scans", "blocker"),
-            (Assert.Single(sent!.Blocks!.Add!.Addresses), sent.Blocks.Add.Reason, sent.Actor));
+        Assert.True(sent is { Blocks: AddBlocks({ Addresses: ["203.0.113.7"], Reason: "scans" }), Actor: "blocker" });
         var page = await user.GetFromJsonAsync("/api/v1/blocks?search=x&limit=2&cursor=4", HaJson.Default.BlockPage);
-        Assert.Equal(new("x", 4, 2), sent.Blocks.List);
+        Assert.Equal(new ListBlocks(new("x", 4, 2)), sent.Blocks?.Value);
         Assert.EndsWith("cursor=6", page!.NextLink, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await user.DeleteAsync("/api/v1/blocks?address=10.0.0.0/8")).StatusCode);
-        Assert.Equal("10.0.0.0/8", Assert.Single(sent.Blocks.Lift!.Addresses!.Value));
+        Assert.True(sent.Blocks is LiftBlocks({ Addresses: ["10.0.0.0/8"] }));
     }
 
     [Theory]

@@ -77,7 +77,7 @@ internal static class SampleLoadBalancer
                     new("haproxy@2", default, "undoer", "", "undoer added certificate shop", []),
                 ],
             },
-            { Blocks.List: not null } => reply with { Blocks = new([new("203.0.113.7", default, "ben", "scans")], 1) },
+            { Blocks: ListBlocks } => reply with { Blocks = new([new("203.0.113.7", default, "ben", "scans")], 1) },
             { Blocks: not null } => reply with { BlockOutcome = new(1, 0) },
             { Files.Action: FileAction.Rollout } => reply with { Rollout = Rejected },
             { Files: { Action: FileAction.Get, Path: KeyFile } } =>

@@ -53,7 +53,7 @@ internal sealed class PauseWatch : IDisposable
 
     private void Take(ControlPush reported)
     {
-        if (reported.Alive is not { } sign) return;
+        if (reported is not AlivePush(var sign)) return;
         lock (gate)
         {
             longest = Math.Max(longest, Math.Max(sign.WorstLatenessMs, sign.LastLoopMs));

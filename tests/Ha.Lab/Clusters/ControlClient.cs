@@ -58,7 +58,7 @@ public static class ControlClient
             _ = reader.ReadLine(); // the answer to the request itself
             while (reader.ReadLine() is { } line)
             {
-                take(JsonSerializer.Deserialize(line, HaJson.Default.ControlPush)!);
+                take(JsonSerializer.Deserialize(line, HaJson.Default.ControlPush));
             }
         }
         catch (Exception e) when (e is SocketException or IOException or ObjectDisposedException)
