@@ -13,9 +13,9 @@ public sealed class AlertServiceTests : IAsyncLifetime
 
     private ServiceMock mock = null!;
 
-    public async Task InitializeAsync() => mock = await ServiceMock.StartAsync();
+    public async ValueTask InitializeAsync() => mock = await ServiceMock.StartAsync();
 
-    public async Task DisposeAsync() => await mock.DisposeAsync();
+    public async ValueTask DisposeAsync() => await mock.DisposeAsync();
 
     internal static string PathOf(WebhookFormat format, string token = Token) => format switch
     {

@@ -11,7 +11,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
     private ApiApplication api = null!;
     private int logged;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync(["--Webhooks:AllowLoopback=true", "--Webhooks:MailServer=127.0.0.1:9"],
             before: application =>
@@ -19,7 +19,7 @@ public sealed class AuditTargetTests : IAsyncLifetime
         api.Parts.GetRequiredService<SqliteFile<AuditContext>>().Use(static _ => true);
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await api.DisposeAsync();
 
     [Fact]
     public async Task UserEntries_HaveTheNameAndThePermissions_ButNoToken()

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Ha.Api.Tests;
 
 /// <summary>The dead man's switch of s1, in virtual time against a monitor on loopback.</summary>
-public sealed class CheckInTests : IAsyncLifetime, IDisposable
+public sealed class CheckInTests : IAsyncLifetime
 {
     private const string Target = "/ping/secret-key?status=up";
 
@@ -31,13 +31,11 @@ public sealed class CheckInTests : IAsyncLifetime, IDisposable
 
     private DeadMansSwitch Status => CheckInStatus.Of(node.Store.DeadMansSwitch, last, State, node);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         monitor = await ServiceMock.StartAsync(HttpMethod.Get);
         node.Store.SetDeadMansSwitch(monitor.Origin + Target);
     }
-
-    public async Task DisposeAsync() => await monitor.DisposeAsync();
 
     [Fact]
     public async Task HealthyCluster_CallsAtOnceAndThenWithinEveryMinute()
@@ -190,8 +188,9 @@ public sealed class CheckInTests : IAsyncLifetime, IDisposable
         }));
     }
 
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await monitor.DisposeAsync();
         foreach (var part in new IDisposable[] { sender, last, request, node }) part.Dispose();
     }
 

@@ -10,14 +10,14 @@ public sealed class ConfigurationConflictTests : IAsyncLifetime
 
     private ApiApplication api = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync();
         Store("secret-of-s2");
         await ShowConflictAsync("s2");
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await api.DisposeAsync();
 
     [Fact]
     public async Task ETag_DependsOnTheNode_AndNotOnMaskedValues()

@@ -17,13 +17,13 @@ public sealed class ConfigurationTests : IAsyncLifetime
 
     private ApiApplication api = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync();
         api.Agent.Versions = [Version("2.0", Document), Version("1.0", "{}")];
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await api.DisposeAsync();
 
     [Fact]
     public async Task Configuration_HasItsVersionAsETagAndNoSecretInIt()

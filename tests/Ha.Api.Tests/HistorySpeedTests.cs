@@ -4,7 +4,6 @@ using Ha.Api.Cluster.History;
 using Ha.Api.Infrastructure.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Xunit.Abstractions;
 
 namespace Ha.Api.Tests;
 

@@ -12,7 +12,7 @@ public sealed class InstalledAgentTests : IAsyncLifetime
     private readonly List<ControlRequest> requests = [];
     private ApiApplication api = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync();
         Respond(new()
@@ -22,7 +22,7 @@ public sealed class InstalledAgentTests : IAsyncLifetime
         });
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await api.DisposeAsync();
 
     [Theory]
     [InlineData("resource-agents", ControlMethod.ResourceAgents, "ocf:heartbeat:Filesystem")]

@@ -24,7 +24,7 @@ public sealed class MaskingTests : IAsyncLifetime
     private HttpClient reader = null!;
     private Person user = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync(
             ["--Webhooks:AllowLoopback=true", "--Webhooks:SyncWaitMs=0"], before: application =>
@@ -36,7 +36,7 @@ public sealed class MaskingTests : IAsyncLifetime
             await secrets.MaskAsync(CancellationToken.None) != SecretMask.WithoutConfiguration, "the mask is loaded");
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         reader.Dispose();
         await api.DisposeAsync();

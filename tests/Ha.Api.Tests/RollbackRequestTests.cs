@@ -8,13 +8,13 @@ public sealed class RollbackRequestTests : IAsyncLifetime
 {
     private ApiApplication api = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync();
         api.Agent.Versions = [Version("3.0"), Version("1.0")];
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await api.DisposeAsync();
 
     [Fact]
     public async Task VersionThatCannotExist_IsNotFound_AndStartsNoOperation()

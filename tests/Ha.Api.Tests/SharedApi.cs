@@ -5,7 +5,7 @@ public sealed class SharedApi : IAsyncLifetime
 {
     internal ApiApplication Api { get; private set; } = null!;
 
-    public async Task InitializeAsync() => Api = await ApiApplication.StartAsync();
+    public async ValueTask InitializeAsync() => Api = await ApiApplication.StartAsync();
 
-    public async Task DisposeAsync() => await Api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Api.DisposeAsync();
 }

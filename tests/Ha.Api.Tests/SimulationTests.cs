@@ -10,13 +10,13 @@ public sealed class SimulationTests : IAsyncLifetime
     private const string Path = "/api/v1/simulations";
     private ApiApplication api = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await ApiApplication.StartAsync();
         api.Agent.Situation = Situation("s1");
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
+    public async ValueTask DisposeAsync() => await api.DisposeAsync();
 
     [Fact]
     public async Task ActiveNodeFails_ThePeerStartsTheServiceAfterAnInterruption()

@@ -1,2 +1,2 @@
 // Each test builds a cluster, so CI runs only those of the categories Smoke and Ci.
-[assembly: AssemblyTrait(Category.Name, Category.Extended)]
+[assembly: Trait(Category.Name, Category.Extended)]

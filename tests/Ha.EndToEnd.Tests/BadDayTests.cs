@@ -6,7 +6,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

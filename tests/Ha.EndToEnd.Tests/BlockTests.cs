@@ -4,7 +4,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Forwarding;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

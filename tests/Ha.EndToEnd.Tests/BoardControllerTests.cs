@@ -1,6 +1,5 @@
 using Ha.Lab;
 using Ha.Lab.Clusters;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

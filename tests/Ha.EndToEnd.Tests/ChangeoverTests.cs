@@ -1,7 +1,6 @@
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -3,7 +3,6 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -4,7 +4,6 @@ using Ha.Lab;
 using Ha.Lab.Hosts;
 using Ha.Lab.Interop;
 using Ha.Lab.LoadBalancing;
-using Xunit.Abstractions;
 using static Ha.EndToEnd.Tests.DatabaseServers;
 
 namespace Ha.EndToEnd.Tests;

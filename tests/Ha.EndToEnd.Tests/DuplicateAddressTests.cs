@@ -1,7 +1,6 @@
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Topologies;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

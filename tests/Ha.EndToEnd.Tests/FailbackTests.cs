@@ -2,7 +2,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Ha.Lab.Watching;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Lab;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -1,5 +1,4 @@
 using Ha.Lab.Running;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

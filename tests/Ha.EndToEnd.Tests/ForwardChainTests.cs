@@ -5,7 +5,6 @@ using Ha.Lab.Forwarding;
 using Ha.Lab.Hosts;
 using Ha.Lab.Interop;
 using Ha.Lab.LoadBalancing;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

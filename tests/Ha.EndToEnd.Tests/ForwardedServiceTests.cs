@@ -4,7 +4,6 @@ using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Forwarding;
 using Ha.Lab.Interop;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -5,12 +5,11 @@ using Ha.Lab.Forwarding;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
 using Ha.Lab.Topologies;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 
 /// <summary>A cluster as setup builds it, with echo servers for a forwarded service.</summary>
-public abstract class ForwardingScenario(ITestOutputHelper output) : ClusterScenario(output), IAsyncLifetime
+public abstract class ForwardingScenario(ITestOutputHelper output) : ClusterScenario(output)
 {
     private readonly List<IDisposable> parts = [];
 
@@ -28,12 +27,11 @@ public abstract class ForwardingScenario(ITestOutputHelper output) : ClusterScen
 
     protected ServiceHealth Health => ServiceStates.Of(S2.Snapshot!)[0];
 
-    public Task InitializeAsync() => Task.CompletedTask;
-
-    public Task DisposeAsync()
+    public override void Dispose()
     {
         parts.ForEach(static part => part.Dispose());
-        return Task.CompletedTask;
+        base.Dispose();
+        GC.SuppressFinalize(this);
     }
 
     /// <summary>Starts the cluster, without adding <see cref="Service"/>.</summary>

@@ -1,5 +1,4 @@
 using Ha.Lab.Troubles;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -1,5 +1,4 @@
 using Ha.Lab.LoadBalancing;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -4,7 +4,6 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Reporting;
-using Xunit.Abstractions;
 using static Ha.EndToEnd.Tests.AlertingCluster;
 
 namespace Ha.EndToEnd.Tests;

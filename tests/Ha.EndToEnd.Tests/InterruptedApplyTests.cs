@@ -2,7 +2,6 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

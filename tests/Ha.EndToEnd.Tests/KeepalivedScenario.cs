@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -2,7 +2,6 @@ using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -2,7 +2,6 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
-using Xunit.Abstractions;
 using static Ha.Lab.LoadBalancing.LoadBalancerClient;
 
 namespace Ha.EndToEnd.Tests;

@@ -4,7 +4,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -3,7 +3,6 @@ using Ha.Lab;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
 using Ha.Lab.Troubles;
-using Xunit.Abstractions;
 using static Ha.Lab.LoadBalancing.LoadBalancerClient;
 
 namespace Ha.EndToEnd.Tests;

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

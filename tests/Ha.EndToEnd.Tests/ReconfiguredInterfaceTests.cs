@@ -5,7 +5,6 @@ using Ha.Core.Monitoring.Health;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Topologies;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

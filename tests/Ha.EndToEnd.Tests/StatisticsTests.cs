@@ -1,6 +1,5 @@
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -2,7 +2,6 @@ using Ha.Core.Catalog;
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Topologies;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -5,7 +5,6 @@ using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Ha.Lab.Topologies;
 using Ha.Lab.Watching;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -1,6 +1,5 @@
 using Ha.Lab.Topologies;
 using Ha.Lab.Troubles;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -4,7 +4,6 @@ using Ha.Core.Monitoring.Health;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -1,6 +1,5 @@
 using Ha.Core.Contracts;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests;
 

@@ -4,7 +4,6 @@ using System.Text;
 using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Interop;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Ha.Core.Catalog;
 using Ha.Lab;
 using Ha.Lab.Hosts;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Lab.Forwarding;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ha.Core.Contracts;
 using Ha.Lab;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Ha.Lab;
 using Ha.Lab.Hosts;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using Ha.Core.Contracts;
 using Ha.Lab;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -1,5 +1,4 @@
 using Ha.Lab;
-using Xunit.Abstractions;
 
 namespace Ha.Machines.Tests;
 

@@ -1,2 +1,2 @@
 // The package takes minutes to build, so the gate runs none of these tests.
-[assembly: AssemblyTrait(Category.Name, Category.Extended)]
+[assembly: Trait(Category.Name, Category.Extended)]

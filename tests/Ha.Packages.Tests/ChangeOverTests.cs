@@ -1,7 +1,6 @@
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests;
 

@@ -5,7 +5,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Ha.Lab.Routed;
-using Xunit.Abstractions;
 using static Ha.Lab.Routed.RoutedPair;
 using static Microsoft.Playwright.Assertions;
 

@@ -5,7 +5,6 @@ using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
 using Ha.Lab.Probing;
 using Microsoft.Playwright;
-using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
 namespace Ha.Packages.Tests;

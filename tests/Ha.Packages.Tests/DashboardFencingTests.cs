@@ -2,7 +2,6 @@ using Ha.Lab;
 using Ha.Lab.Hosts;
 using Ha.Tests;
 using Microsoft.Playwright;
-using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
 namespace Ha.Packages.Tests;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Ha.Lab;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests;
 

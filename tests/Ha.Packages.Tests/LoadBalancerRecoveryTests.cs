@@ -2,7 +2,6 @@ using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.LoadBalancing;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 using static Ha.Lab.LoadBalancing.LoadBalancerClient;
 
 namespace Ha.Packages.Tests;

@@ -1,5 +1,4 @@
 using Ha.Lab.Clusters;
-using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests;
 

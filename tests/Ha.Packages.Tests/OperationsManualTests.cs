@@ -3,7 +3,6 @@ using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests;
 

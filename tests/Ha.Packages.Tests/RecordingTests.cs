@@ -6,7 +6,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
 using Ha.Tests;
-using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests;
 
@@ -88,6 +87,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
 
     private void AddUsersAndReceivers() => Run(S1, """
         ha-api user add anna --role administrator --Api:RenewalSeconds=90 <<<'correct horse battery'
+        ha-agent user add lena --role operator --service shop --host '*.example.test' <<<'a third password'
         ha-api network add 203.0.113.0/24 --Api:RenewalSeconds=90
         ha-api token --new --scope fencing --Api:RenewalSeconds=90
         api POST accounts '{"name":"oscar","role":"operator","password":"a second password"}'
@@ -126,7 +126,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         // A certificate that does not cover the host name is a finding.
         Run(S1, "ha-agent service set shop --host other.example.test --wait");
         Eventually(() => !S1.Snapshot()!.ServiceFindings.IsEmpty, S1.StatusText);
-        Run(S1, "ha-agent service set shop --host shop.example.test --wait");
+        Run(S1, "ha-agent undo --yes --wait; ha-agent history");
     }
 
     private void AddServicesWithEveryField()

@@ -3,7 +3,6 @@ using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.Probing;
-using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
 namespace Ha.Packages.Tests;

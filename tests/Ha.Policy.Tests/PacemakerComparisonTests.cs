@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace Ha.Policy.Tests;
 
 /// <summary>

@@ -25,6 +25,10 @@ ulong? Value(string name)
         ? number : null;
 }
 
+// The test runner starts this program too, with options of its own.
+if (args is [var first, ..] && !first.StartsWith("--", StringComparison.Ordinal))
+    return await Xunit.Runner.InProc.SystemConsole.ConsoleRunner.Run(args);
+
 var wide = !args.Contains("--plain");
 Func<ulong, PolicyCase> run = args.Contains("--changed") ? PolicyCase.RunChanged : seed => PolicyCase.Run(seed, wide);
 if (Value("--cib") is { } written)

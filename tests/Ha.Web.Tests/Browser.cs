@@ -11,7 +11,7 @@ public sealed class Browser : IAsyncLifetime
     private IBrowser? browser;
     private readonly List<IBrowserContext> open = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Assertions.SetDefaultExpectTimeout(LimitMs);
         playwright = await Playwright.CreateAsync();
@@ -56,7 +56,7 @@ public sealed class Browser : IAsyncLifetime
         open.Clear();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (browser is not null)
         {

@@ -59,7 +59,7 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
         return page;
     }
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         var now = DateTimeOffset.UtcNow;
         First = await site.StartApiAsync(0, SampleCluster.AtRest("s1", now), Token);
@@ -68,7 +68,7 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
         Dashboard = await site.DashboardAsync();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Browser.CloseAllAsync();
         await First.DisposeAsync();

@@ -38,9 +38,9 @@ public sealed class DashboardSite : IAsyncLifetime
         dashboard = await dead.StartTwinAsync(dead.Address.Host, withSameKeys: true);
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         if (dashboard is not null) await dashboard.DisposeAsync();
         certificate.Dispose();

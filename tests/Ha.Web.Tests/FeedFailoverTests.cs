@@ -12,7 +12,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
     private FakeApi second = default!;
     private ImmutableArray<ApiEndpoint> apis;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         first = await FakeApi.StartAsync(SampleCluster.AtRest("s1"));
         second = await FakeApi.StartAsync(SampleCluster.AtRest("s2"));
@@ -208,7 +208,7 @@ public sealed class FeedFailoverTests : IAsyncLifetime
         Assert.All(refusal.Details, detail => Assert.Contains("connection refused", detail, StringComparison.Ordinal));
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await first.DisposeAsync();
         await second.DisposeAsync();

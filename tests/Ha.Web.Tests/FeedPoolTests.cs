@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Ha.Web.Tests;
 
 /// <summary>Who shares a connection to the cluster, for how long, and how long somebody is signed in.</summary>
-public sealed class FeedPoolTests : IAsyncLifetime, IDisposable
+public sealed class FeedPoolTests : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("ha-web-pool-").FullName;
     private readonly ManualTime time = new();
@@ -19,7 +19,7 @@ public sealed class FeedPoolTests : IAsyncLifetime, IDisposable
         pool = new FeedPool([api], time, NullLogger<ClusterFeed>.Instance);
     }
 
-    public Task InitializeAsync() => pool.StartAsync(CancellationToken.None);
+    public async ValueTask InitializeAsync() => await pool.StartAsync(CancellationToken.None);
 
     [Fact]
     public void SameToken_SharesAFeedAndAnotherTokenDoesNot()
@@ -78,10 +78,9 @@ public sealed class FeedPoolTests : IAsyncLifetime, IDisposable
         Assert.True(Session.HasEnded(new ClaimsPrincipal(), SampleCluster.Then));
     }
 
-    public Task DisposeAsync() => pool.StopAsync(CancellationToken.None);
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await pool.StopAsync(CancellationToken.None);
         pool.Dispose();
         api.Dispose();
         Directory.Delete(folder, recursive: true);

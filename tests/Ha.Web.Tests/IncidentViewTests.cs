@@ -10,22 +10,21 @@ using static Ha.Web.Tests.SampleIncidents;
 namespace Ha.Web.Tests;
 
 /// <summary>Incidents and availability, read from an API and rendered without a browser.</summary>
-public sealed class IncidentViewTests : IAsyncLifetime, IDisposable
+public sealed class IncidentViewTests : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("ha-web-incidents-").FullName;
     private FakeApi api = default!;
     private ApiEndpoint endpoint = default!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await FakeApi.StartAsync(AtRest());
         endpoint = new ApiEndpoint(api.Address, CertificatePins.Load(folder, []));
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await api.DisposeAsync();
         endpoint.Dispose();
         Directory.Delete(folder, recursive: true);
     }

@@ -28,7 +28,7 @@ public sealed class ManagedTlsTests : IAsyncLifetime
 
     private int Port => new Uri(server.Urls.Single()).Port;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         using var own = Create("own", null);
         ownFingerprint = own.GetCertHashString(HashAlgorithmName.SHA256);
@@ -43,7 +43,7 @@ public sealed class ManagedTlsTests : IAsyncLifetime
         await server.StartAsync();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await server.DisposeAsync();
         Directory.Delete(folder, recursive: true);

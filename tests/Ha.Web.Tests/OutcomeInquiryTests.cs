@@ -7,7 +7,7 @@ using static Ha.Web.Tests.SampleLoadBalancer;
 namespace Ha.Web.Tests;
 
 /// <summary>The outcome of a change whose dashboard has died, as another one reads it from an API.</summary>
-public sealed class OutcomeInquiryTests : IAsyncLifetime, IDisposable
+public sealed class OutcomeInquiryTests : IAsyncLifetime
 {
     private static readonly Fingerprints Session = new("session");
 
@@ -24,17 +24,16 @@ public sealed class OutcomeInquiryTests : IAsyncLifetime, IDisposable
 
     private FakeLoadBalancer Balancer => api.Balancer;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await FakeApi.StartAsync(SampleCluster.AtRest());
         endpoint = new ApiEndpoint(api.Address, CertificatePins.Load(folder, []));
         reader = new ApiReader(new(FakeApi.DefaultToken), [endpoint], () => endpoint, time);
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await api.DisposeAsync();
         endpoint.Dispose();
         Directory.Delete(folder, recursive: true);
     }

@@ -7,7 +7,7 @@ using static Ha.Web.Tests.SampleCluster;
 namespace Ha.Web.Tests;
 
 /// <summary>What the overview reads from an API, rendered without a browser.</summary>
-public sealed class OverviewDataTests : IAsyncLifetime, IDisposable
+public sealed class OverviewDataTests : IAsyncLifetime
 {
     private static readonly ClusterSnapshot Cluster = SampleTopology.Cluster(Then);
 
@@ -16,7 +16,7 @@ public sealed class OverviewDataTests : IAsyncLifetime, IDisposable
     private ApiEndpoint endpoint = default!;
     private ApiReader reader = default!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         api = await FakeApi.StartAsync(Cluster);
         api.Balancer.Services = SampleTopology.Services(2);
@@ -26,10 +26,9 @@ public sealed class OverviewDataTests : IAsyncLifetime, IDisposable
         reader = new(new(FakeApi.DefaultToken), [endpoint], () => endpoint, TimeProvider.System);
     }
 
-    public async Task DisposeAsync() => await api.DisposeAsync();
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await api.DisposeAsync();
         endpoint.Dispose();
         Directory.Delete(folder, recursive: true);
     }

@@ -10,7 +10,7 @@ namespace Ha.Web.Tests;
 /// <summary>Signing in with the real ha-web, a real ha-api and a real OpenID Connect provider.</summary>
 [Collection(InTheBrowser.Name)]
 [Trait(Category.Name, Category.Extended)]
-public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposable
+public sealed class SignInTests(Browser browser) : IAsyncLifetime
 {
     private const string Password = "correct horse battery";
     private const string ClientSecret = "a secret: with+special/characters";
@@ -26,7 +26,7 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
     private Uri apiAddress = default!;
     private string token = "";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         var runtime = Path.Combine(directory, "run");
         agent = new FakeAgent(runtime, snapshot: SampleCluster.AtRest("s1", DateTimeOffset.UtcNow));
@@ -40,8 +40,6 @@ public sealed class SignInTests(Browser browser) : IAsyncLifetime, IAsyncDisposa
         await api.ReadAfterAsync("Now listening on");
         token = (await File.ReadAllTextAsync(Path.Combine(directory, "state", "api", "first-token"))).Trim();
     }
-
-    Task IAsyncLifetime.DisposeAsync() => DisposeAsync().AsTask();
 
     public async ValueTask DisposeAsync()
     {

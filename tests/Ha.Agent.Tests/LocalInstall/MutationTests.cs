@@ -14,7 +14,6 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
 using Ha.Tests;
-using Xunit.Abstractions;
 using static Ha.Agent.Tests.LocalInstall.InstalledServices;
 using static Ha.Agent.Tests.LocalInstall.RehearsedNode;
 

@@ -5,7 +5,6 @@ using Ha.Agent.LoadBalancing.Services;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Tests;
-using Xunit.Abstractions;
 using static Ha.Agent.Tests.LocalInstall.InstalledServices;
 using static Ha.Agent.Tests.LocalInstall.RehearsedNode;
 

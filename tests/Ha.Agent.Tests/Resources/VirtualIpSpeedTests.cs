@@ -6,7 +6,6 @@ using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
 using Ha.Core.Driver;
 using Ha.Core.Model;
-using Xunit.Abstractions;
 
 namespace Ha.Agent.Tests.Resources;
 

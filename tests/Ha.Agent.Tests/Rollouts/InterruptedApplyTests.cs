@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Ha.Agent.ManagedFiles.Rollouts;
 using Ha.Agent.Tests.Hosts;
 using Ha.Core.Contracts;
-using Xunit.Abstractions;
 
 namespace Ha.Agent.Tests.Rollouts;
 

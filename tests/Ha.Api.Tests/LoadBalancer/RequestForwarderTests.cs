@@ -29,9 +29,9 @@ public sealed class RequestForwarderTests : IAsyncLifetime
     private List<string[]> Received =>
         [.. (File.Exists(LogFile) ? File.ReadAllText(LogFile) : "").Split('\n')[..^1].Select(line => line.Split('\t'))];
 
-    public async Task InitializeAsync() => api = await ApiApplication.StartAsync();
+    public async ValueTask InitializeAsync() => api = await ApiApplication.StartAsync();
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await api.DisposeAsync();
         StopRsyslog();

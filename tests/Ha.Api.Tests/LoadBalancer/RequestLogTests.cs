@@ -15,14 +15,14 @@ public sealed class RequestLogTests : IAsyncLifetime
 
     private LoggingNode s1 = null!, s2 = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (s1, s2) = (await LoggingNode.StartAsync("s1"), await LoggingNode.StartAsync("s2"));
         s1.Api.Agent.Peers.Add(s2.Api.Agent);
         s2.Api.Agent.Peers.Add(s1.Api.Agent);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await s1.DisposeAsync();
         await s2.DisposeAsync();

@@ -21,7 +21,7 @@ public sealed class SingleSignOnTests : IAsyncLifetime
     private ApiApplication s1 = null!;
     private SingleSignOnSettings settings = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (provider, s1) = (await MockProvider.StartAsync(), await StartNodeAsync("s1"));
         settings = new()
@@ -32,7 +32,7 @@ public sealed class SingleSignOnTests : IAsyncLifetime
         await Configure(s1, settings with { ClientSecret = Secret }).ReadAsync<SingleSignOnStatus>();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await s1.DisposeAsync();
         await provider.DisposeAsync();

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Numerics;
 using Ha.Api.Monitoring.Statistics;
 using Microsoft.Extensions.DependencyInjection;
-using Xunit.Abstractions;
 
 namespace Ha.Api.Tests.Statistics;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Ha.Core.Engine.Fencing;
 using Ha.Core.Model.Safety;
-using Xunit.Abstractions;
 
 namespace Ha.Core.Tests.Fencing;
 

@@ -1,7 +1,6 @@
 using Ha.Core.Catalog;
 using Ha.Core.Engine.Fencing;
 using Ha.Tests;
-using Xunit.Abstractions;
 
 namespace Ha.Core.Tests.Fencing;
 

@@ -1,5 +1,4 @@
 using Ha.Core.Engine.Fencing;
-using Xunit.Abstractions;
 using static Ha.Core.Tests.Fencing.AuthorityTableTests;
 
 namespace Ha.Core.Tests.Fencing;

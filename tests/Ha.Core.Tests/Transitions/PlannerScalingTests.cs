@@ -1,5 +1,4 @@
 using Ha.Tests;
-using Xunit.Abstractions;
 
 namespace Ha.Core.Tests.Transitions;
 

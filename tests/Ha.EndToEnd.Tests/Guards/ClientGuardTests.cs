@@ -9,7 +9,6 @@ using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
 using Ha.Lab.Running;
 using Microsoft.Playwright;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests.Guards;
 

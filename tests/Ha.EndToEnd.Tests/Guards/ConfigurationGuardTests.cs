@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Ha.Core.Contracts;
 using Ha.Lab.Clusters;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests.Guards;
 

@@ -5,7 +5,6 @@ using Ha.Core.Contracts;
 using Ha.Lab;
 using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
-using Xunit.Abstractions;
 
 namespace Ha.EndToEnd.Tests.Guards;
 
@@ -38,7 +37,7 @@ public sealed class GuardedScene : IAsyncLifetime
 
     internal Laboratory Lab => scene.Cluster.Lab;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         scene = await DashboardScene.OpenAsync(Timers, static node =>
         {
@@ -50,7 +49,7 @@ public sealed class GuardedScene : IAsyncLifetime
         _watches = [.. scene.Cluster.Nodes.Select(node => (node, new PauseWatch(node)))];
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (var (_, pauses) in _watches) pauses.Dispose();
         await scene.DisposeAsync();

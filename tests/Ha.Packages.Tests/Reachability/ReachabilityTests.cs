@@ -3,7 +3,6 @@ using Ha.Lab.Clusters;
 using Ha.Lab.Hosts;
 using Ha.Lab.LoadBalancing;
 using Ha.Lab.Troubles;
-using Xunit.Abstractions;
 
 namespace Ha.Packages.Tests.Reachability;
 
