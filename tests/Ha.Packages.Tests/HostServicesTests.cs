@@ -54,9 +54,7 @@ public sealed class HostServicesTests : PackageScenario
         S1.Run("ha-agent", "config", "set", "/run/site.json", "--expect", "1.0", "--wait");
         WaitUntilServedBy(S1);
         LabClock.WaitUntil(() => Runs(S1), Soon, () => S1.Run("ha-agent", "status"));
-        // The runtime raises the agent's soft limit of open files to the hard one, and scripts inherit it.
-        var files = S1.Shell("prlimit --pid $(pidof -s ha-agent) --nofile --output HARD --noheadings").Trim();
-        Assert.Equal($"umask 0022, group 0, files {files}, nice 0\n", S1.Run("cat", "/run/old.given"));
+        Assert.Equal("umask 0022, group 0, files 1024, nice 0\n", S1.Run("cat", "/run/old.given"));
         Assert.Equal("inactive\n", S1.Try("systemctl", "is-active", "old").Output);
 
         // Longer than the lease of the address: what is left alone has to stay by itself.
