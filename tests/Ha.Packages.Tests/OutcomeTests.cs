@@ -24,7 +24,7 @@ public sealed class OutcomeTests : PackageScenario
         FencingTokenIsValidOnBothNodes();
         DifferingFilesAreAWarning_AndTheLineIsShown();
         MissingFrontendIsAWarning();
-        StandbyIsRolledBack_WhenTheOtherNodeCannotStartHaproxy();
+        StandbyIsRejected_WhenTheOtherNodeCannotStartHaproxy();
         NodeFailureIsNotListed_OnceTheNodeIsBack();
     }
 
@@ -61,7 +61,7 @@ public sealed class OutcomeTests : PackageScenario
     }
 
     // The files are valid and equal, so only the start itself reveals the fault.
-    private void StandbyIsRolledBack_WhenTheOtherNodeCannotStartHaproxy()
+    private void StandbyIsRejected_WhenTheOtherNodeCannotStartHaproxy()
     {
         S2.Shell($"mkdir -p {DropIns}; printf '[Service]\\nExecStartPre=/bin/false\\n' >{DropIns}/fail.conf");
         S2.Shell("systemctl daemon-reload; kill -KILL $(pidof haproxy)");
@@ -71,7 +71,7 @@ public sealed class OutcomeTests : PackageScenario
         var began = LabClock.Now;
         var standby = S1.Try("ha-agent", "standby", "--wait");
 
-        Assert.True(standby.ExitCode == 1, standby.ToString());
+        Assert.True(standby.ExitCode == 4, standby.ToString());
         Assert.DoesNotContain(Lab.Vip.Ownership.Changes, change => change.At >= began);
         Assert.Contains("s2", standby.Error, Ordinal);
         WaitUntilServedBy(S1);

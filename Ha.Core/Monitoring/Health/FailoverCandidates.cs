@@ -82,6 +82,11 @@ public static class FailoverCandidates
         NodeState.Unknown => Absent(node.Name, CandidateNeverSeen(node.Name)),
     };
 
+    /// <summary>A clone that the group needs has failed on a node that lacks the group; null otherwise.</summary>
+    internal static FailoverCandidate? FailedClone(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
+        group.ActiveOn.Contains(node) ? null : cluster.Groups.Where(clone => group.Needs.Contains(clone.Id))
+            .Select(clone => Instance(clone, node)).FirstOrDefault(static found => found?.NeedsRepair == true);
+
     private static FailoverCandidate Absent(string node, Message obstacle) =>
         new(node, obstacle) { Remedy = RemedyCheckNode(node) };
 

@@ -1,6 +1,6 @@
 namespace Ha.Core.Monitoring.Health;
 
-/// <summary>The faults of a standby that the test after a planned move would not find.</summary>
+/// <summary>The known faults of a standby for which a planned move is not even begun.</summary>
 public static class UnfitTargets
 {
     /// <summary>Rejects a command that can move a group only to such nodes, unless it is forced and can succeed.
@@ -24,12 +24,15 @@ public static class UnfitTargets
             ? new(RejectionCode.ServiceWouldStop, $"{first}; --force proceeds regardless") : null;
     }
 
-    private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
-        (MissingRoutes.OfStandby(cluster, group, node) ?? MissingRoutes.WithSmallerMtu(cluster, group, node))
-            is { } unfit ? $"{unfit.Against}; {unfit.Remedy}"
-        : FindingProblems.Find(cluster, ServiceFinding.ForwardingAtRisk, node) is { } blocked
+    private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node)
+    {
+        var unfit = FailoverCandidates.FailedClone(cluster, group, node)
+            ?? MissingRoutes.OfStandby(cluster, group, node) ?? MissingRoutes.WithSmallerMtu(cluster, group, node);
+        if (unfit is not null) return $"{unfit.Against}; {unfit.Remedy}";
+        return FindingProblems.Find(cluster, ServiceFinding.ForwardingAtRisk, node) is { } blocked
             && !group.ActiveOn.Contains(node) && cluster.Services.Any(service => ServiceName.Carries(group, service))
             ? $"{blocked.Sentence}; {blocked.Remedy}" : null;
+    }
 
     private static IEnumerable<string> TargetsOf(OperatorCommand command, ClusterSnapshot cluster, GroupSnapshot group)
     {

@@ -82,6 +82,29 @@ public sealed class OutcomeScenarios
             string.Join('\n', cluster["s1"].Events.Select(static raised => $"{raised.Severity} {raised.Sentence}")));
     }
 
+    // The failed instance passes through several states between two attempts, and each node has its own snapshot.
+    [Theory]
+    [InlineData(CommandKind.Standby)]
+    [InlineData(CommandKind.Takeover)]
+    [InlineData(CommandKind.Move)]
+    public void CloneHasFailedOnTheOtherNode_AMoveThereIsRejectedAtAnyTime_UnlessItIsForced(CommandKind kind)
+    {
+        var command = Ask(kind) with { Node = kind == CommandKind.Standby ? "s1" : "s2", Group = Address, To = "s2" };
+        Assert.Null(UnfitTargets.Refuse(command, Warm()["s1"].Snapshot));
+        var cluster = WarmWithFailureOnS2();
+        cluster["s2"].Takes = static run => run.Kind is OperationKind.Start or OperationKind.Stop ? Second / 4 : null;
+
+        for (var tenth = 0; tenth < 100; tenth++)
+        {
+            cluster.Run(Second / 10);
+            Assert.All(cluster.Names, name => Assert.Equal(
+                RejectionCode.ServiceWouldStop, UnfitTargets.Refuse(command, cluster[name].Snapshot)?.Code));
+        }
+
+        Assert.Null(UnfitTargets.Refuse(command with { Force = true }, cluster["s1"].Snapshot));
+        Assert.Null(UnfitTargets.Refuse(Ask(CommandKind.Standby) with { Node = "s2" }, cluster["s1"].Snapshot));
+    }
+
     [Theory]
     [InlineData(500)]
     [InlineData(1400)]
