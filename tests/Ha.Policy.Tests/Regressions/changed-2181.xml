@@ -1,0 +1,209 @@
+<cib crm_feature_set="3.0.14" validate-with="pacemaker-3.9" epoch="1" num_updates="1" admin_epoch="0" have-quorum="1" dc-uuid="1" execution-date="2000000">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="options">
+        <nvpair id="option-no-quorum-policy" name="no-quorum-policy" value="ignore" />
+        <nvpair id="option-stonith-enabled" name="stonith-enabled" value="true" />
+      </cluster_property_set>
+    </crm_config>
+    <nodes>
+      <node id="1" uname="n1">
+        <instance_attributes id="attributes-n1"></instance_attributes>
+      </node>
+      <node id="2" uname="n2">
+        <instance_attributes id="attributes-n2"></instance_attributes>
+      </node>
+      <node id="3" uname="n3">
+        <instance_attributes id="attributes-n3"></instance_attributes>
+      </node>
+      <node id="4" uname="n4">
+        <instance_attributes id="attributes-n4"></instance_attributes>
+      </node>
+    </nodes>
+    <resources>
+      <primitive id="r1" class="ocf" provider="pacemaker" type="Dummy">
+        <instance_attributes id="r1-ia">
+          <nvpair id="r1-state" name="state" value="x" />
+        </instance_attributes>
+        <meta_attributes id="r1-meta">
+          <nvpair id="r1-meta-target-role" name="target-role" value="Started" />
+        </meta_attributes>
+        <operations>
+          <op id="r1-monitor-10" name="monitor" interval="10s" timeout="20s" />
+          <op id="r1-monitor-40" name="monitor" interval="50s" timeout="20s" on-fail="block" />
+          <op id="r1-monitor-0" name="monitor" interval="0s" timeout="20s" on-fail="ignore" />
+          <op id="r1-monitor-50" name="monitor" interval="50s" timeout="20s" role="Stopped" />
+        </operations>
+      </primitive>
+      <primitive id="r2" class="ocf" provider="pacemaker" type="Dummy">
+        <instance_attributes id="r2-ia">
+          <nvpair id="r2-state" name="state" value="x" />
+          <nvpair id="r2-fake" name="fake" value="1" />
+        </instance_attributes>
+        <meta_attributes id="r2-meta">
+          <nvpair id="r2-meta-resource-stickiness" name="resource-stickiness" value="-10" />
+          <nvpair id="r2-meta-multiple-active" name="multiple-active" value="stop_only" />
+        </meta_attributes>
+        <operations>
+          <op id="r2-monitor-0" name="monitor" interval="0s" timeout="20s" on-fail="block" />
+        </operations>
+      </primitive>
+      <group id="g3">
+        <primitive id="r4" class="ocf" provider="pacemaker" type="Dummy">
+          <meta_attributes id="r4-meta">
+            <nvpair id="r4-meta-multiple-active" name="multiple-active" value="stop_only" />
+          </meta_attributes>
+          <operations>
+            <op id="r4-start-0" name="start" interval="0s" timeout="20s" on-fail="ignore" />
+          </operations>
+        </primitive>
+        <primitive id="r5" class="ocf" provider="pacemaker" type="Dummy">
+          <operations>
+            <op id="r5-monitor-10" name="monitor" interval="10s" timeout="20s" on-fail="ignore" />
+            <op id="r5-stop-0" name="stop" interval="0s" timeout="20s" on-fail="ignore" />
+          </operations>
+        </primitive>
+        <primitive id="r6" class="ocf" provider="pacemaker" type="Dummy">
+          <operations>
+            <op id="r6-monitor-0" name="monitor" interval="0s" timeout="20s" on-fail="block" />
+          </operations>
+        </primitive>
+      </group>
+      <primitive id="Fencing" class="stonith" type="fence_xvm">
+        <operations>
+          <op id="Fencing-m" name="monitor" interval="60s" timeout="20s" />
+        </operations>
+      </primitive>
+    </resources>
+    <constraints>
+      <rsc_location id="lr" rsc="g3">
+        <rule id="lr-r" score-attribute="level">
+          <expression id="lr-e1" attribute="color" operation="not_defined" />
+          <expression id="lr-e2" attribute="level" operation="lte" value="2.5" />
+        </rule>
+      </rsc_location>
+      <rsc_order id="o2" first="g3" then="r1" kind="Mandatory" symmetrical="false" />
+      <rsc_order id="o1" first="r1" then="r2" kind="Mandatory" />
+    </constraints>
+    <rsc_defaults>
+      <meta_attributes id="defaults">
+        <nvpair id="default-resource-stickiness" name="resource-stickiness" value="1" />
+      </meta_attributes>
+    </rsc_defaults>
+  </configuration>
+  <status>
+    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+      <lrm id="1">
+        <lrm_resources>
+          <lrm_resource id="Fencing" type="fence_xvm" class="stonith">
+            <lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="1:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;1:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="Fencing_start_0" operation_key="Fencing_start_0" operation="start" crm_feature_set="3.0.14" transition-key="5:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;5:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="5" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="Fencing_monitor_60000" operation_key="Fencing_monitor_60000" operation="monitor" crm_feature_set="3.0.14" transition-key="6:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;6:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="6" rc-code="0" op-status="0" interval="60000" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+          </lrm_resource>
+          <lrm_resource id="r1" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r1_monitor_0" operation_key="r1_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="7:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;7:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="7" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r4" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r4_monitor_0" operation_key="r4_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="18:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;18:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="18" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r5" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r5_monitor_0" operation_key="r5_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="23:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;23:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="23" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="old" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="old_monitor_0" operation_key="old_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="36:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;36:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="36" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+    </node_state>
+    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member">
+      <lrm id="2">
+        <lrm_resources>
+          <lrm_resource id="Fencing" type="fence_xvm" class="stonith">
+            <lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="2:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;2:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="2" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r1" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r1_monitor_0" operation_key="r1_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="8:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;8:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="8" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r1_start_0" operation_key="r1_start_0" operation="start" crm_feature_set="3.0.14" transition-key="9:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;9:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="9" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="cf805b53ea6a500dc84813128e1563ad" op-force-restart=" state " op-restart-digest="cf805b53ea6a500dc84813128e1563ad" />
+            <lrm_rsc_op id="r1_monitor_10000" operation_key="r1_monitor_10000" operation="monitor" crm_feature_set="3.0.14" transition-key="10:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;10:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="10" rc-code="0" op-status="0" interval="10000" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="6558ae25c54299697e9a2b6a0f537d49" />
+            <lrm_rsc_op id="r1_monitor_40000" operation_key="r1_monitor_40000" operation="monitor" crm_feature_set="3.0.14" transition-key="11:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;11:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="11" rc-code="0" op-status="0" interval="40000" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="6558ae25c54299697e9a2b6a0f537d49" />
+          </lrm_resource>
+          <lrm_resource id="r2" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r2_monitor_0" operation_key="r2_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="15:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;15:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="15" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r2_start_0" operation_key="r2_start_0" operation="start" crm_feature_set="3.0.14" transition-key="16:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;16:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="16" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="cf805b53ea6a500dc84813128e1563ad" />
+          </lrm_resource>
+          <lrm_resource id="r4" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r4_monitor_0" operation_key="r4_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="19:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;19:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="19" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r5" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r5_start_0" operation_key="r5_start_0" operation="start" crm_feature_set="3.0.14" transition-key="24:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;24:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="24" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r5_stop_0" operation_key="r5_stop_0" operation="stop" crm_feature_set="3.0.14" transition-key="25:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;25:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="25" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r6" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r6_start_0" operation_key="r6_start_0" operation="start" crm_feature_set="3.0.14" transition-key="31:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;31:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="31" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r6_stop_0" operation_key="r6_stop_0" operation="stop" crm_feature_set="3.0.14" transition-key="32:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;32:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="32" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+      <transient_attributes id="2">
+        <instance_attributes id="status-n2">
+          <nvpair id="status-n2-shutdown" name="shutdown" value="1500000000" />
+        </instance_attributes>
+      </transient_attributes>
+    </node_state>
+    <node_state id="3" uname="n3" in_ccm="true" crmd="online" join="member" expected="member">
+      <lrm id="3">
+        <lrm_resources>
+          <lrm_resource id="Fencing" type="fence_xvm" class="stonith">
+            <lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="3:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;3:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="3" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r1" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r1_monitor_0" operation_key="r1_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="12:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;12:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="12" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r4" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r4_monitor_0" operation_key="r4_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="20:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;20:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="20" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r5" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r5_monitor_0" operation_key="r5_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="26:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;26:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="26" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r6" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r6_monitor_0" operation_key="r6_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="33:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;33:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="33" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r6_start_0" operation_key="r6_start_0" operation="start" crm_feature_set="3.0.14" transition-key="34:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;34:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="34" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+      <transient_attributes id="3">
+        <instance_attributes id="status-n3"></instance_attributes>
+      </transient_attributes>
+    </node_state>
+    <node_state id="4" uname="n4" in_ccm="true" crmd="online" join="member" expected="member">
+      <lrm id="4">
+        <lrm_resources>
+          <lrm_resource id="Fencing" type="fence_xvm" class="stonith">
+            <lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="4:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;4:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="4" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r1" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r1_start_0" operation_key="r1_start_0" operation="start" crm_feature_set="3.0.14" transition-key="13:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;13:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="13" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="cf805b53ea6a500dc84813128e1563ad" op-force-restart=" state " op-restart-digest="cf805b53ea6a500dc84813128e1563ad" />
+            <lrm_rsc_op id="r1_stop_0" operation_key="r1_stop_0" operation="stop" crm_feature_set="3.0.14" transition-key="14:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;14:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="14" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r2" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r2_monitor_0" operation_key="r2_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="17:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;17:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="17" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r4" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r4_monitor_0" operation_key="r4_monitor_0" operation="monitor" crm_feature_set="3.0.14" transition-key="21:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:7;21:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="21" rc-code="7" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r4_start_0" operation_key="r4_start_0" operation="start" crm_feature_set="3.0.14" transition-key="22:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;22:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="22" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+          <lrm_resource id="r5" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r5_start_0" operation_key="r5_start_0" operation="start" crm_feature_set="3.0.14" transition-key="27:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;27:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="27" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+            <lrm_rsc_op id="r5_monitor_10000" operation_key="r5_monitor_10000" operation="monitor" crm_feature_set="3.0.14" transition-key="28:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;28:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="28" rc-code="0" op-status="0" interval="10000" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+          </lrm_resource>
+          <lrm_resource id="r6" type="Dummy" class="ocf" provider="pacemaker">
+            <lrm_rsc_op id="r6_start_0" operation_key="r6_start_0" operation="start" crm_feature_set="3.0.14" transition-key="35:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" transition-magic="0:0;35:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee" call-id="35" rc-code="0" op-status="0" interval="0" last-rc-change="1000" exec-time="1" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+      <transient_attributes id="4">
+        <instance_attributes id="status-n4"></instance_attributes>
+      </transient_attributes>
+    </node_state>
+  </status>
+</cib>

@@ -1,0 +1,260 @@
+<cib crm_feature_set="3.0.14" validate-with="pacemaker-3.9" epoch="1" num_updates="1" admin_epoch="0"
+  have-quorum="1" dc-uuid="1" execution-date="2000000">
+<configuration><crm_config><cluster_property_set id="options">
+<nvpair id="option-no-quorum-policy" name="no-quorum-policy" value="stop"/>
+<nvpair id="option-stonith-enabled" name="stonith-enabled" value="true"/>
+<nvpair id="option-concurrent-fencing" name="concurrent-fencing" value="false"/>
+</cluster_property_set></crm_config>
+<nodes>
+<node id="1" uname="n2"><instance_attributes id="attributes-n2"><nvpair id="node-n2-color" name="color" value="blue"/></instance_attributes></node>
+<node id="2" uname="n1"><instance_attributes id="attributes-n1"></instance_attributes></node>
+</nodes>
+<resources>
+<primitive id="r1" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r1-monitor-10" name="monitor" interval="10s" timeout="20s"  /><op id="r1-start-0" name="start" interval="0s" timeout="20s"  on-fail="ignore"/></operations></primitive>
+<group id="g2">
+<primitive id="r3" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r3-monitor-10" name="monitor" interval="10s" timeout="20s"  /></operations></primitive>
+<primitive id="r4" class="ocf" provider="pacemaker" type="Dummy"><meta_attributes id="r4-meta"><nvpair id="r4-meta-resource-stickiness" name="resource-stickiness" value="50"/></meta_attributes><operations><op id="r4-stop-0" name="stop" interval="0s" timeout="20s"  on-fail="block"/></operations></primitive>
+<primitive id="r5" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r5-monitor-10" name="monitor" interval="10s" timeout="20s"  /></operations></primitive>
+</group>
+<group id="g6">
+<primitive id="r7" class="ocf" provider="pacemaker" type="Dummy"></primitive>
+<primitive id="r8" class="ocf" provider="pacemaker" type="Dummy"><meta_attributes id="r8-meta"><nvpair id="r8-meta-failure-timeout" name="failure-timeout" value="3600"/></meta_attributes><operations><op id="r8-monitor-10" name="monitor" interval="10s" timeout="20s"  /><op id="r8-start-0" name="start" interval="0s" timeout="20s"  on-fail="ignore"/></operations></primitive>
+</group>
+<clone id="c9"><primitive id="r10" class="ocf" provider="pacemaker" type="Dummy"><meta_attributes id="r10-meta"><nvpair id="r10-meta-migration-threshold" name="migration-threshold" value="2"/></meta_attributes><operations><op id="r10-monitor-10" name="monitor" interval="10s" timeout="20s"  /><op id="r10-monitor-0" name="monitor" interval="0s" timeout="20s"  on-fail="ignore"/></operations></primitive></clone>
+<clone id="c11"><primitive id="r12" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="r12-ia"><nvpair id="r12-state" name="state" value="x"/>
+</instance_attributes><operations><op id="r12-monitor-10" name="monitor" interval="10s" timeout="20s"  /></operations></primitive></clone>
+<primitive id="Fencing" class="stonith" type="fence_xvm">
+
+<operations><op id="Fencing-m" name="monitor" interval="60s" timeout="20s"/></operations>
+</primitive>
+</resources>
+<constraints>
+<rsc_location id="l2" rsc="g6" node="n2" score="-INFINITY"/>
+<rsc_location id="l1" rsc="r5"><rule id="l1-r" score="100"><expression id="l1-e"
+  attribute="#uname" operation="eq" value="red"/></rule>
+</rsc_location>
+<rsc_location id="lr" rsc="g2" node="n2" score="200" resource-discovery="exclusive"/>
+<rsc_colocation id="t2" rsc="c9" with-rsc="r1"  score="INFINITY"/>
+<rsc_colocation id="t1" rsc="r1" with-rsc="c11"  score="INFINITY"/>
+<rsc_order id="os" ><resource_set id="os1"><resource_ref id="g2"/></resource_set><resource_set id="os2" sequential="false"><resource_ref id="c9"/><resource_ref id="c11"/></resource_set></rsc_order>
+</constraints>
+<rsc_defaults><meta_attributes id="defaults"><nvpair id="default-resource-stickiness" name="resource-stickiness" value="1"/>
+</meta_attributes></rsc_defaults></configuration>
+<status>
+<node_state id="1" uname="n2" in_ccm="true" crmd="online" join="member" expected="member" ><lrm id="1"><lrm_resources>
+<lrm_resource id="Fencing" type="fence_xvm" class="stonith" >
+<lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="1:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;1:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="1" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="Fencing_start_0" operation_key="Fencing_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="3:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;3:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="3" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="Fencing_monitor_60000" operation_key="Fencing_monitor_60000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="4:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;4:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="4" rc-code="0" op-status="0"
+  interval="60000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+</lrm_resource>
+<lrm_resource id="r1" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r1_monitor_0" operation_key="r1_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="5:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;5:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="5" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r3" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r3_monitor_0" operation_key="r3_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="7:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;7:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="7" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r4" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r4_monitor_0" operation_key="r4_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="10:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;10:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="10" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r5" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r5_start_0" operation_key="r5_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="12:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="-1:193;12:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="-1" rc-code="193" op-status="-1"
+  interval="0" last-rc-change="1999990" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r7" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r7_monitor_0" operation_key="r7_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="16:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;16:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="16" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r7_start_0" operation_key="r7_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="17:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;17:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="17" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r8" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r8_start_0" operation_key="r8_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="19:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;19:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="19" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r10" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r10_monitor_0" operation_key="r10_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="22:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;22:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="22" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r10_start_0" operation_key="r10_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="23:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;23:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="23" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r10_monitor_10000" operation_key="r10_monitor_10000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="24:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;24:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="24" rc-code="0" op-status="0"
+  interval="10000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+</lrm_resource>
+<lrm_resource id="r12" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r12_start_0" operation_key="r12_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="27:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;27:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="27" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="cf805b53ea6a500dc84813128e1563ad" op-force-restart=" state " op-restart-digest="cf805b53ea6a500dc84813128e1563ad"/>
+<lrm_rsc_op id="r12_monitor_10000" operation_key="r12_monitor_10000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="28:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;28:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="28" rc-code="0" op-status="0"
+  interval="10000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="6558ae25c54299697e9a2b6a0f537d49" />
+</lrm_resource>
+</lrm_resources></lrm>
+<transient_attributes id="1"><instance_attributes id="status-n2"></instance_attributes></transient_attributes></node_state>
+<node_state id="2" uname="n1" in_ccm="true" crmd="online" join="member" expected="member" ><lrm id="2"><lrm_resources>
+<lrm_resource id="Fencing" type="fence_xvm" class="stonith" >
+<lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="2:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;2:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="2" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r1" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r1_monitor_0" operation_key="r1_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="6:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;6:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="6" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r3" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r3_start_0" operation_key="r3_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="8:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;8:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="8" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r3_monitor_10000" operation_key="r3_monitor_10000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="9:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;9:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="9" rc-code="0" op-status="0"
+  interval="10000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+</lrm_resource>
+<lrm_resource id="r4" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r4_monitor_0" operation_key="r4_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="11:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;11:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="11" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r5" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r5_monitor_0" operation_key="r5_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="13:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;13:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="13" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r5_start_0" operation_key="r5_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="14:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;14:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="14" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r5_monitor_10000" operation_key="r5_monitor_10000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="15:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;15:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="15" rc-code="0" op-status="0"
+  interval="10000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+</lrm_resource>
+<lrm_resource id="r7" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r7_monitor_0" operation_key="r7_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="18:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;18:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="18" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r8" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r8_start_0" operation_key="r8_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="20:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;20:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="20" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r8_stop_0" operation_key="r8_stop_0"
+  operation="stop" crm_feature_set="3.0.14" transition-key="21:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;21:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="21" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+<lrm_resource id="r10" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r10_start_0" operation_key="r10_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="25:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;25:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="25" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="r10_monitor_10000" operation_key="r10_monitor_10000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="26:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;26:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="26" rc-code="0" op-status="0"
+  interval="10000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+</lrm_resource>
+<lrm_resource id="r12" type="Dummy" class="ocf" provider="pacemaker" >
+<lrm_rsc_op id="r12_start_0" operation_key="r12_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="29:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="6:3;29:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="29" rc-code="3" op-status="6"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+</lrm_resources></lrm>
+<transient_attributes id="2"><instance_attributes id="status-n1"><nvpair id="status-n1-fail-count-r12#start_0" name="fail-count-r12#start_0" value="INFINITY"/><nvpair id="status-n1-last-failure-r12#start_0" name="last-failure-r12#start_0" value="1000"/></instance_attributes></transient_attributes></node_state>
+</status></cib>

@@ -1,0 +1,64 @@
+<cib crm_feature_set="3.0.14" validate-with="pacemaker-3.9" epoch="1" num_updates="1" admin_epoch="0"
+  have-quorum="1" dc-uuid="1" execution-date="2000000">
+<configuration><crm_config><cluster_property_set id="options">
+<nvpair id="option-no-quorum-policy" name="no-quorum-policy" value="ignore"/>
+<nvpair id="option-stonith-enabled" name="stonith-enabled" value="true"/>
+<nvpair id="option-priority-fencing-delay" name="priority-fencing-delay" value="15s"/>
+</cluster_property_set></crm_config>
+<nodes>
+<node id="1" uname="n1"><instance_attributes id="attributes-n1"><nvpair id="node-n1-color" name="color" value="red"/></instance_attributes></node>
+<node id="2" uname="n2"><instance_attributes id="attributes-n2"><nvpair id="node-n2-color" name="color" value="red"/></instance_attributes></node>
+</nodes>
+<resources>
+<primitive id="r1" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r1-monitor-10" name="monitor" interval="10s" timeout="20s"  on-fail="restart"/></operations></primitive>
+<clone id="c2"><group id="g3">
+<primitive id="r4" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r4-monitor-10" name="monitor" interval="10s" timeout="20s"  /></operations></primitive>
+<primitive id="r5" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r5-monitor-10" name="monitor" interval="10s" timeout="20s"  /></operations></primitive>
+</group></clone>
+<clone id="c6"><meta_attributes id="c6-meta"><nvpair id="c6-meta-interleave" name="interleave" value="true"/></meta_attributes><primitive id="r7" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="r7-monitor-10" name="monitor" interval="10s" timeout="20s"  /></operations></primitive></clone>
+<primitive id="Fencing" class="stonith" type="fence_xvm">
+
+<operations><op id="Fencing-m" name="monitor" interval="60s" timeout="20s"/></operations>
+</primitive>
+</resources>
+<constraints>
+<rsc_order id="o1" first="c2" then="c6" kind="Mandatory"  />
+</constraints>
+<rsc_defaults><meta_attributes id="defaults">
+</meta_attributes></rsc_defaults></configuration>
+<status>
+<node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member" ><lrm id="1"><lrm_resources>
+<lrm_resource id="Fencing" type="fence_xvm" class="stonith" >
+<lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="1:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;1:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="1" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="Fencing_start_0" operation_key="Fencing_start_0"
+  operation="start" crm_feature_set="3.0.14" transition-key="3:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;3:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="3" rc-code="0" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+<lrm_rsc_op id="Fencing_monitor_60000" operation_key="Fencing_monitor_60000"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="4:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:0;4:1:0:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="4" rc-code="0" op-status="0"
+  interval="60000" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="4811cef7f7f94e3a35a70be7916cb2fd" />
+</lrm_resource>
+</lrm_resources></lrm>
+<transient_attributes id="1"><instance_attributes id="status-n1"><nvpair id="status-n1-standby" name="standby" value="true"/></instance_attributes></transient_attributes></node_state>
+<node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member" ><lrm id="2"><lrm_resources>
+<lrm_resource id="Fencing" type="fence_xvm" class="stonith" >
+<lrm_rsc_op id="Fencing_monitor_0" operation_key="Fencing_monitor_0"
+  operation="monitor" crm_feature_set="3.0.14" transition-key="2:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  transition-magic="0:7;2:1:7:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee"
+  call-id="2" rc-code="7" op-status="0"
+  interval="0" last-rc-change="1000" exec-time="1" queue-time="0"
+  op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
+</lrm_resource>
+</lrm_resources></lrm>
+<transient_attributes id="2"><instance_attributes id="status-n2"></instance_attributes></transient_attributes></node_state>
+</status></cib>
