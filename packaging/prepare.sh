@@ -7,10 +7,13 @@ lab_packages=(haproxy iproute2 iputils-arping iputils-ping nftables procps util-
 # What its systemd hosts need too. They reach no mirror, so this includes all that the package recommends.
 read -ra server_packages <<<"ca-certificates curl nftables systemd $(sed -n 's/,//g; s/^Recommends://p' \
     "$root/packaging/debian/control")"
+# The number of builds of each program that the user's cache keeps.
+cached_programs=4
 
 need_root() {
     if [ "$(id -u)" -ne 0 ]; then
         echo "$0: must be run as root, to install packages and create namespaces, addresses and mounts" >&2
+        echo "$0: repeat it as: sudo env PATH=\"\$PATH\" $0 ..." >&2
         exit 2
     fi
 }
@@ -179,15 +182,44 @@ publish_native() {
     done
 }
 
-# publish_one PROJECT NAME OPTION... : for this machine's architecture, from the assemblies of publish_programs.
+# publish_one PROJECT NAME OPTION... : for this machine's architecture, from the assemblies of publish_programs. That
+# takes minutes, so all clones share the last results through the user's cache, under the hash of their inputs.
 publish_one() {
-    local project=$1 name=$2
+    local project=$1 name=$2 target=$root/artifacts/programs/$2 hash
+    local cache=${XDG_CACHE_HOME:-$HOME/.cache}/ha-appliance/programs/$name
     shift 2
-    unless_current "$root/artifacts/programs/$name.stamp" "$(sources_of "$project")" \
-        "compiling $name ahead of time" compile publish "$root/$project" -c Release -r "$(runtime_identifier)" \
-        --no-dependencies -p:BuildProjectReferences=false -p:ReuseCompilation=true -p:ProduceReferenceAssembly=false \
-        -o "$root/artifacts/programs/$name" "$@"
+    hash=$(hash_inputs "$project" "$@") || return
+    if [ ! -d "$cache/$hash" ]; then
+        rm -rf "$target"
+        step "compiling $name ahead of time" compile publish "$root/$project" -c Release -r "$(runtime_identifier)" \
+            --no-dependencies -p:BuildProjectReferences=false -p:ReuseCompilation=true \
+            -p:ProduceReferenceAssembly=false -o "$target" "$@" || return
+        if [ "$hash" != "$(hash_inputs "$project" "$@")" ]; then
+            echo "$0: the code of $name changed while it was compiled; run this again" >&2
+            return 1
+        fi
+        mkdir -p "$cache" && cp -r "$target" "$cache/$hash.$$" && mv -T "$cache/$hash.$$" "$cache/$hash" || return
+    elif [ "$(cat "$target/../$name.hash" 2>/dev/null)" != "$hash" ] || [ ! -d "$target" ]; then
+        rm -rf "$target" && mkdir -p "$target" && cp -r "$cache/$hash/." "$target" || return
+    fi
+    echo "$hash" >"$target/../$name.hash"
+    # The tests reject a program that is older than its code.
+    touch "$target"/* "$cache/$hash"
+    find "$cache" -mindepth 1 -maxdepth 1 -printf '%T@ %p\n' | sort -rn | sed "1,${cached_programs}d; s/^[^ ]* //" |
+        xargs -r -d '\n' rm -rf
 }
+
+# hash_inputs PROJECT OPTION... : covers its code, its options, and the compilers and the C library of this machine.
+hash_inputs() (
+    set -o pipefail
+    cd "$root"
+    {
+        echo "$@" && runtime_identifier && dotnet --version
+        dpkg-query -W binutils gcc libc6 2>/dev/null || true
+        sources_of "$1" | xargs -I{} -d ' ' find {} -name node_modules -prune -o -type f -print | LC_ALL=C sort -u |
+            xargs -d '\n' sha256sum Directory.* global.json packaging/prepare.sh packaging/{systemd,examples}/*
+    } | sha256sum | cut -c1-20
+)
 
 # use_native_lab : builds all programs ahead of time, makes the lab use them, and sets $lab to its assembly.
 use_native_lab() {

@@ -112,7 +112,7 @@ write_licences() {
         printf 'HaAppliance itself: HaAppliance.txt; .NET: dotnet-LICENSE.txt, dotnet-notices.txt\n'
         printf 'The editor of the dashboard: CodeMirror.txt; its charts: uPlot.txt\n'
         printf 'Bundled third-party packages:\n\n'
-        find "$root"/artifacts/programs/ha-{api,web} "$root"/artifacts/bin/Ha.Agent/release_* \
+        find "$root"/artifacts/programs/ha-{api,web} "$root"/artifacts/publish/Ha.Agent \
             -name '*.deps.json' -exec grep -hB 1 '"type": "package"' {} + |
             sed -n 's/^ *"\(.*\)\/\(.*\)": {/\1 \2/p' | sort -u |
             while read -r name version; do
