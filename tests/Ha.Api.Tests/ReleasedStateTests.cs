@@ -132,10 +132,11 @@ public sealed class ReleasedStateTests
     }
 
     [Theory]
-    [InlineData("ec1721ea", 188, 17, 11)]
-    [InlineData("d9006713", 309, 23, 13)]
+    [InlineData("ec1721ea", "anna oscar", 188, 17, 11)]
+    [InlineData("d9006713", "anna oscar", 309, 23, 13)]
+    [InlineData("ea04d9aa", "anna lena oscar", 294, 22, 15)]
     public async Task OfLaterReleases_UsersReceiversAndTheirHistory_AreThere(
-        string release, int events, int operations, int audited)
+        string release, string users, int events, int operations, int audited)
     {
         await using var api = await ApiApplication.StartAsync(
             ["--Api:HistoryDays=36500"], withAgent: false, before: api => Restore(api, release));
@@ -143,7 +144,7 @@ public sealed class ReleasedStateTests
             "/auth/v1/password", CommandTests.Json("""{"name":"anna","password":"correct horse battery"}"""));
         using var anna = api.NewClient((string?)JsonNode.Parse(await signIn.Content.ReadAsStringAsync())!["token"]);
 
-        Assert.Equal(["anna", "oscar"], (await ItemsAsync("accounts")).Select(static user => $"{user!["name"]}"));
+        Assert.Equal(users.Split(' '), (await ItemsAsync("accounts")).Select(static user => $"{user!["name"]}"));
         Assert.Equal(["chat", "pager"], (await ItemsAsync("webhooks")).Select(static one => $"{one!["name"]}").Order());
         Assert.Equal(events, (await ItemsAsync("events?limit=500")).Count);
         Assert.Equal(operations, (await ItemsAsync("operations")).Count);
@@ -154,12 +155,29 @@ public sealed class ReleasedStateTests
             JsonNode.Parse(await anna.GetStringAsync($"/api/v1/{path}"))!["items"]!.AsArray();
     }
 
-    // They expire by the clock, so REST would not list them.
     [Fact]
-    public async Task OfD9006713_Silences_AreThere()
+    public async Task OfEa04d9aa_LimitedUser_SignsIn_AndKeepsTheLimit()
     {
         await using var api = await ApiApplication.StartAsync(
-            withAgent: false, before: api => Restore(api, "d9006713"));
+            withAgent: false, before: api => Restore(api, "ea04d9aa"));
+        using var signIn = await api.Anonymous.PostAsync(
+            "/auth/v1/password", CommandTests.Json("""{"name":"lena","password":"a third password"}"""));
+        using var lena = api.NewClient((string?)JsonNode.Parse(await signIn.Content.ReadAsStringAsync())!["token"]);
+
+        var limit = JsonNode.Parse(await lena.GetStringAsync("/api/v1/session"))!["limit"];
+        using var audit = await lena.GetAsync("/api/v1/audit");
+
+        Assert.Equal("""{"services":["shop"],"hosts":["*.example.test"]}""", limit?.ToJsonString());
+        Assert.Equal(HttpStatusCode.Forbidden, audit.StatusCode);
+    }
+
+    // They expire by the clock, so REST would not list them.
+    [Theory]
+    [InlineData("d9006713")]
+    [InlineData("ea04d9aa")]
+    public async Task OfLaterReleases_Silences_AreThere(string release)
+    {
+        await using var api = await ApiApplication.StartAsync(withAgent: false, before: api => Restore(api, release));
         var silences = api.Parts.GetRequiredService<SilenceStore>().Known;
 
         Assert.Equal([(SilenceKind.Node, "s2", "new disk"), (SilenceKind.Service, "shop", "new shop")],

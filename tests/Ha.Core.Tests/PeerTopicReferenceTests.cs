@@ -26,9 +26,7 @@ public sealed class PeerTopicReferenceTests
     {
         var released = Repository.Files("tests/releases")
             .Where(static file => file.Contains("/peer-topics/", StringComparison.Ordinal))
-            .Select(Path.GetFileNameWithoutExtension)
-            .Except(["people", "webhooks", "client-looks"]) // only for nodes before 0.4.0
-            .Except(["incidents", "wildcard-ports"]).ToList(); // each release makes these observations itself
+            .Select(Path.GetFileNameWithoutExtension).ToList();
 
         Assert.NotEmpty(released);
         Assert.All(released, static name => Assert.NotNull(PeerTopics.Find(name!)));

@@ -1,49 +1,43 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using Ha.Lab;
 using Ha.Lab.LoadBalancing;
-using Ha.Lab.Probing;
 
 namespace Ha.Packages.Tests;
 
-/// <summary>Nodes of releases before the previous one are refused, and what they have stored still serves.</summary>
+/// <summary>What each release has stored (tests/releases) opens on the installed package.</summary>
 public sealed class OlderReleaseTests : PackageScenario
 {
     private const string Shop = "https://shop.example.test/";
 
-    [Fact]
-    public void RollingUpgrade_ChangesNothing_AndAnUpgradeOfStoppedNodesKeepsTheServices()
+    // The files are those of s1. Its peer and its witness are absent, so it may serve nothing.
+    [Theory]
+    [InlineData("046c8d14")]
+    [InlineData("db4ea691")]
+    [InlineData("0ed38202")]
+    [InlineData("ec1721ea")]
+    [InlineData("d9006713")]
+    [InlineData("ea04d9aa")]
+    public void StoppedNode_StartsAfterTheUpgrade_WithItsConfigurationAndItsApi(string release)
     {
-        SetUpRelease(Release.TooOld);
-        S1.Shell("ha-agent service add site --listen 192.168.1.100:8001 --server 192.168.1.2:80 --wait");
-        Eventually(() => S1.Placement().StartsWith("haproxy-clone: s1 s2 | vip: s", StringComparison.Ordinal),
-            S1.StatusText);
-        var (owner, standby) = S1.Placement().EndsWith("s1", StringComparison.Ordinal) ? (S1, S2) : (S2, S1);
-        var released = standby.Run("ha-agent", "version");
-        using (var probe = new Probe(Lab, TimeSpan.FromMilliseconds(20)))
-        {
-            var from = LabClock.Now;
-            Assert.NotEqual(0, standby.Try("bash", "-c", "apt-get install -y /run/lab/packages/*.deb").ExitCode);
-            Assert.Equal(released, standby.Run("ha-agent", "version"));
-            Assert.Equal("active\n", standby.Run("systemctl", "is-active", "ha-agent"));
+        BootBlank(S1);
+        S1.Shell($"""
+            set -e
+            cp -r --no-preserve=mode /run/lab/releases/{release}/{"{etc,var}"} /
+            chmod -R go-rwx /etc/ha.d/authkeys /var/lib/ha-api /var/lib/ha-web
+            chown -R ha-api:ha /var/lib/ha-api
+            chown -R ha-web: /var/lib/ha-web
+            """);
+        var stored = JsonNode.Parse(S1.Host.Read("/var/lib/ha-appliance/cluster.json"));
 
-            // The package cannot ask a stopped agent for its peers, so the new agent refuses.
-            standby.Run("systemctl", "stop", "ha-agent");
-            standby.Install();
-            standby.Try("systemctl", "start", "ha-agent");
-            Eventually(() => standby.Run("systemctl", "show", "--value", "-p", "ExecMainStatus", "ha-agent")
-                == "6\n", standby.Diagnostics);
-            Assert.Empty(probe.Recording.Broken(from));
-            Assert.Equal("", Lab.Vip.Ownership.Since(from));
-        }
+        S1.Run("systemctl", "start", "ha-agent", "ha-api");
 
-        owner.Run("systemctl", "stop", "ha-agent");
-        owner.Install();
-        Assert.All(Both, static server => server.Run("systemctl", "start", "ha-agent"));
+        var active = JsonNode.Parse(S1.Run("ha-agent", "config", "show", "--secrets"));
+        Assert.All((string[])["resources", "services"],
+            section => Assert.Equal(Ids(stored![section]), Ids(active![section])));
+        Eventually(() => S1.Try("ha-agent", "token", "list").ExitCode == 0, S1.Diagnostics);
 
-        SiteResponse.WaitFor(Lab, "http://192.168.1.100:8001/", static response => response.Body == "hello");
-        WaitUntilMigrated();
+        static IEnumerable<string?> Ids(JsonNode? items) => items?.AsArray().Select(one => (string?)one!["id"]) ?? [];
     }
 
     [Theory]
@@ -64,6 +58,8 @@ public sealed class OlderReleaseTests : PackageScenario
         WaitUntilMigrated();
         Assert.Equal("hello", SiteResponse.Get(Lab, Shop, "--insecure").Body);
         Assert.Equal("hello", SiteResponse.Get(Lab, "http://192.168.1.100:8001/").Body);
+        // The services of that version would get today's defaults.
+        Assert.Equal(4, S2.Try("ha-agent", "config", "rollback", "2.0", "--wait").ExitCode);
     }
 
     private void WaitUntilMigrated() => Assert.All(Both, static server => Eventually(() =>

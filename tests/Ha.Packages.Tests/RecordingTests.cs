@@ -126,7 +126,7 @@ public sealed class RecordingTests(ITestOutputHelper output) : PackageScenario(n
         // A certificate that does not cover the host name is a finding.
         Run(S1, "ha-agent service set shop --host other.example.test --wait");
         Eventually(() => !S1.Snapshot()!.ServiceFindings.IsEmpty, S1.StatusText);
-        Run(S1, "ha-agent undo --yes --wait; ha-agent history");
+        Run(S1, "ha-agent undo --yes; ha-agent history");
     }
 
     private void AddServicesWithEveryField()

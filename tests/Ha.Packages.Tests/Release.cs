@@ -5,11 +5,8 @@ namespace Ha.Packages.Tests;
 /// <summary>The packages of released versions.</summary>
 internal static class Release
 {
-    /// <summary>Version 0.4.0. tests/suites.sh starts its build early.</summary>
-    public const string Previous = "d9006713";
-
-    /// <summary>Version 0.3.0, which cannot share a cluster with this build.</summary>
-    public const string TooOld = "ec1721ea";
+    /// <summary>Version 0.5.0. tests/suites.sh starts its build early.</summary>
+    public const string Previous = "ea04d9aa";
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 

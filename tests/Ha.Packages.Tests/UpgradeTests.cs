@@ -22,6 +22,7 @@ public sealed class UpgradeTests : PackageScenario
             ha-agent service add shop --listen 192.168.1.100:443 --certificate shop --server 192.168.1.2:80 --wait
             ha-agent service add admin --listen 192.168.1.100:443 --certificate shop --server 192.168.1.2:80 \
                 --path /admin --allow 10.0.0.0/8 --wait
+            ha-agent block 203.0.113.7 --reason scans
             ha-api user add anna --role operator --Api:RenewalSeconds=90 <<<'{Password}'
             """);
         var (released, fingerprint) = (Version(S1), SiteResponse.Get(Lab, Site, "--insecure").Fingerprint);
@@ -31,8 +32,9 @@ public sealed class UpgradeTests : PackageScenario
         Upgrade(S2);
         Assert.NotEqual(released, Version(S2));
         AddService(S1, 8001);
-        // It opens the server that has /admin protected, which the new version asks to confirm.
-        AddService(S2, 8002, "--yes");
+        AddService(S2, 8002);
+        S1.Run("ha-agent", "block", "203.0.113.8");
+        S2.Run("ha-agent", "block", "203.0.113.9");
         Upgrade(S1);
         Assert.Equal(Version(S2), Version(S1));
 
@@ -40,33 +42,10 @@ public sealed class UpgradeTests : PackageScenario
         Assert.True(Lab.Vip.Ownership.WithoutOwner(from, LabClock.Now) is [], Lab.Vip.Ownership.Since(from));
         WaitForDashboards();
         Assert.All(Both, AssertAnnaSignsIn);
+        Assert.All(Both, static server =>
+            Assert.Equal(3, (int?)JsonNode.Parse(server.Run("ha-agent", "blocks", "--json"))!["total"]));
         SiteResponse.WaitFor(Lab, Site, response => response.Fingerprint == fingerprint, "--insecure");
         Assert.Equal(403, SiteResponse.Get(Lab, $"{Site}admin", "--insecure").Status);
-    }
-
-    [Fact]
-    public void ServicesWithEarlierDefaults_AreMigratedDuringTheUpgrade_WithoutAFailedRequest()
-    {
-        const string List = "/etc/haproxy/ha-appliance/earlier-defaults", Url = "http://192.168.1.100:8001/";
-        SetUpRelease(Release.TooOld);
-        AddService(S1, 8001);
-        foreach (var server in Both) Upgrade(server, () => Release.InstallPackageOn(server, Release.Previous));
-        Eventually(() => S2.Try("grep", "-q", "p8001", List).ExitCode == 0, S2.Diagnostics);
-        using var probe = new Probe(Lab, TimeSpan.FromMilliseconds(20));
-        var from = LabClock.Now;
-
-        foreach (var server in (Server[])[S2, S1])
-        {
-            Upgrade(server);
-            Assert.Equal("hello", SiteResponse.Get(Lab, Url).Body);
-        }
-
-        Assert.All(Both, static server => Eventually(() => server.Try("test", "-e", List).ExitCode != 0,
-            server.Diagnostics));
-        Assert.False((bool?)JsonNode.Parse(S2.Run("ha-agent", "service", "show", "p8001"))!["forwardHeaders"]);
-        Assert.Equal("hello", SiteResponse.Get(Lab, Url).Body);
-        Assert.Equal(4, S2.Try("ha-agent", "config", "rollback", "2.0", "--wait").ExitCode);
-        Assert.Empty(probe.Recording.Broken(from));
     }
 
     [Fact]
@@ -89,13 +68,11 @@ public sealed class UpgradeTests : PackageScenario
 
     private static string Version(Server server) => server.Run("ha-agent", "version");
 
-    private void Upgrade(Server server) => Upgrade(server, () => server.Install());
-
-    private void Upgrade(Server server, Action install)
+    private void Upgrade(Server server)
     {
         WaitUntilSettled();
         var generation = server.Snapshot()!.Generation;
-        install();
+        server.Install();
         Eventually(() => server.Snapshot()?.Generation > generation, server.StatusText);
         WaitUntilSettled();
     }
@@ -104,9 +81,10 @@ public sealed class UpgradeTests : PackageScenario
         server.Placement().StartsWith("haproxy-clone: s1 s2 | vip: s", StringComparison.Ordinal)), S1.StatusText);
 
     // The change reaches the node of the other version: each HAProxy listens on the port.
-    private void AddService(Server on, int port, string options = "")
+    // It opens the server that has /admin protected, which needs confirmation.
+    private void AddService(Server on, int port)
     {
-        on.Shell($"ha-agent service add p{port} --listen 192.168.1.100:{port} --server 192.168.1.2:80 --wait {options}");
+        on.Shell($"ha-agent service add p{port} --listen 192.168.1.100:{port} --server 192.168.1.2:80 --wait --yes");
         Assert.Equal("hello", SiteResponse.Get(Lab, $"http://192.168.1.100:{port}/").Body);
         Assert.All(Both, server => Assert.NotEmpty(server.Run("ss", "-Hltn", $"sport = :{port}")));
     }

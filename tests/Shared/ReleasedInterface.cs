@@ -6,7 +6,7 @@ namespace Ha.Tests;
 /// </summary>
 internal static class ReleasedInterface
 {
-    public static string Folder => Path.Combine(AppContext.BaseDirectory, "releases", "d9006713");
+    public static string Folder => Path.Combine(AppContext.BaseDirectory, "releases", "ea04d9aa");
 
     public static void AssertKept(string part, IEnumerable<string> current)
     {
@@ -15,11 +15,16 @@ internal static class ReleasedInterface
         var today = Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, "../../../interface"));
         File.WriteAllLines(Path.Combine(today.FullName, $"{part}.txt"), offered);
 
-        var removed = File.ReadLines($"{Folder}/../removed.txt").Select(static line => line.Split(": ", 2))
-            .Where(entry => entry[0] == part).Select(static entry => entry[1]).ToList();
-        var lost = File.ReadLines($"{Folder}/interface/{part}.txt").Where(line => !offered.Contains(line)
-            && !removed.Exists(text => line.Contains(text, StringComparison.Ordinal))).ToList();
+        var lost = WithoutRemoved(part, File.ReadLines($"{Folder}/interface/{part}.txt").Except(offered));
         Assert.True(lost.Count == 0, $"This build lacks {lost.Count} items of the released interface '{part}'. Restore "
             + $"them, or list them in removed.txt and the changelog.\n{string.Join('\n', lost.Take(40))}");
+    }
+
+    /// <summary>The lines that removed.txt does not exempt.</summary>
+    public static List<string> WithoutRemoved(string part, IEnumerable<string> lines)
+    {
+        var removed = File.ReadLines($"{Folder}/../removed.txt").Select(static line => line.Split(": ", 2))
+            .Where(entry => entry[0] == part).Select(static entry => entry[1]).ToList();
+        return [.. lines.Where(line => !removed.Exists(text => line.Contains(text, StringComparison.Ordinal)))];
     }
 }

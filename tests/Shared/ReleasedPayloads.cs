@@ -11,21 +11,22 @@ public abstract class ReleasedPayloads(TopicOwner owner)
     /// <summary>How the program serializes each of its topics that carries JSON of a fixed type.</summary>
     protected abstract IReadOnlyDictionary<PeerTopic, JsonTypeInfo> Types { get; }
 
+    private string Part => $"{owner.ToString().ToLowerInvariant()}-topics";
+
     [Fact]
     public void EveryTopic_DeclaresTheTypeOfItsPayload() => Assert.All(
         PeerTopics.All.Where(topic => topic.Owner == owner),
         topic => Assert.Equal(Types.TryGetValue(topic, out var json) ? NameOf(json.Type) : "text", topic.Payload));
 
     [Fact]
-    public void Payloads_KeepTheirFieldsAndEnumValues() => ReleasedInterface.AssertKept(
-        $"{owner.ToString().ToLowerInvariant()}-topics", Shapes());
+    public void Payloads_KeepTheirFieldsAndEnumValues() => ReleasedInterface.AssertKept(Part, Shapes());
 
     [Fact]
     public void ReleasedPayloads_AreReadWithoutLoss() => Assert.All(Types, topic => Assert.All(Of(topic.Key), text =>
     {
         var written = JsonSerializer.SerializeToNode(JsonSerializer.Deserialize(text, topic.Value), topic.Value);
 
-        Assert.Empty(Values(JsonNode.Parse(text)).Except(Values(written)));
+        Assert.Empty(ReleasedInterface.WithoutRemoved(Part, Values(JsonNode.Parse(text)).Except(Values(written))));
     }));
 
     /// <summary>The messages of a topic that the last release has sent. A topic of the next release has none.</summary>

@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using Ha.Agent.Administration.Backups;
+using Ha.Agent.Blocking;
 using Ha.Agent.Linux.Hosting;
+using Ha.Agent.LoadBalancing.Appliance;
 using Ha.Agent.LoadBalancing.Certificates;
 using Ha.Agent.ManagedFiles.Files;
 using Ha.Agent.ManagedFiles.Rollouts;
@@ -130,10 +132,54 @@ public sealed class ReleasedStateTests : IDisposable
         Assert.Equal(stored, ConfigurationText.Write(document));
     }
 
+    [Fact]
+    public void ConfigurationWithTheFieldsOf050_IsRead_AndWrittenBackUnchanged()
+    {
+        Restore("ea04d9aa");
+        var stored = File.ReadAllBytes(ConfigurationFiles.DocumentPath(State));
+
+        var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
+        var document = ConfigurationText.Read(stored);
+
+        Assert.StartsWith("a49d6d296890", start.Active!.Hash, StringComparison.Ordinal);
+        Assert.Equal(["shop", "closed", "portal", "old", "wiki", "apps", "gone", "grpc", "db", "syslog", "vault"],
+            document.Services.Select(static service => service.Id));
+        Assert.Equal(stored, ConfigurationText.Write(document));
+    }
+
+    [Fact]
+    public void HistoryOfChanges_IsListed_WithItsUndo()
+    {
+        Restore("ea04d9aa");
+        var start = ConfigurationFiles.Read(State, Bootstrap, TimeProvider.System);
+        var store = new RevisionStore(new StoreDisk(State, new BlobStore(Path.Join(State, StoreDisk.Blobs))));
+
+        var changes = new ChangeHistory(
+            () => start.History, () => [("haproxy", store.ReadHead("haproxy")!)], store.FindContent).List();
+
+        Assert.Equal("20.0", changes[0].Id);
+        Assert.Contains(changes, static change => change.Id.StartsWith("haproxy@", StringComparison.Ordinal));
+        Assert.All(["3.0", "4.0"], id => Assert.Contains("other.example.test",
+            Assert.Single(changes.Single(change => change.Id == id).Details), StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Blocks_AreRead_WithTheOneThatWasLifted()
+    {
+        Restore("ea04d9aa");
+        var table = new BlockTable();
+
+        Assert.Equal(0, new BlockFile(State).Load(table));
+
+        Assert.Equal([("2001:db8::/48", "scans", BlockTerms.Forever), ("203.0.113.7", "", 0)],
+            table.All.Select(static entry => ($"{entry.Network}", entry.Terms.Reason, entry.Terms.Until)).Order());
+    }
+
     [Theory]
     [InlineData("0ed38202", "0.2.0")]
     [InlineData("ec1721ea", "0.3.0")]
     [InlineData("d9006713", "0.4.0")]
+    [InlineData("ea04d9aa", "0.5.0")]
     public void Backup_RestoresTheConfigurationUsersAndManagedFiles(string release, string version)
     {
         var recorded = Path.Combine(AppContext.BaseDirectory, "releases", release);
@@ -162,6 +208,7 @@ public sealed class ReleasedStateTests : IDisposable
     [Theory]
     [InlineData("ec1721ea")]
     [InlineData("d9006713")]
+    [InlineData("ea04d9aa")]
     public void Witness_HasTheKeyOfItsCluster(string release)
     {
         Restore(release);
@@ -177,6 +224,7 @@ public sealed class ReleasedStateTests : IDisposable
     [Theory]
     [InlineData("ec1721ea", "Switchover 1, Failure 1, Drill 2, Failure 1, Drill 0, Failure 1, Failure 2")]
     [InlineData("d9006713", "Switchover 1, Failure 1, Drill 3, Drill 1, Failure 3")]
+    [InlineData("ea04d9aa", "Failure 1, Drill 1, Drill 1, Failure 1, Failure 1, Failure 1, Failure 0, Failure 0")]
     public void FilesAndIncidents_OfTheReleasesWithAWitness_AreRead(string release, string outages)
     {
         Restore(release);
@@ -242,6 +290,7 @@ public sealed class ReleasedStateTests : IDisposable
     [InlineData("0ed38202", 1798553215)]
     [InlineData("ec1721ea", 1798709821)]
     [InlineData("d9006713", 1799151963)]
+    [InlineData("ea04d9aa", 1799575027)]
     public void Node_IsTheSame_InALaterGeneration(string release, uint generation)
     {
         Restore(release);
@@ -261,6 +310,8 @@ public sealed class ReleasedStateTests : IDisposable
         "Node s2 applied version 12.0 of the cluster configuration (previously 11.0), created by root (cli).")]
     [InlineData("d9006713", 309,
         "Node s2 applied version 19.0 of the cluster configuration (previously 18.0), created by root (cli).")]
+    [InlineData("ea04d9aa", 294,
+        "Node s2 applied version 20.0 of the cluster configuration (previously 19.0), created by root (cli).")]
     public void Journal_IsReadToItsEnd_AndGoesOnThere(string release, int count, string last)
     {
         Restore(release);
