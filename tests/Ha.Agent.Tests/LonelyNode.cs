@@ -65,6 +65,21 @@ internal sealed class LonelyNode : IDisposable
         return process;
     }
 
+    /// <summary>Starts the ha-api that this build has compiled, for the commands that need it.</summary>
+    public void StartApi()
+    {
+        var binaries = new DirectoryInfo(AppContext.BaseDirectory);
+        started.Add(Process.Start(new ProcessStartInfo("dotnet",
+        [
+            Path.Combine(binaries.Parent!.Parent!.FullName, "Ha.Api", binaries.Name, "ha-api.dll"),
+            "--urls", "https://127.0.0.1:0", "--state-dir", StateDirectory, "--runtime-dir", RuntimeDirectory,
+        ])
+        {
+            UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true,
+        })!);
+        Wait.Until(() => Ask("user", "list").Code == 0, "ha-api answers");
+    }
+
     /// <summary>Runs a verb against this node's agent.</summary>
     public (int Code, string Output, string Error) Ask(params string[] arguments)
     {
@@ -133,7 +148,7 @@ internal sealed class LonelyNode : IDisposable
         using var client = ControlClient.Connect(RuntimeDirectory);
         client.Request(new ControlRequest { Id = 0, Method = ControlMethod.Subscribe, After = 0 });
         var clock = Stopwatch.StartNew();
-        while (client.Next(TimeSpan.FromSeconds(15))?.Entry?.Event.Kind != kind)
+        while (client.Next(TimeSpan.FromSeconds(15)) is not EntryPush(var entry) || entry.Event.Kind != kind)
             Assert.True(clock.Elapsed < TimeSpan.FromMinutes(4), $"no event {kind}");
     }
 

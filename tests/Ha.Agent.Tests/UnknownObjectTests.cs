@@ -14,11 +14,8 @@ public sealed class UnknownObjectTests
     private static readonly string[] Creating =
     [
         "setup", "import", "node add", "witness join", "service add", "certificate add", "access-list set",
-        "files add", "files put",
+        "files add", "files put", "user add", "token add", "receiver add",
     ];
-
-    // The objects of these commands belong to ha-api, which this node lacks.
-    private static readonly string[] OfTheApi = ["doctor", "receiver", "token", "user"];
 
     private static readonly string[] Objects =
     [
@@ -34,10 +31,10 @@ public sealed class UnknownObjectTests
         var agent = node.Start();
         node.WaitUntilItAnswers(agent);
         node.WaitForEvent(EventKind.ViewInstalled);
+        node.StartApi();
         var known = Populate(node);
         var lines = from place in CommandTreeTests.Commands()
                     where !Creating.Contains(string.Join(' ', place.Words))
-                    where !OfTheApi.Contains(place.Words.FirstOrDefault())
                     from symbol in place.Command.Arguments.Concat<Symbol>(place.Command.Options)
                     where Objects.Contains(Placeholder(symbol)) && !NeedsAService(place.Words, symbol)
                     select (string[])[.. place.Words, .. Line(place.Command, symbol, known)];
@@ -115,7 +112,7 @@ public sealed class UnknownObjectTests
             ["NODE"] = "one", ["GROUP"] = "lb", ["BACKEND/SERVER"] = "app/a", ["WEIGHT"] = "1", ["A"] = "1.0",
             ["PATH"] = config, ["FILE"] = document, ["KIND"] = "move", ["NAME"] = Unknown, ["SERVER"] = "192.0.2.1:80",
             ["ADDRESS"] = "192.0.2.1", ["NEW"] = "192.0.2.1", ["--reason"] = "test", ["--allow"] = "192.0.2.1",
-            ["--witness-dir"] = node.Root,
+            ["--witness-dir"] = node.Root, ["ROLE"] = "viewer",
         };
     }
 }

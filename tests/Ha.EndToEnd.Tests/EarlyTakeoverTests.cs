@@ -120,8 +120,7 @@ public sealed class EarlyTakeoverTests(ITestOutputHelper output) : EarlyTakeover
         using var ofClient = PacketCapture.AtPortOf(Cluster.Lab.Client, frame => Solicits(frame, Cluster.Lab.Client));
         Cluster.StartAndServe();
         WaitUntilReady(S2);
-        // A node solicits the address when it starts, and its kernel verifies that entry once, after 5 s.
-        Last(8);
+        Last(3);
         using var ofStandby = PacketCapture.AtPortOf(S2.Node, frame => Solicits(frame, S2.Node));
 
         // Longer than the intervals of all probes, and than the life of the kernel's neighbour entry.

@@ -28,6 +28,13 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
         done
         """;
 
+    // A redirect to HTTPS needs port 80, which the lab's own haproxy.cfg has.
+    private const string WithoutWebsite = """
+        sed 's/bind \*:80$/bind *:8079/' /etc/haproxy/haproxy.cfg >moved.cfg
+        ha-agent files add /etc/haproxy/haproxy.cfg --wait
+        ha-agent files put /etc/haproxy/haproxy.cfg moved.cfg --force --wait
+        """;
+
     // These need a host that the lab lacks or a blank one, or do not end.
     private static readonly string[] Omitted =
         ["--acme", "ntfy.sh", "lb.example.com", "@sso.json", "ha-agent setup", "--follow"];
@@ -50,9 +57,7 @@ public sealed class ManualExampleTests(ITestOutputHelper output) : PackageScenar
             .. Examples("security"), .. Examples("services"),
             .. Examples("certificates")[1..], Sites, .. Examples("forward-authentication"),
             "ha-agent service set wiki --unset forward-auth --yes",
-            // The lab's own haproxy.cfg has port 80.
-            .. Examples("routing-and-access").Select(static one => one.Replace(
-                " --redirect-to-https on", "", StringComparison.Ordinal)),
+            WithoutWebsite, .. Examples("routing-and-access"),
             .. Examples("request-log"),
             .. databases.SelectMany(static add => new[] { add, $"ha-agent service remove {add.Split(' ')[3]}" }),
             .. Examples("forwarded-services"), .. files[..^3].Select(static one => one.Replace(

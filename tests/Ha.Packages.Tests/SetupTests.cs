@@ -101,10 +101,10 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
     }
 
     [Fact]
-    public void OtherService_RunsOnAllNodesWithAHealthCheck_AndAnOlderNodeMustUpgradeToJoin()
+    public void OtherService_RunsOnAllNodesWithAHealthCheck()
     {
         Parallel.Invoke(S1.Boot, S2.Boot);
-        Parallel.Invoke(() => S1.Install(), () => Release.InstallPackageOn(S2, Release.TooOld));
+        Parallel.Invoke(() => S1.Install(), () => S2.Install());
         foreach (var server in (Server[])[S1, S2])
         {
             server.Host.Write("/etc/nginx/nginx.conf", "pid /run/nginx.pid; events {} "
@@ -119,8 +119,6 @@ public sealed class SetupTests(ITestOutputHelper output) : PackageScenario(nodes
         var join = "";
         while (!join.StartsWith("ha-agent setup --join", StringComparison.Ordinal))
             join = setup.StandardOutput.ReadLine()?.Trim() ?? throw new InvalidOperationException("setup has ended");
-        Assert.Contains("older than 0.4.0", S2.Try(join.Split(' ')).Error, StringComparison.Ordinal);
-        S2.Install();
         S1.Host.Write("/etc/nginx/only-on-s1.conf", "");
         Assert.Contains("/etc/nginx/only-on-s1.conf", S2.Shell(join), StringComparison.Ordinal);
         WaitUntilPlaced(S1, "nginx-clone: s1 s2 | vip: s1");

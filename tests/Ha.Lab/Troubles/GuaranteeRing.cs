@@ -37,7 +37,7 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
             seen = new GuaranteeTrial(plan, at = new(plan, takesOverEarly)).Run();
             print($"outage {Seconds(seen):0.00} s, reported {Reported(seen):0.00} s; {seen.ArpRate} ARP frames/s; "
                 + $"{seen.Connections.Count(static one => one.CutAt is not null)} of {seen.Connections.Count} cut");
-            broken.AddRange([.. CheckClients(plan, seen, takesOverEarly), .. CheckReports(plan, seen, takesOverEarly)]);
+            broken.AddRange([.. CheckClients(plan, seen, takesOverEarly), .. CheckReports(plan, seen)]);
             if (seen.ArpRate >= ArpLimit) broken.Add($"7: a node sent {seen.ArpRate} ARP frames in a second");
         }
         catch (Exception e) when (e is InvalidOperationException or TimeoutException or AggregateException)
@@ -115,7 +115,7 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
         if (Seconds(seen) > Tolerance(seen)) yield return $"1: new clients waited {Seconds(seen):0.0} s";
     }
 
-    private IEnumerable<string> CheckReports(GuaranteePlan plan, Experience seen, bool takesOverEarly)
+    private IEnumerable<string> CheckReports(GuaranteePlan plan, Experience seen)
     {
         var isDetected = Reported(seen) > 0 || Seconds(seen) >= SetupTimers.Deadtime.TotalSeconds + PrecisionSeconds;
         // No node sees that HAProxy serves until a stalled agent's lease ends. A provider and the servers are polled.
@@ -123,9 +123,7 @@ internal sealed class GuaranteeRing(MachinePauses pauses, Action<string> print)
             ? ServerPollSeconds : plan.Cluster == ClusterShape.Cloud ? ProviderPollSeconds : 0;
         var unseen = (plan.Fault == Disturbance.AgentStalled ? SetupTimers.Lease : 0) + polling;
         var excess = Reported(seen) - Seconds(seen);
-        // Without early takeover, that lease can end before a peer has asked the service, so a hang looks the same.
-        var hidden = plan is { Fault: Disturbance.Hung, IsRouted: false } && !takesOverEarly ? SetupTimers.Lease : 0;
-        if (isDetected && (excess > Tolerance(seen) + unseen || -excess > Tolerance(seen) + hidden))
+        if (isDetected && (excess > Tolerance(seen) + unseen || -excess > Tolerance(seen)))
             yield return $"6: the outage lasted {Seconds(seen):0.0} s, but {Reported(seen):0.0} s are reported";
         if (plan.SparesActive && Reported(seen) > 0) yield return "6: an outage is reported that did not occur";
         var isCut = seen.Connections.Any(static one => one.CutAt is not null);
