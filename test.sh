@@ -7,7 +7,7 @@
 #                                  every check that CI leaves out; it repeats only the parts whose code has changed
 #   ./test.sh extended SUITE [K/N] the tests of a suite that CI does not run, or the Kth of N shares of its classes
 #   ./test.sh debian13             CI's tests of the package, on hosts with Debian 13
-#   ./test.sh releases             builds the last two releases, which the upgrade tests install
+#   ./test.sh releases             builds the previous release, which the upgrade tests install
 #   ./test.sh full                 every test that needs no virtual machine, the package included
 #   ./test.sh full --skip-gate     the same, without the tests that the gate runs
 #   ./test.sh SUITE...             whole suites: core, policy, simulation, api, web, agent, end-to-end (these seven

@@ -85,9 +85,9 @@ run_part() {
         exit 1
     fi
     arguments=("${arguments[@]/#SEED/$seed}")
-    echo "$part: running ./test.sh ${arguments[*]} >$log"
-    HA_PROPERTY_TIMES=${HA_PROPERTY_TIMES:-5} timeout --kill-after=1m "$part_limit" ./test.sh "${arguments[@]}" \
-        </dev/null >"$log" 2>&1 &
+    echo "$part: running HA_PROPERTY_FROM=$seed ./test.sh ${arguments[*]} >$log"
+    HA_PROPERTY_FROM=$seed HA_PROPERTY_TIMES=${HA_PROPERTY_TIMES:-5} \
+        timeout --kill-after=1m "$part_limit" ./test.sh "${arguments[@]}" </dev/null >"$log" 2>&1 &
     # timeout has its own process group, which Ctrl+C does not reach.
     trap 'kill $!; wait; exit 130' INT TERM
     wait $! || code=$?
@@ -124,8 +124,8 @@ summarize_release() {
     while read -r part project arguments; do
         read_part "$part" "$project"
         passed=$((passed + ok)) failed=$((failed + bad)) total=$((total + seconds))
-        printf '%-16s %-7s %5d s %6d ok %4d bad  ./test.sh %s\n' "$part" "$state" "$seconds" "$ok" "$bad" \
-            "${arguments/SEED/$seed}"
+        printf '%-16s %-7s %5d s %6d ok %4d bad  HA_PROPERTY_FROM=%s ./test.sh %s\n' "$part" "$state" \
+            "$seconds" "$ok" "$bad" "$seed" "${arguments/SEED/$seed}"
     done <<<"$release_parts"
     printf '%-24s %5d s\n' total "$total"
     echo "$passed passed, $failed failed"

@@ -17,7 +17,6 @@ declare -A filters=([gate]='(Category!=Ci&Category!=Extended&Category!=Benchmark
     [rest]='(Category=Extended&Category!=Smoke&Category!=Benchmark)|Category=Ci|Category=Property'
     [extended]='(Category=Extended&Category!=Smoke&Category!=Ci&Category!=Benchmark)|Category=Property'
     [whole]='Category!=Benchmark')
-previous_release=d9006713
 share=1/1
 # A suite that hangs fails after this time.
 declare -A limits=([core]=45m [policy]=45m [simulation]=60m [api]=15m [web]=30m [agent]=40m [end-to-end]=45m
@@ -218,8 +217,7 @@ run_background() {
     fi
     chrt --idle --pid 0 "$BASHPID" || true
     # First, because the package suite waits for them; it reports a failure of this build itself.
-    if [ "$tier" = ci ]; then charged_to releases tests/releases/install.sh "$previous_release" || true
-    elif selected packages; then charged_to releases tests/releases/install.sh || true; fi
+    if selected packages; then charged_to releases tests/releases/install.sh || true; fi
     # The idle priority counts only within a session (autogroup), so the session needs a low priority too.
     for suite in "$@"; do
         run "$suite" setsid --wait sh -c 'echo 15 2>/dev/null >/proc/self/autogroup; exec "$@"' sh
@@ -270,7 +268,7 @@ run_suites() {
     if [ -n "$worker" ]; then wait "$worker" || true; fi
     for suite in "${background[@]}"; do report "$suite"; done
     if [ -n "${HA_LAB_NATIVE:-}" ]; then summarize native - "the programs and packages, compiled ahead of time"; fi
-    if selected packages; then summarize releases - "earlier releases, unless they were cached"; fi
+    if selected packages; then summarize releases - "the previous release, unless it was cached"; fi
 
     echo
     # Advisories of the package registry, or the fact that it did not answer, break no build, but should be read.

@@ -11,7 +11,6 @@ using Ha.Agent.Node.Loop;
 using Ha.Core.Compatibility.HeartbeatFiles;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 
 namespace Ha.Agent.Addresses;
 

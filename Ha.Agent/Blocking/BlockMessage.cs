@@ -1,6 +1,6 @@
 namespace Ha.Agent.Blocking;
 
-/// <summary>A message about blocks between two agents. Its fields tell its kind.</summary>
+/// <summary>A message about blocks between two agents. Its fields determine its kind.</summary>
 [JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
 internal union BlockMessage(BlockStatus, BlockChange, PageRequest, PageResponse)
 {

@@ -9,7 +9,6 @@ using Ha.Agent.Node.Loop;
 using Ha.Core.Catalog;
 using Ha.Core.Configuration;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 using Ha.Core.Model;
 using Ha.Core.Monitoring.Jitter;
 

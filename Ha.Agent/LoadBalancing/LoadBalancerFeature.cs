@@ -15,7 +15,6 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.LoadBalancer;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Contracts;
-using Ha.Core.Driver;
 using Ha.Core.Monitoring.Health;
 using Ha.Core.Protocol.Packets;
 

@@ -59,7 +59,8 @@ internal static class DoctorEndpoints
         // Acknowledgements of warnings that have ended stay, so the oldest make room.
         var next = present.Acknowledgements.ExceptBy(added.Select(static one => one.Id), static one => one.Id)
             .Concat(added).TakeLast(AcknowledgedFinding.MaxCount);
-        return await SubmitAsync(present, next, reason, commands, context);
+        var result = (await SubmitAsync(present, next, reason, commands, context)).Result;
+        return result is AcceptedOperation accepted ? accepted : (ProblemResult)result;
     }
 
     private static async Task<Results<AcceptedOperation, ProblemResult>> WithdrawAsync(
@@ -73,8 +74,8 @@ internal static class DoctorEndpoints
     }
 
     private static Task<Results<AcceptedOperation, ProblemResult>> SubmitAsync(
-        ConfigurationDocument present, IEnumerable<AcknowledgedFinding> next,
-        string? reason, CommandSender commands, HttpContext context) => commands.SendAsync(context,
+        ConfigurationDocument present, IEnumerable<AcknowledgedFinding> next, string? reason, CommandSender commands,
+        HttpContext context) => commands.SendAsync(context,
         CommandSender.Command(context, CommandKind.Configure, reason) with
         {
             Document = ConfigurationText.Write(present with { Acknowledgements = [.. next] }),

@@ -166,7 +166,7 @@ public sealed class ControlSocketTests
             ["{", "}", "[", "\"", ",", ":", "null", "-1", "\0", "\\ud800", "1e999", new('[', 200), new('x', 9000)];
         await using var agent = new ControlFixture();
         using var client = new RawClient(agent.SocketPath);
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         for (var round = 0; round < Rounds.Of(1000); round++)
         {
             var at = random.Next(good.Length);

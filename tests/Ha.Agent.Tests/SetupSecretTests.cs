@@ -14,9 +14,10 @@ public sealed class SetupSecretTests
     public void TypedSecret_IsWeak(string secret) => Assert.True(SetupSecret.IsWeak(secret));
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void RandomSecrets_AreAccepted()
     {
-        var (random, bytes) = (new Random(74), new byte[24]);
+        var (random, bytes) = (new Random(Rounds.Seed(74)), new byte[24]);
         for (var round = 0; round < 5000; round++)
         {
             random.NextBytes(bytes);

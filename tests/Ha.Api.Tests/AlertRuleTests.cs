@@ -30,9 +30,10 @@ public sealed class AlertRuleTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void AnyOutage_IsReportedAsLasting_WithAtMostTwoAlerts() => Assert.All(Enumerable.Range(1, 200), seed =>
     {
-        var (random, chat, isTold) = (new Random(seed), Receiver(WebhookFormat.Slack), false);
+        var (random, chat, isTold) = (new Random(Rounds.Seed(seed)), Receiver(WebhookFormat.Slack), false);
         var incident = Open with { Id = $"{seed}", AlertSeverity = EventSeverity.Critical, Outages = [] };
         for (var step = 0; step < 8; step++)
         {

@@ -66,6 +66,7 @@ public sealed class AuditReplicationTests : IDisposable
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void NodeThatWasAway_GetsTheEntriesOfADeadNodeFromAThird_DespiteLostMessages()
     {
         var (s1, s2, s3) = (cluster.Add("s1"), cluster.Add("s2"), cluster.Add("s3"));
@@ -73,7 +74,7 @@ public sealed class AuditReplicationTests : IDisposable
         s1.Log(100);
         cluster.Run(10);
 
-        var random = new Random(1);
+        var random = new Random(Rounds.Seed(1));
         cluster.Delivers = (from, to) => from != "s1" && to != "s1" && random.Next(5) > 0;
         cluster.Run(600);
 

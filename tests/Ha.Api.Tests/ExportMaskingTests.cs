@@ -15,10 +15,11 @@ public sealed class ExportMaskingTests
 {
     private const string Route = "/api/v1/appliance";
 
-    public static TheoryData<int> Seeds => [1, 2, 3];
+    public static TheoryData<int> Seeds => [.. Rounds.Seeds(3)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait(Category.Name, Rounds.Category)]
     public void Export_HasNoCanary_AndItsSecretFilesHaveAll(int seed)
     {
         var canaries = new Canaries(seed);
@@ -34,6 +35,7 @@ public sealed class ExportMaskingTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait(Category.Name, Rounds.Category)]
     public void Masks_AreRestoredExactly(int seed)
     {
         var canaries = new Canaries(seed);

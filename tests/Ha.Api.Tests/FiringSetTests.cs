@@ -13,10 +13,11 @@ public sealed class FiringSetTests
     [InlineData(WebhookFormat.Signed)]
     [InlineData(WebhookFormat.Pagerduty)]
     [InlineData(WebhookFormat.Slack)]
+    [Trait(Category.Name, Rounds.Category)]
     public void AnyHistory_LeavesTheReceiverWithTheFiringSet_AndResolvesEachOpeningOnce(WebhookFormat format) =>
         Assert.All(Enumerable.Range(1, 150), seed =>
         {
-            var (random, site) = (new Random(seed), new Site(format));
+            var (random, site) = (new Random(Rounds.Seed(seed)), new Site(format));
             for (var step = 0; step < 60; step++)
             {
                 Disturb(site, random, $"i{step}");

@@ -27,11 +27,12 @@ public sealed class LimitReplicationTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void ConcurrentChanges_Converge_AndNeverPermitMoreThanAnyOfThem()
     {
         foreach (var seed in Enumerable.Range(0, 200))
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             var agreed = PermissionRecord.Never.Set(held: true, "", 1);
             for (var stamp = 10L; stamp < 80; stamp += 10)
             {

@@ -134,7 +134,7 @@ public abstract class ClusterScenario(ITestOutputHelper output) : IDisposable
         return outage.Value.Milliseconds;
     }
 
-    public void Dispose()
+    public virtual void Dispose()
     {
         if (cluster is not null)
         {

@@ -123,7 +123,7 @@ public sealed class NetworkTroubleTests(ITestOutputHelper output, SharedCluster 
         ShareAndServe(shared, Calm);
 
         var from = LabClock.Now;
-        var random = new Random(2);
+        var random = new Random(Rounds.Seed(2));
         foreach (var node in Cluster.Nodes)
         {
             for (var i = 0; i < 200; i++)

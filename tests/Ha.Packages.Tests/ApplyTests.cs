@@ -62,7 +62,7 @@ public sealed class ApplyTests : PackageScenario
         BootCluster();
         WaitUntilReadyForFailover(S2);
 
-        ExportAndApply(new Random(7400), rounds: 20);
+        ExportAndApply(new Random(Rounds.Seed(7400)), rounds: 20);
     }
 
     private void ExportAndApply(Random random, int rounds)

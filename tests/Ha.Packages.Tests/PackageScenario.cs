@@ -156,7 +156,7 @@ public abstract class PackageScenario : IDisposable
     }
 
     private static string[] ReadmeCommands => File.ReadAllText(Path.Combine(Programs.RepositoryRoot, "README.md"))
-        .Split("**Two servers in five minutes.**")[1].Split("```\n")[1].Trim().Split('\n');
+        .Split("**Install it on two servers.**")[1].Split("```\n")[1].Trim().Split('\n');
 
     /// <summary>The same, asked for step by step on a terminal.</summary>
     protected string SetUpBothByAnswers(string responses = "s2\n\n192.168.1.100/24\nhaproxy\n")

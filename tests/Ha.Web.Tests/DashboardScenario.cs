@@ -73,5 +73,6 @@ public abstract class DashboardScenario(Browser browser, DashboardSite site) : I
         await Browser.CloseAllAsync();
         await First.DisposeAsync();
         await Second.DisposeAsync();
+        GC.SuppressFinalize(this);
     }
 }

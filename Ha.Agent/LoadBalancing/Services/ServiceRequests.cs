@@ -58,7 +58,7 @@ internal sealed class ServiceRequests(
         if (editor.Conflict is { } conflict) return conflict;
         var current = editor.Current;
         var plan = Plan(request, current);
-        return plan.Document is not { } next ? plan.Rejection
+        return plan.Document is not { } next ? (ChangeRejection?)plan.Value
             : files.Risks.Review(current, next) is var risks && risks.Permits(confirmation) ? null
             : ChangeRejection.Of(risks);
     }

@@ -4,7 +4,7 @@ using Ha.Core.Contracts;
 namespace Ha.Agent.ManagedFiles.Rollouts;
 
 /// <summary>
-/// A side message about managed files (docs/internals/wire-format.md). The name of its one field tells its kind.
+/// A side message about managed files (docs/internals/wire-format.md). The name of its one field determines its kind.
 /// </summary>
 [JsonUnion(TypeClassifier = typeof(JsonUnionTypeStructuralClassifier))]
 internal union Packet(NoticesPacket, AckPacket, FetchPacket, PartsPacket, QueryPacket, AnswerPacket);

@@ -57,7 +57,7 @@ internal sealed class ExpectedPorts
             if (isRequired?.Invoke(number) == true)
                 next.TryAdd(number, missing with { Port = missing.Port with { IsListening = false } });
             if (next.ContainsKey(number) || isRetired(missing.Port.Origin)) continue;
-            var others = found.Where(other => other.Port.Origin.Equals(missing.Port.Origin)).ToList();
+            var others = found.Where(other => Equals(other.Port.Origin.Value, missing.Port.Origin.Value)).ToList();
             var hasConfiguration = isConfigured?.Invoke(missing.Port.Origin) == true;
             // The same process still has other ports, or the configuration no longer names it: a reload has removed it.
             if (missing.Process is not null

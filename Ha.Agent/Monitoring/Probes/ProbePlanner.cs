@@ -125,7 +125,8 @@ internal sealed class ProbePlanner(
             if (port is not { Protocol: ProbeProtocol.Tls, Origin: ResourceOrigin(var id) }
                 || Configuration.Find(id) is not { } resource || !ClientRequests.IsHaproxy(resource)) return null;
             return HaproxySettings.Knows(resource)
-                || all.Any(other => other.Protocol == ProbeProtocol.Http && other.Origin.Equals(port.Origin))
+                || all.Any(other => other.Protocol == ProbeProtocol.Http
+                    && Equals(other.Origin.Value, port.Origin.Value))
                 ? StateOf(id, holder)?.Configuration?.Hash ?? "" : null;
         }
 

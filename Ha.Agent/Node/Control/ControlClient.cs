@@ -76,7 +76,7 @@ internal sealed class ControlClient : IDisposable
     /// <summary>The next push of a subscription; null when none came within the limit.</summary>
     public ControlPush? Next(TimeSpan limit) => ReadLine(limit) is { } line
         ? JsonSerializer.Deserialize(line.Span, HaJson.Default.ControlPush)
-        : null;
+        : default(ControlPush?);
 
     /// <summary>Sends a request to other nodes, and collects responses until all have arrived or the time is over.
     /// </summary>

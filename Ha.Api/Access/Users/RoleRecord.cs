@@ -45,8 +45,6 @@ internal sealed record RoleRecord(
     public RoleRecord WithLimit(ServiceLimit? limit, string node, long stamp) =>
         this with { Operate = Operate.WithLimit(limit, node, stamp) };
 
-    public RoleRecord WithoutLimits() => this with { Operate = Operate.WithoutLimits() };
-
     public RoleRecord Merge(RoleRecord other) => new(Enabled.Merge(other.Enabled), Operate.Merge(other.Operate),
         Administer.Merge(other.Administer), Fence.Merge(other.Fence));
 }

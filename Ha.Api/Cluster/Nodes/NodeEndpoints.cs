@@ -65,7 +65,8 @@ internal static class NodeEndpoints
             Node = name, Force = change.Force == true, Until = change.Until,
         };
         var fingerprint = $"mode {name} {change.Mode} {change.Force == true} {change.Until:O} {change.Reason}";
-        return await commands.SendAsync(context, command, fingerprint);
+        var result = (await commands.SendAsync(context, command, fingerprint)).Result;
+        return result is AcceptedOperation accepted ? accepted : (ProblemResult)result;
     }
 
     private static ProblemResult Unknown(string name, ClusterSnapshot snapshot) => new(ProblemType.UnknownNode,

@@ -34,10 +34,10 @@ public sealed class BackupCommandTests : IDisposable
         node.WaitUntilItAnswers(node.Start());
         using var client = ControlClient.Connect(node.RuntimeDirectory);
 
-        var result = client.Request(new(ControlMethod.Backup) { Backup = new() { Passphrase = Passphrase } }).Backup!;
+        var result = client.Request(new(ControlMethod.Backup) { Backup = new() { Passphrase = Passphrase } }).Backup;
 
-        Assert.Null(result.Failure);
-        Assert.Equal(["two"], Load(result.Path!, Passphrase).MissingNodes.Keys);
+        var archive = Assert.IsType<WrittenArchive>(result?.Value);
+        Assert.Equal(["two"], Load(archive.Path, Passphrase).MissingNodes.Keys);
     }
 
     [Theory]

@@ -18,8 +18,8 @@ public sealed class ControlBackupTests
             Assert.Throws<RequestFailedException>(() => client.Request(Request));
             Assert.Throws<RequestFailedException>(
                 () => client.Request(Request with { Backup = new() { Passphrase = "" } }));
-            path =
-                client.Request(Request with { Backup = new() { Passphrase = "correct horse battery" } }).Backup!.Path!;
+            var reply = client.Request(Request with { Backup = new() { Passphrase = "correct horse battery" } });
+            path = Assert.IsType<WrittenArchive>(reply.Backup?.Value).Path;
             Assert.Equal("correct horse battery", await File.ReadAllTextAsync(path));
         }
 

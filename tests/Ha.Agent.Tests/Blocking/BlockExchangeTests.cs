@@ -18,9 +18,10 @@ public sealed class BlockExchangeTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait(Category.Name, Rounds.Category)]
     public void EveryCommand_ReachesAllNodes_AndThenTheyAreSilent(int seed)
     {
-        var (random, expected) = (new Random(seed), new BlockTable());
+        var (random, expected) = (new Random(Rounds.Seed(seed)), new BlockTable());
         foreach (var name in Names) Start(name, new());
         Join(Names);
         for (var step = 0; step < 60; step++)

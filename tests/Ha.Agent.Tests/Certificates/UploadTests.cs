@@ -165,9 +165,10 @@ public sealed class UploadTests(UploadTests.OpenSsl files) : IClassFixture<Uploa
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void DamagedPem_NeverThrowsAnythingButARejection()
     {
-        var random = new Random(1);
+        var random = new Random(Rounds.Seed(1));
         for (var round = 0; round < 300; round++)
         {
             var text = (files["ec.crt"] + files["ec.key"]).ToCharArray();

@@ -50,9 +50,10 @@ public sealed class ConnectionPublisherTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void AfterAnyLossOfMessages_ThePeerHasTheSameConnections() => Assert.All(Enumerable.Range(1, 50), seed =>
     {
-        var (random, pair, open) = (new Random(seed), new ConnectionPublisherTests(), Of(0));
+        var (random, pair, open) = (new Random(Rounds.Seed(seed)), new ConnectionPublisherTests(), Of(0));
         pair.isLost = () => random.Next(5) == 0;
         for (var step = 0; step < 5; step++)
             pair.List(open = [.. Of(random.Next(3) * 100, first: random.Next(99)), .. Of(random.Next(2), "fd77::1")]);

@@ -52,7 +52,7 @@ public sealed class ConnectionUpdateTests
     [Trait("Category", Rounds.Category)]
     public void WhateverComes_IsReadOrLeftAlone_AndNeverMuch()
     {
-        var random = new SplitMix64(22);
+        var random = new SplitMix64(Rounds.LongSeed(22));
         for (var round = 0; round < Rounds.Of(20_000); round++)
         {
             var text = round % 2 == 0 ? Noise(random) : Damaged(random);

@@ -5,9 +5,10 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Forwarding;
 
+[Trait(Category.Name, Rounds.Category)]
 public sealed class FlowRecordsTests
 {
-    private readonly Random random = new(76);
+    private readonly Random random = new(Rounds.Seed(76));
 
     [Fact]
     public void Records_ArriveWhole_InMessagesOfOnePacket()

@@ -87,7 +87,7 @@ public sealed class ForwardedDefinitionTests : IDisposable
     [Trait(Category.Name, Category.Extended), Trait(Category.Name, Category.Ci)]
     public void RandomDefinitions_ReplaceEachOtherInTheKernel_AndLeaveNothingBehind() => NetworkNamespace.Run(_ =>
     {
-        var (random, timeout) = (new Random(76), TimeSpan.FromMinutes(1));
+        var (random, timeout) = (new Random(Rounds.Seed(76)), TimeSpan.FromMinutes(1));
         using var listing = new RuleListing();
         Apply([]);
         var empty = listing.PartsOf(ForwardRules.Table);

@@ -113,11 +113,12 @@ public sealed class FailingRequestSearchTests
     [InlineData(1.2, 0.25)]
     [InlineData(1.2, 0.5)]
     [InlineData(20, 0.1)]
+    [Trait(Category.Name, Rounds.Category)]
     public void FailuresLastAtARandomRate_ThroughReloads_TheFindingNeverEnds(double perSecond, double share)
     {
         for (var seed = 0; seed < 10; seed++)
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             int Draw(double part) => Enumerable.Range(0, 200).Count(_ => random.NextDouble() < perSecond * part / 100);
             Run(readings: 2, (0, 0), (0, 12));
             for (var reading = 0; reading < 150; reading++)

@@ -201,7 +201,7 @@ internal sealed class HaproxyBench : IDisposable
         ResourceDisturbed disturbed => $"{disturbed.Detail}",
         ServiceConfigurationSeen seen => $"{seen.Hash} '{seen.Problem}'",
         ShellReported reported => reported.Message.Text,
-        _ => input.ToString()!,
+        _ => input.GetType().Name,
     };
 
     public void Dispose()

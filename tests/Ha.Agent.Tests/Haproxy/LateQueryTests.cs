@@ -58,7 +58,7 @@ public sealed class LateQueryTests : IDisposable
         var (worker, processes) = (bench.FindWorker(), bench.Processes);
         foreach (var seed in Enumerable.Range(1, Rounds.Of(40)))
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             var paused = processes.Where(_ => random.Next(2) == 0).ToList();
             paused.ForEach(StoppedProcess.Stop);
             for (var count = random.Next(1, 15); count > 0; count--)

@@ -35,7 +35,7 @@ public sealed class StatusFuzzTests
     [Fact]
     public void MutatedAnswers_AreRead()
     {
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         var status = new HaproxyStatus
         {
             Resource = "app", Node = "s1", IsRunning = true, At = DateTimeOffset.UnixEpoch,

@@ -20,7 +20,7 @@ public sealed class AnswerFuzzTests
     [Fact]
     public void MutatedAnswersOfWebServers_AreReadOrNamedAsNone()
     {
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         for (var round = 0; round < Rounds.Of(3000); round++)
         {
             var text = Web;
@@ -54,7 +54,7 @@ public sealed class AnswerFuzzTests
             3, 0x77, 0x77, 0x77, 0, 0, 16, 0, 1, 0, 0, 0, 60, 0, 2, 1, 0x78];
         (good[2], good[3], good[7]) = (0x81, 0x80, 2);
         Assert.Equal(2, DnsMessage.Read(good, request)!.Records.Length);
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         var read = 0;
         for (var round = 0; round < Rounds.Of(100_000); round++)
         {

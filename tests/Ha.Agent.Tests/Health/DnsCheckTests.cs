@@ -99,9 +99,10 @@ public sealed class DnsCheckTests
             ("port", LoopbackPort.Free().ToString(CultureInfo.InvariantCulture)))));
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void BrokenAnswers_AreReadWithoutFault()
     {
-        var random = new Random(7);
+        var random = new Random(Rounds.Seed(7));
         var question = DnsMessage.Query(0x1234, "www.example.org.", 1);
         var good = Reply([.. question], 0, (1, Ours), (28, new byte[16]), (Alias, [0xC0, 12]));
         Assert.Equal(3, DnsMessage.Read(good, question)!.Records.Length);

@@ -62,9 +62,10 @@ public sealed class PingAndTcpTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void DatagramsOfAnyLengthAndContent_AreEvaluatedWithoutFault()
     {
-        var random = new Random(5);
+        var random = new Random(Rounds.Seed(5));
         var request = PingCheck.Request(isV4: true);
         for (var i = 0; i < 20_000; i++)
         {

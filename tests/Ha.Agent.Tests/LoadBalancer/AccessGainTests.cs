@@ -23,12 +23,13 @@ public sealed class AccessGainTests
         [("", ""), ("", "/a"), ("*.a.test", ""), ("www.a.test", "/a/b"), ("www.a.test", "")];
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void Change_NeedsConfirmation_ExactlyIfAClientGainsAnExistingUrl()
     {
         var verdicts = new List<bool>();
         for (var seed = 0; seed < 1500; seed++)
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             var before = Routes.Select((_, index) => random.Next(3) == 0 ? null : Service(random, index)).ToArray();
             var (after, changed) = (before.ToArray(), random.Next(Routes.Length));
             after[changed] = Mutate(random, before[changed], changed);

@@ -34,9 +34,10 @@ public sealed class ServiceInjectionTests
     [Theory]
     [InlineData("""{ "type": "http", "path": "/up", "host": "a.test:80", "status": "200", "interval": "1s" }""")]
     [InlineData("""{ "type": "mysql", "user": "check" }""")]
+    [Trait(Category.Name, Rounds.Category)]
     public void SyntaxInAnyField_AddsNoLineWordVariableOrExpression(string check)
     {
-        var (random, json, accepted) = (new Random(39), JsonNode.Parse(Complete)!, 0);
+        var (random, json, accepted) = (new Random(Rounds.Seed(39)), JsonNode.Parse(Complete)!, 0);
         json["check"] = JsonNode.Parse(check);
         var expected = Render(json)!.ConvertAll(static words => (words[0], words.Count));
         for (var round = 0; round < 2000; round++)

@@ -400,9 +400,10 @@ public sealed class ServiceTrafficTests : IDisposable
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void RandomHeaderValues_ArriveLiterally()
     {
-        var random = new Random(39);
+        var random = new Random(Rounds.Seed(39));
         ServiceHeader[] headers = [.. Enumerable.Range(0, 96).Select(index => new ServiceHeader
         {
             Name = $"x-{index}",

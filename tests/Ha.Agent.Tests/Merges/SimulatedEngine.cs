@@ -48,6 +48,7 @@ internal sealed class SimulatedEngine(MergeCluster cluster, MergeHost host, Acti
             Configuration = DocumentCompiler.Compile(host.Written.Current!.Document, facts.Nodes),
             Keepalive = facts.Keepalive, Deadtime = facts.Deadtime, Warntime = facts.Keepalive * 2,
             Initdead = facts.Deadtime, TriesConfigurations = true,
+            EphemeralKey = Ha.Tests.SimulatedKey.Of($"{host.Name} {host.Generation}"),
         });
         Step(TimeAdvanced.Instance);
     }

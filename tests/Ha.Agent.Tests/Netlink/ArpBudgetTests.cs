@@ -9,9 +9,10 @@ public sealed class ArpBudgetTests
     [InlineData(5)]
     [InlineData(ArpBudget.PerAddress)]
     [InlineData(40)]
+    [Trait(Category.Name, Rounds.Category)]
     public void AnyDemand_ReachesTheLimitButExceedsItInNoSecond(int limit)
     {
-        var (budget, random) = (new ArpBudget { Limit = limit }, new SplitMix64(70));
+        var (budget, random) = (new ArpBudget { Limit = limit }, new SplitMix64(Rounds.LongSeed(70)));
         var priorities = Enum.GetValues<ArpPriority>();
         List<long> sent = [];
 

@@ -19,11 +19,12 @@ public sealed class HostPlanTests
         [new("inet", "filter"), new("ip", "ha_return_4"), new("netdev", "ha_pass_mine")];
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void AnyHost_ReachesOneStateWhereverTheAgentRestarts_AndKeepsWhatOthersHaveAdded()
     {
         for (var seed = 0; seed < 2000; seed++)
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             var start = Draw(random);
             var end = Steps(start).Aggregate(start, static (node, step) => step(node));
             Assert.Empty(Steps(end));

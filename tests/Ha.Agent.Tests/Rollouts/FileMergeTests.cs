@@ -18,7 +18,7 @@ public sealed class FileMergeTests
     [Fact]
     [Trait("Category", Rounds.Category)]
     public void RandomChangesAndFaults_LoseNoAcknowledgedChange() =>
-        Assert.All(Enumerable.Range(1, Rounds.Of(20)), static seed => new Trial(seed).Run());
+        Assert.All(Rounds.Seeds(20), static seed => new Trial(seed).Run());
 
     [Fact]
     public void SameFile_StaysAsTheServingNodeHasIt_AndOnlyAChoiceEndsTheConflict()

@@ -25,7 +25,8 @@ public sealed class RolloutFaultTests
 
     [Fact]
     [Trait(Category.Name, Category.Extended)]
-    public void RandomFaults_KeepTheGuarantees_ForManySeeds() => Assert.All(Enumerable.Range(100, 500), RunSeed);
+    public void RandomFaults_KeepTheGuarantees_ForManySeeds() =>
+        Assert.All(Enumerable.Range(Rounds.Seed(100), 500), RunSeed);
 
     [Theory]
     [InlineData(Fault.Crash)]

@@ -11,11 +11,11 @@ public sealed class ExpectedPortsTests
     [Fact]
     public void LastPortOfAnAddress_LeavesTheConfigurationBeforeItCloses_AndIsNoLongerExpected()
     {
-        var port = new ServicePort(80, ProbeProtocol.Http, new("haproxy"));
+        var port = new ServicePort(80, ProbeProtocol.Http, new ResourceOrigin("haproxy"));
         FoundPort[][] rounds = [[new(port)], [new(port with { Origin = new ProgramOrigin("haproxy") }, 7)], []];
 
         foreach (var found in rounds)
-            ports.Update(found, static _ => false, DateTimeOffset.UnixEpoch, origin => origin.Equals(port.Origin));
+            ports.Update(found, static _ => false, DateTimeOffset.UnixEpoch, origin => origin is ResourceOrigin);
 
         Assert.Empty(ports.Ports);
     }

@@ -30,9 +30,10 @@ public sealed class LargePingsTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void PacketsOfAllSizesAreLostAtRandom_LargeOnesNeverCountAsLost()
     {
-        var random = new Random(1);
+        var random = new Random(Rounds.Seed(1));
         for (var second = 0; second < 86_400; second++)
         {
             Run(1, () => (random.NextDouble() < 0.49, random.NextDouble() < 0.49));

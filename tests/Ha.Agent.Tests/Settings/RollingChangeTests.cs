@@ -23,9 +23,10 @@ public sealed class RollingChangeTests
     private bool usesCrc;
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void Timers_NeverMakeANodeLookDead_AndTheOutcomeIsTrue_WhicheverStepsFail()
     {
-        var random = new Random(75);
+        var random = new Random(Rounds.Seed(75));
         // Each change begins with what the last one has left.
         for (var round = 0; round < 500; round++)
         {
@@ -51,9 +52,10 @@ public sealed class RollingChangeTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void Keys_AreAcceptedByAllNodesThroughout_AlsoAfterInterruptions_AndAreNotKept()
     {
-        var (random, files) = (new Random(75), Names.ToDictionary(name => name, _ => OldKeys));
+        var (random, files) = (new Random(Rounds.Seed(75)), Names.ToDictionary(name => name, _ => OldKeys));
         for (var round = 0; round < 300; round++)
         {
             var old = files[Names[random.Next(Names.Length)]];

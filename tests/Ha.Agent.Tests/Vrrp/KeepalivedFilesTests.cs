@@ -51,7 +51,7 @@ public sealed class KeepalivedFilesTests : IDisposable
     [Trait("Category", Rounds.Category)]
     public void RandomIpPackets_AreRejected()
     {
-        var random = new Random(20261229);
+        var random = new Random(Rounds.Seed(20261229));
         for (var round = 0; round < Rounds.Of(20_000); round++)
         {
             var packet = new byte[random.Next(10, 100)];

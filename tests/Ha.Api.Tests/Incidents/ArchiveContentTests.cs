@@ -10,6 +10,7 @@ public sealed class ArchiveContentTests
     private static readonly RecentIncidents None = new([], null);
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void Merge_GivesTheSameContentInAnyOrder()
     {
         Incident[] copies =
@@ -17,7 +18,7 @@ public sealed class ArchiveContentTests
             Failure("a", Now, null), Failure("a", Now, 5, revision: 2), Failure("a", Now, 7, revision: 2),
             Failure("b", Now, 1), Failure("c", Now, 1), Failure("c", Now, 2, revision: 3) with { MergedIds = ["b"] },
         ];
-        var random = new Random(38);
+        var random = new Random(Rounds.Seed(38));
         for (var run = 0; run < 100; run++)
         {
             random.Shuffle(copies);

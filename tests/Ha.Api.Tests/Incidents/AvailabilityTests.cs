@@ -8,9 +8,10 @@ public sealed class AvailabilityTests
     private static readonly DateTimeOffset Now = Sample.Noon;
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void RandomOutages_AgreeWithACountOfEverySecond_InAnyOrderAndWithDuplicates()
     {
-        var random = new Random(38);
+        var random = new Random(Rounds.Seed(38));
         for (var run = 0; run < 1000; run++)
         {
             var outages = Enumerable.Range(0, random.Next(8)).Select(_ => Outage(Now.AddSeconds(random.Next(-20, 120)),

@@ -76,10 +76,11 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void DamagedDatagramsAndFiles_HideNoOtherRequest_AndYieldOnlyPrintableText()
     {
         const string Good = "ha.shop web1 10.0.0.1 200 1 0 0 0 -- GET /good a.test";
-        var random = new Random(58);
+        var random = new Random(Rounds.Seed(58));
         for (var round = 0; round < 2000; round++)
         {
             var junk = string.Concat(random.GetItems<string>([" ", "\n", "\\", "\"", "\e", "é", "!", "-", "?"], 3));
@@ -97,9 +98,10 @@ public sealed class RequestStoreTests : TimeProvider, IDisposable
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Rounds.Category)]
     public void RandomSearches_ReturnWhatAFilterOfAllRequestsDoes_PageByPage()
     {
-        var random = new Random(58);
+        var random = new Random(Rounds.Seed(58));
         T One<T>(params T[] items) => items[random.Next(items.Length)];
         var all = Enumerable.Range(0, 12_000).Select(index => (Index: index, Service: One("shop", "shop", "shop2"),
             Server: One("a", "ab"), Status: One(200, 404, 503), Code: One("--", "LR", "CD"),

@@ -37,12 +37,13 @@ public sealed partial class ServiceLimitTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [Trait(Category.Name, Rounds.Category)]
     public async Task EveryOperation_IsRefused_OrShowsNothingOfAnotherService(int seed)
     {
         await using var api = await StartAsync();
         await api.SendAsync(api.Token, "PUT", $"/api/v1/services/{Other}/silence",
             new SilenceRequest { Until = DateTimeOffset.UtcNow.AddHours(1) }).ReadAsync<Silence>();
-        var (random, token) = (new Random(seed), await AddTokenAsync(api));
+        var (random, token) = (new Random(Rounds.Seed(seed)), await AddTokenAsync(api));
         using var client = new HttpClient { BaseAddress = api.Address };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token.Token);
         var calls = (

@@ -9,10 +9,11 @@ namespace Ha.Api.Tests.Statistics;
 public sealed class ChartSeriesTests
 {
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void PercentilesOfTwoNodes_AreWithinABucketOfTheExactOnes()
     {
         using StatisticsNode first = new("s1"), second = new("s2");
-        var (random, times, all) = (new Random(75), new ResponseTimes(), new List<int>());
+        var (random, times, all) = (new Random(Rounds.Seed(75)), new ResponseTimes(), new List<int>());
         foreach (var (node, typical) in ((StatisticsNode, int)[])[(first, 20), (second, 300)])
         {
             var own = Enumerable.Range(0, 2000)

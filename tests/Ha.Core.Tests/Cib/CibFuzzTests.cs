@@ -11,7 +11,7 @@ public class CibFuzzTests
     [Fact]
     public void MutatedCibs_AreReadOrRejected()
     {
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         var read = 0;
         var rounds = Rounds.Of(1500);
         for (var round = 0; round < rounds; round++)

@@ -76,9 +76,10 @@ public sealed class ApplianceDocumentTests
         Assert.Equal(expected, string.Join(' ', ServiceMasks.Restore([.. given.Split(' ')], ["a", "b", "c"])));
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void DamagedFile_IsReadOrRejected_AndNeverThrows()
     {
-        var random = new Random(74);
+        var random = new Random(Rounds.Seed(74));
         for (var round = 0; round < 2000; round++)
         {
             var bytes = Encoding.UTF8.GetBytes(Saved).ToList();
@@ -93,9 +94,10 @@ public sealed class ApplianceDocumentTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void Export_ChangesNothingOnItsCluster_AndMakesAnyOtherEqualOrOnlyLarger()
     {
-        var random = new Random(74);
+        var random = new Random(Rounds.Seed(74));
         for (var round = 0; round < 200; round++)
         {
             var (source, target) = (Generate(random), Generate(random));

@@ -20,7 +20,7 @@ public sealed class ConfigurationMergeTests
     {
         for (var seed = 0; seed < Rounds.Of(700); seed++)
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             int[] Change(int[] values) => [.. values.Select(value => random.Next(3) == 0 ? random.Next(3) : value)];
             var basis = Change(Change(new int[Objects.Length]));
             var (own, other) = (Change(basis), Change(basis));

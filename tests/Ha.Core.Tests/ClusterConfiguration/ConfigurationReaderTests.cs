@@ -233,9 +233,10 @@ public class ConfigurationReaderTests
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Rounds.Category)]
     public void FiveThousandMutations_AreReadOrRejected_NeverThrown()
     {
-        var random = new SplitMix64(7);
+        var random = new SplitMix64(Rounds.LongSeed(7));
         var good = Encoding.UTF8.GetBytes(Documents.Full);
         var read = 0;
         for (var round = 0; round < 5_000; round++)

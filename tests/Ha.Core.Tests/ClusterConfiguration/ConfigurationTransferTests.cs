@@ -18,9 +18,10 @@ public class ConfigurationTransferTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
+    [Trait(Category.Name, Rounds.Category)]
     public void LossyNetwork_BothTextsArriveWhole(ulong seed)
     {
-        var random = new SplitMix64(seed);
+        var random = new SplitMix64(Rounds.LongSeed(seed));
         var transfer = new ConfigurationTransfer(2);
         var other = Encoding.UTF8.GetBytes(new string('x', 70_001));
         var texts = new Dictionary<string, byte[]> { ["s2"] = Text, ["s3"] = other };

@@ -12,7 +12,7 @@ public class DocumentFuzzTests
     [Fact]
     public void MutatedDocuments_AreReadOrRefusedWithAReason()
     {
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         var refused = 0;
         var rounds = Rounds.Of(1500);
         for (var round = 0; round < rounds; round++)

@@ -71,6 +71,7 @@ public sealed class LimitedChangeTests
 
     // The router that predicts HAProxy is the judge. Only a granted name may leave a service that does not name it.
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void PermittedChanges_TakeNoRequestFromAnotherService()
     {
         string[] hosts = ["a.example.test", "b.example.test", "*.example.test", "shop.apps.test", "*.apps.test"];
@@ -78,7 +79,7 @@ public sealed class LimitedChangeTests
         var requests = (from host in asked from port in new[] { 80, 8080 } from path in paths
                         select new TestedRequest(false, new(host, port, IsName: true), path, "")).ToList();
         var permitted = 0;
-        foreach (var random in Enumerable.Range(0, 1000).Select(static seed => new Random(seed)))
+        foreach (var random in Enumerable.Range(0, 1000).Select(static seed => new Random(Rounds.Seed(seed))))
         {
             ImmutableArray<ServiceDefinition> before = [Any("vault"), Any("portal"), Any("shop")];
             var changed = Any("shop");

@@ -9,9 +9,10 @@ namespace Ha.Core.Tests.Engine;
 public sealed class ReportChangesTests
 {
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void DrawnReports_OneAfterTheOther_AreMadeAgainFromTheirChanges()
     {
-        var random = new SplitMix64(22);
+        var random = new SplitMix64(Rounds.LongSeed(22));
         var sent = Draw(random, version: 1);
         var known = sent;
         for (var version = 2; version < 300; version++)

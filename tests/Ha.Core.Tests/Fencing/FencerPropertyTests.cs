@@ -23,11 +23,12 @@ public sealed class FencerPropertyTests
     ];
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void InputsInAnyOrder_OneCallRunsAtATime_AndTheStateShowsIt()
     {
         for (ulong seed = 1; seed <= 2_000; seed++)
         {
-            var random = new SplitMix64(seed);
+            var random = new SplitMix64(Rounds.LongSeed(seed));
             var scenario = new FenceScenario(Topologies[random.Next(1, Topologies.Length)]).Lost();
             uint generation = 5;
             for (var step = 0; step < 60; step++)

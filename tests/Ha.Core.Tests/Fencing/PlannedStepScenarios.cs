@@ -203,11 +203,12 @@ public sealed class PlannedStepScenarios
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Rounds.Category)]
     public void Simulation_PredictsWhereTheEnginesRunEachGroupAfterAFailure()
     {
         for (var seed = 0UL; seed < 24; seed++)
         {
-            var random = new SplitMix64(seed);
+            var random = new SplitMix64(Rounds.LongSeed(seed));
             var nodes = random.Next(2, 4);
             var cluster = Serving(nodes, $"s{random.Next(1, nodes + 1)}");
             var impaired = cluster.Names.Where(_ => random.Chance(1, 2)).ToList();

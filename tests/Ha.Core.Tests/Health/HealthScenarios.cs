@@ -276,11 +276,12 @@ public class HealthScenarios
     [InlineData(0x4E00, 0x9FFF)]
     [InlineData(0x20, 0x7F)]
     [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Rounds.Category)]
     public void AsManyChecksAsThereMayBe_AllFailWithLongNoise_AndThePeersStillLearnOfAll(int first, int last)
     {
         var cluster = Checked(
             [.. Enumerable.Range(0, 64).Select(i => Web with { Id = $"check-{i}", Digest = $"{i}" })]);
-        var random = new Random(3);
+        var random = new Random(Rounds.Seed(3));
         foreach (var name in cluster.Names)
             cluster[name].Trouble = _ => new string([.. Enumerable.Range(0, 500)
                 .Select(_ => (char)random.Next(first, last))]);

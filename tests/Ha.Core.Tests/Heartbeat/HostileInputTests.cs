@@ -154,7 +154,7 @@ public sealed class HostileInputTests
     [Trait("Category", Rounds.Category)]
     public void RandomBytes_AreRefused()
     {
-        var random = new SplitMix64(1);
+        var random = new SplitMix64(Rounds.LongSeed(1));
         var datagram = new byte[2048];
         var accepted = 0;
         WithoutAllocating(() =>
@@ -178,7 +178,7 @@ public sealed class HostileInputTests
         var seeds = Vector.All.Select(vector => vector.Datagram)
             .Concat(Vector.All.Select(vector => WireText.SignedClassic(Key, WireText.Bytes(vector.Inner ?? "t=x\n"))))
             .ToArray();
-        var random = new SplitMix64(20261122);
+        var random = new SplitMix64(Rounds.LongSeed(20261122));
         var datagram = new byte[4096];
         var rounds = Rounds.Of(200_000);
         var counts = new int[Enum.GetValues<DecodeResult>().Length];

@@ -204,9 +204,10 @@ public sealed class SequenceTrackerTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
+    [Trait(Category.Name, Rounds.Category)]
     public void WhateverTheNetworkDoes_NoMessageIsHandledTwice(ulong seed)
     {
-        var random = new SplitMix64(seed);
+        var random = new SplitMix64(Rounds.LongSeed(seed));
         var handled = new HashSet<(uint, ulong)>();
         var sent = new List<(uint Generation, ulong Sequence)>();
         var (generation, sequence) = (1u, 0ul);

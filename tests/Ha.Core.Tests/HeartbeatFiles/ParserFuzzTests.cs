@@ -27,7 +27,7 @@ public class ParserFuzzTests
     [Fact]
     public void RandomWords_NeverThrow_AndEveryRefusalHasAnError()
     {
-        var random = new SplitMix64(20261122);
+        var random = new SplitMix64(Rounds.LongSeed(20261122));
         for (var round = 0; round < Rounds.Of(Usual); round++)
         {
             var files = new ExampleFiles
@@ -45,7 +45,7 @@ public class ParserFuzzTests
     [Fact]
     public void MutatedGoodFiles_NeverThrow_AndEveryRefusalHasAnError()
     {
-        var random = new SplitMix64(7);
+        var random = new SplitMix64(Rounds.LongSeed(7));
         var good = new ExampleFiles();
         for (var round = 0; round < Rounds.Of(Usual); round++)
         {

@@ -54,9 +54,10 @@ public sealed class TextVariantTests
     }
 
     [Fact]
+    [Trait(Category.Name, Rounds.Category)]
     public void AnyBytes_AreTheSameAfterReadingAndWriting()
     {
-        var random = new Random(7);
+        var random = new Random(Rounds.Seed(7));
         for (var round = 0; round < 500; round++)
         {
             var bytes = new byte[random.Next(60)];

@@ -241,7 +241,7 @@ public sealed class IsolationIncidentTests
     {
         for (var seed = 0; seed < Rounds.Of(20); seed++)
         {
-            var random = new Random(seed);
+            var random = new Random(Rounds.Seed(seed));
             var shape = random.GetItems(["pair", "pair", "witness", "three"], 1)[0];
             var owner = $"s{random.Next(1, 3)}";
             var tracked = Serving(shape, owner, shape == "pair" && random.Next(2) == 0);

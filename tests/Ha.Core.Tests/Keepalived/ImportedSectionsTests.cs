@@ -54,7 +54,7 @@ public sealed class ImportedSectionsTests
         var text = Encoding.UTF8.GetString(
             ConfigurationText.Write(Imported with { Vrrp = Imported.Vrrp! with { Enabled = true } }));
         string[] values = ["null", "\"\"", "[]", "{}", "[{}]", "[null]", "0", "-1", "\"x\"", "true"];
-        var random = new Random(20261229);
+        var random = new Random(Rounds.Seed(20261229));
         for (var round = 0; round < Rounds.Of(500); round++)
         {
             var tree = JsonNode.Parse(text)!;

@@ -166,7 +166,7 @@ public sealed class KeepalivedImportTests
     [Trait(Category.Name, Category.Ci)]
     public void MutatedFiles_NeverThrow_AndNeverLoseANotifyScriptSilently()
     {
-        var random = new Random(20261229);
+        var random = new Random(Rounds.Seed(20261229));
         for (var round = 0; round < Rounds.Of(500); round++)
         {
             var text = Mutation.Of(Everything, random);

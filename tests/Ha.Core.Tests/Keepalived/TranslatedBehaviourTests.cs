@@ -68,9 +68,10 @@ public sealed class TranslatedBehaviourTests
 
     [Fact]
     [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Rounds.Category)]
     public void Scores_EqualKeepalivedsPriorities_OrTheImportWarns()
     {
-        var random = new Random(20261229);
+        var random = new Random(Rounds.Seed(20261229));
         for (var round = 0; round < 300; round++)
         {
             var priority = random.Next(2) == 0 ? random.Next(1, 255) : random.Next(240, 255);

@@ -171,7 +171,7 @@ public sealed class VrrpTests
     [Trait("Category", Rounds.Category)]
     public void MutatedPackets_NeverThrow_AndOneChangedByteIsRejected()
     {
-        var random = new Random(20261229);
+        var random = new Random(Rounds.Seed(20261229));
         for (var round = 0; round < Rounds.Of(20_000); round++)
         {
             var envelope = round % 3 == 0 ? new(IPAddress.IPv6Loopback, Advertisement.DefaultGroup(isV6: true))

@@ -16,10 +16,11 @@ public sealed class FixpointTests
     /// </summary>
     [Fact]
     [Trait(Category.Name, Category.Ci)]
+    [Trait(Category.Name, Rounds.Category)]
     public void RandomClusters_SettleAfterTheirPlan_OrAtMostTwoMore()
     {
         var atOnce = 0;
-        for (ulong seed = 1; seed <= Clusters; seed++)
+        for (var seed = Rounds.LongSeed(1); seed <= Rounds.LongSeed(Clusters); seed++)
         {
             var model = CibReader.Read(RandomCib.Text(seed), DateTimeOffset.UnixEpoch).Model!;
             // What is right, not what Pacemaker does.

@@ -14,7 +14,7 @@ public sealed class CloudAssignmentTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1), Interval = TimeSpan.FromSeconds(30);
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Rounds.Of(20))];
+    public static TheoryData<int> Seeds => [.. Rounds.Seeds(20)];
 
     [Theory]
     [MemberData(nameof(Seeds))]

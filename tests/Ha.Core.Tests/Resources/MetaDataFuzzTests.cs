@@ -26,7 +26,7 @@ public sealed class MetaDataFuzzTests
     public void MutatedMetaData_IsUnderstoodOrNot()
     {
         Assert.NotNull(AgentMetaDataReader.Read(Good).MetaData);
-        var random = new Random(20261220);
+        var random = new Random(Rounds.Seed(20261220));
         for (var round = 0; round < Rounds.Of(2000); round++)
         {
             var reading = AgentMetaDataReader.Read(Mutation.Of(Good, random));

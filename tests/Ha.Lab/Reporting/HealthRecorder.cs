@@ -70,9 +70,9 @@ internal sealed class HealthRecorder : IDisposable
         {
             ControlClient.Follow(node, push =>
             {
-                snapshot = push.Snapshot ?? snapshot;
-                var isAlive = push.Alive?.LastLoopMs < VerdictRules.Stale.TotalMilliseconds;
-                if (snapshot is null || (push.Snapshot is null && !isAlive)) return;
+                if (push is SnapshotPush(var pushed)) snapshot = pushed;
+                var isAlive = push is AlivePush(var alive) && alive.LastLoopMs < VerdictRules.Stale.TotalMilliseconds;
+                if (snapshot is null || (push is not SnapshotPush && !isAlive)) return;
                 Record(node.Name, snapshot, isConnected);
                 isConnected = true;
             }, stop.Token);

@@ -92,7 +92,7 @@ internal sealed class Rack : IDisposable
 
     /// <summary>Folder of the published agent, which the machines can mount.</summary>
     internal string Program { get; } = Path.Combine(Lab.Clusters.Programs.RequireCurrent(
-        "programs/ha-agent.stamp", "./test.sh machines", "Ha.Core", "Ha.Agent"), "ha-agent");
+        "programs/ha-agent.hash", "./test.sh machines", "Ha.Core", "Ha.Agent"), "ha-agent");
 
     /// <summary>Asks from now on who has an address.</summary>
     public AddressClaims Watch(string address) => new(Network, "lan", WatchAddress, address);
