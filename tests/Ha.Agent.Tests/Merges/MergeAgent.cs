@@ -52,7 +52,7 @@ internal sealed class MergeAgent : IDisposable
             FindRollout = id => rollouts!.Recent.Find(id), Check = static (_, _) => [],
             Submit = change => Submit(change) is { } id ? RecentRollouts.Queued(id, change.Set)
                 : new ChangeRejection { Kind = ChangeRejectionKind.Unavailable, Detail = "no change is possible" },
-            Configurations = () => engine.Configurations, Cluster = () => engine.Snapshot,
+            Configurations = () => engine.Configurations, Cluster = SnapshotWithFindings,
         };
         var generator = new ServiceGenerator(services, static (_, known) => known);
         var planner = new ServicePlanner(services, generator, cluster.Facts);
@@ -163,6 +163,15 @@ internal sealed class MergeAgent : IDisposable
         + $"{engine.Snapshot?.HasConfigurationConflict}, merging {Set.Head?.IsMerging}, "
         + $"{Set.Statuses.GetValueOrDefault(host.Name)?.Problem}, {RolloutOf(Editor.Current.Version).State} "
         + string.Join(", ", RolloutOf(Editor.Current.Version).Errors.Select(static error => error.Message));
+
+    // Each agent reports a failed write to the nodes that it reaches.
+    private ClusterSnapshot? SnapshotWithFindings() => engine.Snapshot is not { } snapshot ? null : snapshot with
+    {
+        ServiceFindings = [.. cluster.Hosts
+            .Where(other => other.Machine.Side == host.Machine.Side && other.Agent is { Engine.IsUnsaved: true })
+            .Select(static other => other.Name)
+            .Select(static node => new ServiceFinding(node, node, ServiceFinding.ConfigurationUnsaved, "", ""))],
+    };
 
     private Rollout RolloutOf(ConfigurationVersion version) => rollouts.Recent.Find(FakeService.Set, version);
 

@@ -75,6 +75,33 @@ internal sealed class MergeCluster
         && agent.Editor.History.Current!.Hash == Hosts[0].Written.Current!.Hash
         && agent.Set.Head?.Hash == Hosts[0].Agent!.Set.Head?.Hash);
 
+    public MergeHost HostOf(PlanStep step) => Hosts.Single(host => host.Name == step.Node);
+
+    public void Inject(PlanStep fault)
+    {
+        var host = HostOf(fault);
+        var machine = host.Machine;
+        Note($"{fault}");
+        switch (fault.Kind)
+        {
+            case StepKind.Start when host.Agent is null: Start(host); break;
+            case StepKind.Isolate: machine.Side = Hosts.IndexOf(host) + 1; break;
+            case StepKind.Connect: machine.Side = 0; break;
+            case StepKind.Heal: Heal(); break;
+            case StepKind.Crash: machine.PowerOff(); break;
+            case StepKind.LosePowerInWrite: machine.WritesUntilPowerLoss = fault.Number(0); break;
+            case StepKind.FillDisk: machine.IsFull = true; break;
+            case StepKind.FreeDisk: machine.IsFull = false; break;
+            case StepKind.LosePackets: LossPercent = 10; break;
+            case StepKind.Swap:
+                // The stale hosts never meet this one.
+                var stale = Hosts.FindAll(static other => other.Agent is null);
+                machine.PowerOff();
+                stale.ForEach(Start);
+                break;
+        }
+    }
+
     public void Start(MergeHost host) => (host.Agent = new MergeAgent(this, host)).Start();
 
     public void Heal()

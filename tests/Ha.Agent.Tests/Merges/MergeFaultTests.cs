@@ -15,25 +15,18 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
 {
     private const int MaxResolutions = 8;
 
-    // A rollback that follows a merge, a merged service without its certificate, a change lost with the coordinator,
-    // a rollback that follows a successful retry, five merges and a configuration that a full disk interrupts,
-    // certificates that one side replaces after the other has restored them, or after both have committed them, and
-    // a choice that is queued behind a change of its file.
-    private static readonly int[] Regressions =
-    [
-        2597, 3090, 3584, 7323, 9858, 15536, 19619, 200_952, 202_377, 94_149_257, 94_148_464, 587_019_712, 157_621_312,
-    ];
+    private delegate void Play(MergeCluster cluster, IEnumerable<PlanStep> steps);
 
     [Fact]
     public void EveryAcknowledgedChange_IsLive_Replaced_OrInAnOpenConflict()
     {
         var (original, populated) = (Started(), new ChangeLedger());
-        new Operators(original, populated).Populate(original.Hosts[0]);
-        ForEachSeed([.. Regressions, .. Enumerable.Range(1, 25)], original, (cluster, seed) =>
+        new Operators(original, populated).Populate("s1");
+        Check(original, MergeRegressions.OfChanges, 25, static random => random.ChangesAndFaults(), (cluster, steps) =>
         {
             var ledger = new ChangeLedger();
             ledger.Changes.AddRange(populated.Changes);
-            Run(cluster, ledger, rounds: seed % 16 == 0 ? 40 : 9);
+            Run(cluster, ledger, steps);
         });
     }
 
@@ -41,15 +34,16 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
     public void WholeConfiguration_IsServedCompletelyOrNotAtAll_AsItsOutcomeSays()
     {
         var original = Started();
-        new WholeChange(original, WholeChange.Flaw.None).Run(disturb: null);
-        // The first two lose the coordinator during an undo, and before it has confirmed the command.
-        ForEachSeed([150, 102_725, .. Enumerable.Range(1, 40)], original, static (cluster, _) =>
+        Move(original, [new("s1", StepKind.MoveAddress, nameof(WholeChange.Flaw.None), "s1")]);
+        Check(original, MergeRegressions.OfMoves, 40, static random => random.MoveAndFault(), Move);
+
+        static void Move(MergeCluster cluster, IEnumerable<PlanStep> steps)
         {
             cluster.Heal();
             cluster.Converge();
-            var flaw = (WholeChange.Flaw)Math.Max(0, cluster.Random.Next(-2, 5));
-            new WholeChange(cluster, flaw).Run(cluster.Random.Chance(1, 3) ? null : host => Inject(cluster, host));
-        });
+            var all = steps.ToList();
+            new WholeChange(cluster, Enum.Parse<WholeChange.Flaw>(all[0].Words[0])).Run(all[0], all.Skip(1));
+        }
     }
 
     [Fact]
@@ -69,16 +63,17 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
             [new(list, machine.Service.Store(list, "app\n") with { Origin = FileOrigin.Services })]));
         original.Converge();
 
-        // In the first three, a full disk rejects a step. In the fourth, a node restarts without the version.
-        ForEachSeed([153, 198, 203, 447, .. Enumerable.Range(1, 25)], original, (cluster, _) =>
+        Check(original, MergeRegressions.OfMigrations, 25, static random => random.Faults(), (cluster, steps) =>
         {
             cluster.Migrates = true;
-            cluster.Heal();
-            for (var step = 0; step < 400; step++)
+            foreach (var step in steps)
             {
-                if (cluster.Random.Chance(1, 30)) Inject(cluster, cluster.Hosts[step % cluster.Hosts.Count]);
-                cluster.Run(50);
-                Assert.All(cluster.Hosts, AssertKept);
+                cluster.Inject(step);
+                for (var left = step.Wait; left > 0; left -= 50)
+                {
+                    cluster.Run(Math.Min(left, 50));
+                    Assert.All(cluster.Hosts, AssertKept);
+                }
             }
 
             cluster.Heal();
@@ -102,43 +97,58 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
         return cluster;
     }
 
-    private void ForEachSeed(int[] usualSeeds, MergeCluster original, Action<MergeCluster, int> run)
+    // A number of seeds in the environment replaces the regressions and the usual seeds.
+    private void Check(MergeCluster original, IEnumerable<MergePlan> regressions, int usualSeeds,
+        Func<RandomSteps, IEnumerable<PlanStep>> draw, Play play)
     {
-        static int Setting(string name, int usual) => Environment.GetEnvironmentVariable(name) is { } text
-            ? int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture) : usual;
-        int[] seeds = Setting("HA_MERGE_SEEDS", 0) is > 0 and var wanted
-            ? [.. Enumerable.Range(Setting("HA_MERGE_FROM", 1), wanted)] : usualSeeds;
-        var count = seeds.Length;
-        ConcurrentDictionary<int, string> failures = [];
-        Parallel.ForEach(seeds, new() { MaxDegreeOfParallelism = Environment.ProcessorCount }, seed =>
+        var wanted = Setting("HA_MERGE_SEEDS");
+        ParallelOptions options = new() { MaxDegreeOfParallelism = Environment.ProcessorCount };
+        ConcurrentBag<(string Source, MergePlan Plan, Exception Error)> failures = [];
+        Parallel.ForEach(wanted is null ? regressions : [], options, plan =>
         {
-            var cluster = new MergeCluster(size: seed % 5 == 0 ? 3 : 2, seed, certificates, original.Hosts[0]);
-            if (Record.Exception(() => run(cluster, seed)) is { } failure)
-                failures[seed] = count == 1 ? $"{failure}\n{cluster}" : failure.Message.ReplaceLineEndings(" ");
+            if (Replay(plan, out _) is { } error) failures.Add(($"{plan}", plan, error));
         });
+        Parallel.ForEach(Enumerable.Range(Setting("HA_MERGE_FROM") ?? 1, wanted ?? usualSeeds), options, seed =>
+        {
+            var plan = new MergePlan(Size: seed % 5 == 0 ? 3 : 2, seed, []);
+            var cluster = ClusterOf(plan);
+            var steps = draw(new(cluster, seed)).Select(step =>
+            {
+                plan.Steps.Add(step);
+                return step;
+            });
+            if (Record.Exception(() => play(cluster, steps)) is { } error) failures.Add(($"seed {seed}", plan, error));
+        });
+        if (failures.IsEmpty) return;
 
-        Assert.True(failures.IsEmpty, $"{failures.Count} of {count} seeds failed:\n" + string.Join('\n',
-            failures.OrderBy(static one => one.Key).Take(40).Select(static one => $"seed {one.Key}: {one.Value}")));
+        var first = failures.MinBy(static failure => failure.Plan.Steps.Count);
+        var shrunk = first.Plan.Shrink(plan => Replay(plan, out _) is not null);
+        var lines = failures.Take(40)
+            .Select(static one => $"{one.Source}: {one.Error.Message.ReplaceLineEndings(" ")}");
+        Assert.Fail($"{failures.Count} runs failed:\n{string.Join('\n', lines)}\n"
+            + $"The shortest shrinks to: {shrunk}\n{Replay(shrunk, out var history)}\n{history}");
+
+        MergeCluster ClusterOf(MergePlan plan) => new(plan.Size, plan.Delays, certificates, original.Hosts[0]);
+
+        Exception? Replay(MergePlan plan, out MergeCluster used)
+        {
+            var cluster = used = ClusterOf(plan);
+            return Record.Exception(() => play(cluster, plan.Steps));
+        }
     }
 
-    private static void Run(MergeCluster cluster, ChangeLedger ledger, int rounds)
+    private static int? Setting(string name) => Environment.GetEnvironmentVariable(name) is { } text
+        ? int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture) : null;
+
+    private static void Run(MergeCluster cluster, ChangeLedger ledger, IEnumerable<PlanStep> steps)
     {
         var (operators, random) = (new Operators(cluster, ledger), cluster.Random);
-        foreach (var (index, host) in cluster.Hosts.Index())
+        foreach (var host in cluster.Hosts) host.Machine.Service.Needs = NeededFiles;
+        foreach (var step in steps)
         {
-            // Most runs begin with a partition, so that few rounds suffice for a merge.
-            (host.Machine.Side, host.Machine.Service.Needs) = (random.Chance(3, 4) ? index : 0, NeededFiles);
-            cluster.Start(host);
-        }
-
-        cluster.Run(3500);
-        for (var round = 0; round < rounds; round++)
-        {
-            var host = cluster.Hosts[random.Next(0, cluster.Hosts.Count)];
-            var isFault = host.Agent is null || random.Chance(1, 4);
-            if (isFault) Inject(cluster, host);
-            else operators.ChangeAnything(host);
-            cluster.Run(random.Next(0, random.Chance(1, 3) ? 100 : isFault ? 6000 : 1000));
+            if (step.IsFault) cluster.Inject(step);
+            else operators.Perform(step);
+            cluster.Run(step.Wait);
         }
 
         cluster.Note("heal");
@@ -151,38 +161,6 @@ public sealed class MergeFaultTests(IssuedCertificates certificates) : IClassFix
             Verify(cluster, ledger, operators.ResolveConfiguration(host, keepsInUse: random.Chance(1, 3))
                 ?? operators.ResolveConfiguration(host, keepsInUse: true)
                 ?? operators.ResolveFiles(host, keepsInUse: random.Chance(1, 3))!);
-        }
-    }
-
-    private static void Inject(MergeCluster cluster, MergeHost host)
-    {
-        var (machine, random) = (host.Machine, cluster.Random);
-        var fault = host.Agent is null ? "start" : random.Next(0, 12) switch
-        {
-            < 4 => machine.Side == 0 ? "isolate" : "connect",
-            < 6 => "heal",
-            < 7 => "crash",
-            < 8 => "swap",
-            < 9 => "lose power in a write",
-            < 11 => machine.IsFull ? "free the disk" : "fill the disk",
-            _ => "lose packets",
-        };
-        cluster.Note($"{host.Name}: {fault}");
-        switch (fault)
-        {
-            case "start": cluster.Start(host); break;
-            case "isolate" or "connect": machine.Side = machine.Side == 0 ? cluster.Hosts.IndexOf(host) + 1 : 0; break;
-            case "heal": cluster.Heal(); break;
-            case "crash": machine.PowerOff(); break;
-            case "lose power in a write": machine.WritesUntilPowerLoss = random.Next(0, 6); break;
-            case "free the disk" or "fill the disk": machine.IsFull = !machine.IsFull; break;
-            case "lose packets": cluster.LossPercent = 10; break;
-            default:
-                // The stale hosts never meet this one.
-                var stale = cluster.Hosts.FindAll(static other => other.Agent is null);
-                machine.PowerOff();
-                stale.ForEach(cluster.Start);
-                break;
         }
     }
 

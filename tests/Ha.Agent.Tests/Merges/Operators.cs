@@ -8,19 +8,22 @@ using Ha.Core.Contracts;
 
 namespace Ha.Agent.Tests.Merges;
 
-/// <summary>Makes random changes of a few objects, and records which of them a node acknowledges.</summary>
+/// <summary>Makes the changes of a plan, and records which of them a node acknowledges.</summary>
 internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
 {
     /// <summary>A service's raw line that needs a file.</summary>
     public const string ErrorFile = "errorfile 503 ";
 
-    private const string Removable = "/etc/lb/notes";
+    /// <summary>The only file that no service needs.</summary>
+    public const string Removable = "notes";
 
-    private static readonly string[] Pages = ["/etc/lb/page1", "/etc/lb/page2"];
+    /// <summary>The word by which a step resolves a conflict with the version in use.</summary>
+    public const string InUse = "used";
+
+    /// <summary>The number of the certificate that all plans begin with.</summary>
+    public const int FirstCertificate = 20;
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
-
-    private readonly List<int> unissued = [.. Enumerable.Range(0, cluster.Certificates.Files.Count)
-        .Where(number => !ledger.Changes.Exists(change => change.Validity == number))];
 
     private int lastValue = 1000 + (ledger.Changes.Count * 10);
 
@@ -36,30 +39,59 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
     public static string? ValueOf(ConfigurationDocument document, UnusedVersion unused) =>
         ValuesOf(OpenConflicts.Resolve(document, new(unused.Node, unused.Name))!).GetValueOrDefault(unused.Name);
 
+    public static string NameOf(ManagedFile file) => Path.GetFileNameWithoutExtension(file.Path);
+
+    public static IEnumerable<ManagedFile> UsableFiles(MergeAgent agent) =>
+        agent.Content.Files.Where(static file => file.Origin != FileOrigin.Services && NameOf(file) != Removable);
+
+    public static bool IsUsed(MergeAgent agent, string certificate) => agent.Editor.InUse.Services
+        .Concat(agent.Editor.Current.Services).Concat(OpenConflicts.Services(agent.Editor.Current))
+        .Any(service => service.Certificates.Contains(certificate));
+
     /// <summary>Creates one object of each kind, which both sides of a partition can then change.</summary>
-    public void Populate(MergeHost host)
+    public void Populate(string node)
     {
-        var agent = host.Agent!;
-        foreach (var change in (Action[])[() => agent.Edit(() => ChangeServiceAsync(agent, host)),
-            () => ChangeLocation(agent, host), () => ChangeCertificate(agent, host), () => ChangeFile(agent, host)])
+        PlanStep[] steps =
+        [
+            new(node, StepKind.PutService, "a"), new(node, StepKind.PutLocation, "first"),
+            new(node, StepKind.PutCertificate, "shop", $"{FirstCertificate}"), new(node, StepKind.PutFile, "page1"),
+        ];
+        foreach (var step in steps)
         {
-            change();
+            Perform(step);
             cluster.Converge();
         }
     }
 
-    public void ChangeAnything(MergeHost host)
+    /// <summary>A change does nothing if its node is off, or if it removes what is absent or in use.</summary>
+    public void Perform(PlanStep step)
     {
-        var agent = host.Agent!;
-        switch (cluster.Random.Next(0, 10))
+        var (host, name) = (cluster.HostOf(step), step.Words[0]);
+        if (host.Agent is not { } agent) return;
+        switch (step.Kind)
         {
-            case < 4: agent.Edit(() => ChangeServiceAsync(agent, host)); break;
-            case < 5: ChangeLocation(agent, host); break;
-            case < 7: ChangeCertificate(agent, host); break;
-            case < 9: ChangeFile(agent, host); break;
-            default:
-                ResolveConfiguration(host, keepsInUse: cluster.Random.Chance(1, 2));
-                ResolveFiles(host, keepsInUse: cluster.Random.Chance(1, 2));
+            case StepKind.PutService or StepKind.RemoveService:
+                agent.Edit(() => ChangeServiceAsync(agent, host, step));
+                break;
+            case StepKind.PutLocation or StepKind.RemoveLocation:
+                ChangeLocation(agent, host, name, step.Kind == StepKind.PutLocation ? ++lastValue : null);
+                break;
+            case StepKind.PutCertificate:
+                var number = step.Number(1);
+                Write(agent, host, MergeAgent.Layout.Certificate(name), cluster.Certificates.Files[number], number);
+                break;
+            case StepKind.RemoveCertificate when !IsUsed(agent, name):
+                Write(agent, host, MergeAgent.Layout.Certificate(name), null);
+                break;
+            case StepKind.PutFile:
+                Write(agent, host, $"/etc/lb/{name}", Encoding.ASCII.GetBytes($"{++lastValue}"));
+                break;
+            case StepKind.RemoveFile:
+                Write(agent, host, $"/etc/lb/{name}", null);
+                break;
+            case StepKind.Resolve:
+                ResolveConfiguration(host, keepsInUse: step.Words[0] == InUse);
+                ResolveFiles(host, keepsInUse: step.Words[1] == InUse);
                 break;
         }
     }
@@ -106,8 +138,6 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
     private static OperatorCommand NewCommand(MergeAgent agent) =>
         new() { Id = agent.NewId(), Kind = CommandKind.Configure, Actor = "anna" };
 
-    private T Pick<T>(params List<T> items) => items[cluster.Random.Next(0, items.Count)];
-
     private void RecordChoice(MergeHost host, string name, string? chosen, string?[] seen) =>
         Record(host, new(name, null, [.. seen.Except([chosen]).OfType<string>()]) { IsResolution = true });
 
@@ -137,13 +167,13 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
     private void AwaitRollout(MergeAgent agent, Change change, string id) => Await(agent, change,
         () => agent.StateOf(id) is var state && state == RolloutState.Running ? null : state == RolloutState.Succeeded);
 
-    private async Task ChangeServiceAsync(MergeAgent agent, MergeHost host)
+    private async Task ChangeServiceAsync(MergeAgent agent, MergeHost host, PlanStep step)
     {
-        var (id, document) = (Pick("a", "b", "c", "d"), agent.Editor.Current);
+        var (id, document) = (step.Words[0], agent.Editor.Current);
         var current = document.Services.FirstOrDefault(service => service.Id == id);
-        var value = current is not null && cluster.Random.Chance(1, 4) ? null : $"{++lastValue}";
-        var file = Pick([null, .. agent.Content.Files.Where(static file => file.Origin == FileOrigin.Certificates
-            || Pages.Contains(file.Path))]);
+        var value = step.Kind == StepKind.PutService ? $"{++lastValue}" : null;
+        if (current is null && value is null) return;
+        var file = UsableFiles(agent).FirstOrDefault(usable => NameOf(usable) == step.Words.ElementAtOrDefault(1));
         if (file?.Origin == FileOrigin.Certificates) ledger.Needed.Add(file.Path);
         var service = new ServiceDefinition
         {
@@ -168,11 +198,11 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
     }
 
     // As `config set` does.
-    private void ChangeLocation(MergeAgent agent, MergeHost host)
+    private void ChangeLocation(MergeAgent agent, MergeHost host, string id, int? value)
     {
-        var (id, document) = (Pick("first", "second"), agent.Editor.Current);
+        var document = agent.Editor.Current;
         var seen = ValuesOf(document).GetValueOrDefault($"locations/{id}");
-        var value = seen is not null && cluster.Random.Chance(1, 4) ? (int?)null : ++lastValue;
+        if (seen is null && value is null) return;
         var locations = document.Locations.RemoveAll(location => location.Id == id);
         if (value is { } score)
             locations = locations.Add(new() { Id = id, Resource = "vip", Node = host.Name, Score = score });
@@ -192,28 +222,11 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
             });
     }
 
-    private void ChangeCertificate(MergeAgent agent, MergeHost host)
+    private void Write(MergeAgent agent, MergeHost host, string path, byte[]? content, int? validity = null)
     {
-        var (name, editor) = (Pick("shop", "mail"), agent.Editor);
-        var isUsed = editor.InUse.Services.Concat(editor.Current.Services)
-            .Concat(OpenConflicts.Services(editor.Current)).Any(service => service.Certificates.Contains(name));
-        var number = Pick(unissued);
-        unissued.Remove(number);
-        Write(agent, host, MergeAgent.Layout.Certificate(name), cluster.Certificates.Files[number], !isUsed, number);
-    }
-
-    private void ChangeFile(MergeAgent agent, MergeHost host)
-    {
-        var path = Pick([.. Pages, Removable]);
-        Write(agent, host, path, Encoding.ASCII.GetBytes($"{++lastValue}"), mayRemove: path == Removable);
-    }
-
-    private void Write(
-        MergeAgent agent, MergeHost host, string path, byte[] content, bool mayRemove, int? validity = null)
-    {
-        if (host.Machine.IsFull) return;
         var seen = ValuesOf(agent.Content).GetValueOrDefault(path);
-        var file = seen is not null && mayRemove && cluster.Random.Chance(1, 2) ? null : new ManagedFile
+        if (host.Machine.IsFull || (seen is null && content is null)) return;
+        var file = content is null ? null : new ManagedFile
         {
             Path = path, Hash = host.Machine.AddBlob(content), Size = content.Length,
             Origin = validity is null ? FileOrigin.User : FileOrigin.Certificates, IsSecret = validity is not null,
@@ -221,9 +234,9 @@ internal sealed class Operators(MergeCluster cluster, ChangeLedger ledger)
         // A file that is no longer managed stays on disk.
         var change = new FileChange(FakeService.Set, "anna", "", [new(path, file, seen ?? FileEdit.Absent)])
         {
-            Overwrite = path == Removable && seen is null ? [path] : [],
+            Overwrite = Path.GetFileName(path) == Removable && seen is null ? [path] : [],
         };
         if (agent.Submit(change) is { } id)
-            AwaitRollout(agent, Record(host, path, file?.Hash, seen, file is null ? null : validity), id);
+            AwaitRollout(agent, Record(host, path, file?.Hash, seen, validity), id);
     }
 }

@@ -35,6 +35,9 @@ internal sealed class SimulatedEngine(MergeCluster cluster, MergeHost host, Acti
 
     public NodeConfigurations Configurations { get; private set; } = new(host.Written, host.Written);
 
+    /// <summary>Whether the last write of the configuration has failed.</summary>
+    public bool IsUnsaved { get; private set; }
+
     /// <summary>The virtual IPs that this node has.</summary>
     public IEnumerable<string> Addresses => running.Select(static resource => resource.Address).OfType<string>();
 
@@ -122,7 +125,8 @@ internal sealed class SimulatedEngine(MergeCluster cluster, MergeHost host, Acti
 
     private void Write()
     {
-        if (host.Machine.IsFull) later(TimeSpan.FromSeconds(5), Write);
+        IsUnsaved = host.Machine.IsFull;
+        if (IsUnsaved) later(TimeSpan.FromSeconds(5), Write);
         else Configurations = Configurations with { Written = host.Written = Configurations.History };
     }
 

@@ -13,6 +13,9 @@ namespace Ha.Agent.Tests.Merges;
 /// </summary>
 internal sealed class WholeChange(MergeCluster cluster, WholeChange.Flaw flaw)
 {
+    /// <summary>In place of a node's name: all have the flaw, and a fault may follow.</summary>
+    public const string AllNodes = "all";
+
     private const string Line = "flawed";
 
     private CommandSnapshot? outcome;
@@ -26,12 +29,12 @@ internal sealed class WholeChange(MergeCluster cluster, WholeChange.Flaw flaw)
         Address,
     }
 
-    public void Run(Action<MergeHost>? disturb)
+    /// <param name="move">Its words are the flaw and the node that has it.</param>
+    public void Run(PlanStep move, IEnumerable<PlanStep> faults)
     {
-        var agent = AnyHost().Agent!;
+        var (agent, isDisturbed) = (cluster.HostOf(move).Agent!, move.Words[1] == AllNodes);
         var (old, next) = (agent.Editor.Current, Next(agent.Editor.Current));
-        // A node that is cut off would not be asked, so in a disturbed cluster all nodes fail.
-        foreach (var host in disturb is null ? [AnyHost()] : cluster.Hosts)
+        foreach (var host in cluster.Hosts.Where(host => isDisturbed || host.Name == move.Words[1]))
         {
             if (flaw == Flaw.Validation) host.Machine.Service.Invalid = Line;
             if (flaw == Flaw.Reload) host.Machine.Service.Unloadable = Line;
@@ -45,24 +48,26 @@ internal sealed class WholeChange(MergeCluster cluster, WholeChange.Flaw flaw)
         Assert.Null(answer.Rejection);
         cluster.Note($"submitted {answer.OperationId} with the flaw {flaw}");
         Follow(agent, answer.OperationId!, old.Version);
-        if (disturb is null && flaw == Flaw.None) WatchClosingPort(old.Resources[1].Parameters["address"]);
-        cluster.Run(cluster.Random.Next(0, 400));
-        disturb?.Invoke(AnyHost());
-        cluster.Run(disturb is null ? 0 : cluster.Random.Next(0, 6000));
+        if (!isDisturbed && flaw == Flaw.None) WatchClosingPort(old.Resources[1].Parameters["address"]);
+        cluster.Run(move.Wait);
+        foreach (var fault in faults)
+        {
+            cluster.Inject(fault);
+            cluster.Run(fault.Wait);
+        }
+
         cluster.Heal();
         cluster.Converge();
         cluster.Run(100);
 
         var isNew = Verify(old, next);
         if (flaw is not (Flaw.None or Flaw.Address)) Assert.Equal(old.Version, Active.Version);
-        if (disturb is null) Assert.Equal(flaw == Flaw.None, outcome?.Changed);
+        if (!isDisturbed) Assert.Equal(flaw == Flaw.None, outcome?.Changed);
         if (outcome?.Changed is { } changed) Assert.True(changed == isNew, $"untrue: {outcome.Detail}");
         if (outcome?.State == CommandState.Succeeded) Assert.True(isNew && flaw == Flaw.None, "untrue success");
     }
 
     private ConfigurationDocument Active => cluster.Hosts[0].Agent!.Editor.Current;
-
-    private MergeHost AnyHost() => cluster.Hosts[cluster.Random.Next(0, cluster.Hosts.Count)];
 
     private ConfigurationDocument Next(ConfigurationDocument old)
     {

@@ -62,6 +62,20 @@ public sealed class FileMergeTests
     }
 
     [Fact]
+    public void MergeThatWasRolledBack_IsTriedAgain()
+    {
+        var cluster = new SimulatedCluster();
+        cluster[1].Service.Unloadable = "only on s2";
+        Diverge(cluster, () => cluster.Put(1, "served"), () => cluster.Put(2, "only on s2", FakeService.Other));
+        Assert.DoesNotContain(FakeService.Other, cluster[1].Service.Files.Keys);
+
+        cluster[1].Service.Unloadable = "unloadable";
+        cluster.Run(40);
+
+        cluster.AssertEverywhere("only on s2", FakeService.Other);
+    }
+
+    [Fact]
     public void MergedFileThatMakesASiteWorse_IsAConflict_ReachesNoClient_AndIsNotTriedForEver()
     {
         var cluster = new SimulatedCluster();

@@ -18,10 +18,8 @@ public sealed class RolloutFaultTests
         FullDisk,
     }
 
-    // The first seeds merge three sides, of which two have committed the same change.
     [Fact]
-    public void RandomFaults_KeepTheGuarantees() =>
-        Assert.All<int>([755, 1193, 1549, .. Enumerable.Range(1, 18)], RunSeed);
+    public void RandomFaults_KeepTheGuarantees() => Assert.All(Enumerable.Range(1, 18), RunSeed);
 
     [Fact]
     [Trait(Category.Name, Category.Extended)]
