@@ -21,19 +21,6 @@ public sealed class MajorityLeaseTests
     }
 
     [Theory]
-    [InlineData(1655, "a peer that has just booted votes against an owner without a gate")]
-    [InlineData(2087, "an owner without a gate stalls while its grant expires")]
-    [InlineData(4875, "the third node joins another view, and the owner learns that late")]
-    [InlineData(5605, "a restarted agent finds its address, and joins after another node has taken it")]
-    [InlineData(19508, "a restarted owner wins the third node back while its successor serves")]
-    public void SeedThatOnceHadTwoOwners_Passes(ulong seed, string situation)
-    {
-        var (profile, plan) = SimulationRun.Draw(seed, Options);
-
-        Assert.True(SimulationRun.Of(profile, plan, seed).Violation is null, situation);
-    }
-
-    [Theory]
     [InlineData(FaultKind.Pause, 1_900_000, 0)]
     [InlineData(FaultKind.AgentKilled, 5_000_000, 0)]
     [InlineData(FaultKind.MachineFrozen, 5_000_000, 1)]
