@@ -67,6 +67,7 @@ public sealed record CommandLine
                           guarantees: the clusters of setup, judged by what their clients experience
                           reach: the same clusters, with a firewall or a changed host on one node
                           outages: the same clusters and faults that overlap, judged by the outages that they record
+                          records: as outages, with a single fault
                           leases: those with a witness or a quorum, and faults within the timers of their lease
           --mode NAME     classic, fencing, quorum or arbiter: what all clusters have against two owners (drawn)
           --large         engines ration plans and reports as with 400 resources
@@ -152,7 +153,8 @@ public sealed record CommandLine
         "--seeds" => $"a number from 1 to {MaxSeeds}",
         "--jobs" => "a number from 1 to 64",
         "--profile" =>
-            "drawn, lan250, ties, checks, troubles, all, warm, stalls, witness, guarantees, reach, outages or leases",
+            "drawn, lan250, ties, checks, troubles, all, warm, stalls, witness, guarantees, reach, outages, "
+            + "records or leases",
         "--mode" => "classic, fencing, quorum or arbiter",
         _ => "a whole number",
     };

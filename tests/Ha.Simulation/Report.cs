@@ -77,6 +77,7 @@ public sealed class Report(TextWriter output)
             + $"in {batch.Elapsed.TotalSeconds:0.0} s and {batch.Processor.TotalSeconds:0.0} CPU-seconds "
             + $"({hours / batch.Processor.TotalSeconds:0.0} simulated hours per CPU-second), "
             + $"operations {batch.OperationsHash:x16}, hash {batch.Hash:x16}");
+        FailuresByRule(batch);
         output.WriteLine($"{line.Seeds - batch.Failed} passed, {batch.Failed} failed");
         return batch.Failed == 0;
     }
@@ -99,6 +100,17 @@ public sealed class Report(TextWriter output)
             last lines:
               {string.Join("\n  ", failed.LastLines)}
             """;
+    }
+
+    private void FailuresByRule(SeedBatch batch)
+    {
+        if (batch.WithSecondAddress > 0) output.WriteLine($"{batch.WithSecondAddress} clusters had a second address");
+        output.WriteLine(batch.Failed == 0 ? "failures by rule: none" : "failures by rule:");
+        foreach (var (rule, failures) in batch.FailuresByRule)
+        {
+            var share = batch.WithSecondAddress > 0 ? $" ({failures.WithSecondAddress} with a second address)" : "";
+            output.WriteLine($"  {rule,-24} {failures.All,10}{share}");
+        }
     }
 
     private void Coverage(SeedBatch batch)

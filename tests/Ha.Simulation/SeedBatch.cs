@@ -3,6 +3,9 @@ using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation;
 
+/// <summary>The numbers of runs that violated one rule.</summary>
+public readonly record struct RuleFailures(int All, int WithSecondAddress);
+
 /// <summary>Many seeds on all cores.</summary>
 public sealed class SeedBatch
 {
@@ -11,6 +14,7 @@ public sealed class SeedBatch
     private readonly Stopwatch clock = new();
     private readonly Lock gate = new();
     private readonly List<SimulationResult> failures = [];
+    private readonly SortedDictionary<string, RuleFailures> failuresByRule = new(StringComparer.Ordinal);
     private TimeSpan nextProgress = ProgressEvery;
 
     /// <summary>The failed runs with the smallest seeds, at most 200.</summary>
@@ -18,6 +22,12 @@ public sealed class SeedBatch
 
     /// <summary>Number of failed runs.</summary>
     public int Failed { get; private set; }
+
+    /// <summary>All failed runs, by the first rule that each violated.</summary>
+    public IReadOnlyDictionary<string, RuleFailures> FailuresByRule => failuresByRule;
+
+    /// <summary>Number of runs whose cluster of setup had a second virtual IP.</summary>
+    public int WithSecondAddress { get; private set; }
 
     /// <summary>What all runs together reached.</summary>
     public Coverage Coverage { get; } = new();
@@ -81,9 +91,13 @@ public sealed class SeedBatch
             Simulated += result.Simulated;
             Hash += result.TraceHash;
             OperationsHash += result.OperationsHash;
-            if (result.Violation is not null)
+            var secondAddresses = result.Profile.HasSecondAddress ? 1 : 0;
+            WithSecondAddress += secondAddresses;
+            if (result.Violation is { Rule: var rule })
             {
                 Failed++;
+                var before = failuresByRule.GetValueOrDefault(rule);
+                failuresByRule[rule] = new(before.All + 1, before.WithSecondAddress + secondAddresses);
                 if (failures.Count < FailuresKept) failures.Add(result);
             }
 

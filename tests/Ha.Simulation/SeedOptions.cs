@@ -49,6 +49,9 @@ public enum ClusterMix
 
     /// <summary>Those with a lease by majority, and faults that overlap within its timers.</summary>
     Leases = 12,
+
+    /// <summary>As <see cref="Outages"/>, with a single fault.</summary>
+    Records = 13,
 }
 
 /// <summary>What stands beside the seed: equal options and seeds give equal runs.</summary>

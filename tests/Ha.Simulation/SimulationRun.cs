@@ -54,7 +54,8 @@ public static class SimulationRun
     {
         options = options.Of(seed);
         if (options.Mix == ClusterMix.Guarantees) return GuaranteeDraw.Draw(new SplitMix64(seed ^ 0x6A7E));
-        if (options.Mix == ClusterMix.Outages) return OverlapDraw.Draw(new SplitMix64(seed ^ 0x0A7A));
+        if (options.Mix == ClusterMix.Outages) return OverlapDraw.Draw(new SplitMix64(seed ^ 0x0A7A), maxFaults: 5);
+        if (options.Mix == ClusterMix.Records) return OverlapDraw.Draw(new SplitMix64(seed ^ 0x51A6), maxFaults: 1);
         if (options.Mix == ClusterMix.Leases) return LeaseDraw.Draw(new SplitMix64(seed ^ 0x1EA5));
         if (options.Mix == ClusterMix.Reach) return ReachMatrix.Draw(seed);
         if (options.Mix == ClusterMix.Stalls) options = options with { Nodes = 2, Mode = SafetyMode.Classic };
@@ -138,8 +139,9 @@ public static class SimulationRun
         profile = profile.WithSetupGroups();
         var trace = new Trace(live);
         var world = new SimulatedWorld(profile, plan, seed, trace);
-        var violation = world.Run(until) ?? world.Clients?.Record?.Compare(world)
-            ?? world.Clients?.Rule?.CompareWithoutEarlyTakeover(plan, seed, until);
+        var violation = world.Run(until)
+            ?? world.Clients.Select(static clients => clients.Record?.Compare()).OfType<Violation>().FirstOrDefault()
+            ?? GuaranteeRule.CompareWithoutEarlyTakeover(world, plan, seed, until);
         return new SimulationResult
         {
             Seed = seed,

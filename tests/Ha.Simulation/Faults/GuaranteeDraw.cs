@@ -25,14 +25,18 @@ internal static class GuaranteeDraw
     public static (SimulationProfile Profile, FaultPlan Plan) Draw(SplitMix64 random)
     {
         // The plain pair is drawn twice as often.
-        var profile = Clusters[Math.Min(random.Next(0, 4), 2)];
-        var (faults, active) = History(random, profile);
+        var profile = DrawAddresses(random, Clusters[Math.Min(random.Next(0, 4), 2)]);
+        var faults = profile.HasSecondAddress ? HistoryOfTwoAddresses(random) : History(random, profile);
         // After the shorter wait, a requested drain is still in progress.
         var at = (faults is [.., var last] ? last.End : 0) + (random.Chance(1, 2) ? Formed : Aftermath);
-        faults.Add(Strike(random, profile, active, at + random.Next(0, 1_000_000)));
+        faults.Add(Strike(random, profile, at + random.Next(0, 1_000_000)));
         var end = faults[^1].End + Aftermath;
         return (profile, new FaultPlan { Faults = [.. faults], Calms = [new(end, -1, end + Micros.Second)] });
     }
+
+    /// <summary>A third of the clusters have a second virtual IP on another node.</summary>
+    public static SimulationProfile DrawAddresses(SplitMix64 random, SimulationProfile profile) =>
+        profile with { HasSecondAddress = random.Chance(1, 3) };
 
     private static SimulationProfile[] SetupClusters()
     {
@@ -59,16 +63,26 @@ internal static class GuaranteeDraw
         ];
     }
 
-    private static (List<Fault> Faults, int Active) History(SplitMix64 random, SimulationProfile profile) =>
+    private static List<Fault> History(SplitMix64 random, SimulationProfile profile) =>
         random.Next(0, profile.IsLeased ? 5 : 6) switch
         {
-            0 => ([], 0),
-            1 => ([Move(Formed, to: profile.Nodes - 1)], profile.Nodes - 1),
-            2 => ([Move(Formed, to: 1), Move(2 * Formed, to: 0)], 0),
-            3 => ([new(FaultKind.PowerLost, Formed, Formed, Node: 0)], 1),
-            4 => ([new(FaultKind.GracefulStop, Formed, Micros.Second, Node: 0), Online(Formed + Aftermath)], 1),
-            _ => ([new(FaultKind.MachineFrozen, Formed, Micros.Second, Node: 0)], 1),
+            0 => [],
+            1 => [Move(Formed, to: profile.Nodes - 1)],
+            2 => [Move(Formed, to: 1), Move(2 * Formed, to: 0)],
+            3 => [new(FaultKind.PowerLost, Formed, Formed, Node: 0)],
+            4 => [new(FaultKind.GracefulStop, Formed, Micros.Second, Node: 0), Online(Formed + Aftermath)],
+            _ => [new(FaultKind.MachineFrozen, Formed, Micros.Second, Node: 0)],
         };
+
+    // The addresses stay on different nodes: as they started, or swapped.
+    private static List<Fault> HistoryOfTwoAddresses(SplitMix64 random) => random.Chance(2, 3) ? []
+        : [MoveOne(Formed, SimulationProfile.FirstVip, to: 1), MoveOne(2 * Formed, SimulationProfile.SecondVip, to: 0)];
+
+    private static Fault MoveOne(long at, string address, int to) => new(FaultKind.Command, at, Node: to, Order: new()
+    {
+        Id = $"move-{at}", Kind = CommandKind.Move, Group = address, To = SimulationProfile.NodeName(to),
+        Actor = "simulation",
+    });
 
     public static Fault Move(long at, int to) => new(FaultKind.Command, at, Node: to, Order: new OperatorCommand
     {
@@ -77,17 +91,15 @@ internal static class GuaranteeDraw
 
     private static Fault Online(long at) => new(FaultKind.Command, at, Node: 1, Order: OperatorModel.Online(1, at));
 
-    private static Fault Strike(SplitMix64 random, SimulationProfile profile, int active, long at)
+    private static Fault Strike(SplitMix64 random, SimulationProfile profile, long at)
     {
         var duration = TimersMs[random.Next(0, TimersMs.Length)] * (long)random.Next(750, 1250);
         var victim = random.Next(0, profile.Nodes);
         List<FaultKind> kinds =
             [FaultKind.Isolate, FaultKind.Isolate, FaultKind.MediumDown, FaultKind.CutPair, FaultKind.OneWay,
-                FaultKind.Deaf, FaultKind.PowerLost];
+                FaultKind.Deaf, FaultKind.PowerLost, FaultKind.MachineFrozen, FaultKind.Pause, FaultKind.Hung,
+                FaultKind.AgentKilled];
         if (profile.Safety.HasArbiter) kinds.AddRange([FaultKind.ArbiterDown, FaultKind.ArbiterLosesDisk]);
-        // With a witness, only the kernel's lease then prevents two owners, and the oracle does not model that.
-        if (!profile.Safety.HasArbiter || victim != active || duration < Micros.From(profile.Deadtime) * 3 / 4)
-            kinds.AddRange([FaultKind.MachineFrozen, FaultKind.Pause, FaultKind.Hung, FaultKind.AgentKilled]);
         return kinds[random.Next(0, kinds.Count)] switch
         {
             FaultKind.CutPair => new(FaultKind.CutPair, at, duration, victim, (victim + 1) % profile.Nodes),

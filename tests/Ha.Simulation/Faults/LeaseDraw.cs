@@ -28,6 +28,7 @@ internal static class LeaseDraw
         // With the longer delay, the successor's authority has expired when it wins.
         var slowness = random.Chance(1, 6) ? 4 : 1;
         profile = profile with { EarlyTakeover = profile.EarlyTakeover * slowness };
+        profile = GuaranteeDraw.DrawAddresses(random, profile);
         var (faults, at) = (new List<Fault>(), Formed * slowness);
         for (var count = random.Next(1, 5); count > 0; count--)
         {

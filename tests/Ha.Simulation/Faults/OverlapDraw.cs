@@ -3,7 +3,7 @@ using Ha.Simulation.World;
 
 namespace Ha.Simulation.Faults;
 
-/// <summary>A cluster of setup that records its outages, and up to five faults that may overlap.</summary>
+/// <summary>A cluster of setup that records its outages, and faults that may overlap.</summary>
 internal static class OverlapDraw
 {
     private const long Formed = 6 * Micros.Second;
@@ -21,14 +21,12 @@ internal static class OverlapDraw
     private static readonly FaultKind[] Stalls =
         [FaultKind.MachineFrozen, FaultKind.Pause, FaultKind.Hung, FaultKind.AgentKilled];
 
-    private static readonly int ServiceIndex = GuaranteeDraw.Clusters[0].WithSetupGroups().Groups
-        .SelectMany(static group => group.Resources).TakeWhile(static resource => resource.IsVip).Count();
-
-    public static (SimulationProfile Profile, FaultPlan Plan) Draw(SplitMix64 random)
+    public static (SimulationProfile Profile, FaultPlan Plan) Draw(SplitMix64 random, int maxFaults)
     {
         var profile = GuaranteeDraw.Clusters[Math.Min(random.Next(0, 4), 2)] with { IsTracked = true };
+        profile = GuaranteeDraw.DrawAddresses(random, profile);
         var (faults, at) = (new List<Fault>(), Formed);
-        for (var count = random.Next(1, 6); count > 0; count--)
+        for (var count = random.Next(1, maxFaults + 1); count > 0; count--)
         {
             at += random.Next(0, 4_000_000);
             var fault = Strike(random, profile, at);
@@ -47,12 +45,15 @@ internal static class OverlapDraw
     private static bool StopsAgent(Fault fault) =>
         Stalls.Contains(fault.Kind) || fault.Kind is FaultKind.PowerLost or FaultKind.GracefulStop;
 
+    private static int ServiceIndex(SimulationProfile profile) => profile.WithSetupGroups().Groups
+        .SelectMany(static group => group.Resources).TakeWhile(static resource => resource.IsVip).Count();
+
     private static Fault Strike(SplitMix64 random, SimulationProfile profile, long at)
     {
         var node = random.Next(0, profile.Nodes);
         var duration = random.Next(200_000, random.Chance(1, 2) ? 4_000_000 : 12_000_000);
-        // With a witness, only the kernel's lease prevents two owners after a stall, and S1 does not model that.
-        FaultKind[] kinds = profile.Safety.HasArbiter ? [.. Kinds, FaultKind.ArbiterDown] : [.. Kinds, .. Stalls];
+        FaultKind[] kinds = profile.Safety.HasArbiter ? [.. Kinds, .. Stalls, FaultKind.ArbiterDown]
+            : [.. Kinds, .. Stalls];
         var kind = kinds[random.Next(0, kinds.Length)];
         var fault = new Fault(kind, at, duration, node);
         // The nodes cannot see the clients behind a gateway.
@@ -64,7 +65,7 @@ internal static class OverlapDraw
             FaultKind.Command => GuaranteeDraw.Move(at, node),
             FaultKind.CutPair => fault with { Peer = (node + 1) % profile.Nodes },
             FaultKind.MediumDown or FaultKind.ArbiterDown => fault with { Node = -1 },
-            FaultKind.ServiceKilled => fault with { Duration = 0, Amount = ServiceIndex },
+            FaultKind.ServiceKilled => fault with { Duration = 0, Amount = ServiceIndex(profile) },
             _ => fault with { Amount = amounts[random.Next(0, amounts.Count)] },
         };
     }

@@ -26,6 +26,9 @@ public sealed record PlanFile
     /// <summary>What happened when it was found, in a sentence.</summary>
     public required string Story { get; init; }
 
+    /// <summary>The rule that it violated when it was saved; null if that is not recorded.</summary>
+    public string? Rule { get; init; }
+
     /// <summary>Drives what the plan leaves open; 0 is a seed like any other.</summary>
     public required ulong Seed { get; init; }
 
@@ -45,7 +48,7 @@ public sealed record PlanFile
     public static PlanFile Of(SimulationResult result) => new()
     {
         Story = result.Violation?.ToString() ?? "every promise kept",
-        Seed = result.Seed, Plan = result.Plan,
+        Rule = result.Violation?.Rule, Seed = result.Seed, Plan = result.Plan,
         Cluster = result.Profile.IsFromSetup ? result.Profile with { Groups = [] } : result.Profile,
     };
 

@@ -162,6 +162,8 @@ public sealed class Shrinker(int runLimit = 2000, TimeSpan? timeLimit = null)
 
     private SimulationResult DropGroups(SimulationResult best)
     {
+        if (best.Profile.HasSecondAddress)
+            return Try(best, best.Profile with { HasSecondAddress = false }, best.Plan) ?? best;
         for (var group = best.Profile.Groups.Length - 1; group >= 0 && best.Profile.Groups.Length > 1; group--)
         {
             best = Try(best, best.Profile.Without(group), best.Plan) ?? best;

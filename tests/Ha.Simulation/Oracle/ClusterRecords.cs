@@ -74,6 +74,9 @@ public sealed class ClusterRecords
     /// <summary>Whether an operator has asked for a standby since all nodes were last set online.</summary>
     public bool StandbyAsked { get; set; }
 
+    /// <summary>Whether an operator has ever given a command that moves groups.</summary>
+    public bool MoveAsked { get; set; }
+
     /// <summary>
     /// How long two owners may go on once all agents hear each other, the network is in order and neither is busy with
     /// the group: the time to exchange reports and to agree on a view.

@@ -3,8 +3,8 @@ using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;
 
-/// <summary>Guarantees 1 to 3 and 11 of docs/concepts/guarantees.md, for one fault at a time.</summary>
-public sealed class GuaranteeRule(SimulationProfile profile)
+/// <summary>Guarantees 1 to 3 and 11 of docs/concepts/guarantees.md, for one virtual IP and one fault.</summary>
+internal sealed class GuaranteeRule(SimulationProfile profile, string address)
 {
     /// <summary>A lost heartbeat is repeated, and a restarted agent joins, within this time.</summary>
     private const long Latency = 50 * Micros.Millisecond;
@@ -14,8 +14,11 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     private int servingAtEnd;
     private long outage;
     private bool hasCutActive;
+    private bool hitsOtherOwner;
 
     private bool IsRequested => fault?.Kind is FaultKind.Command or FaultKind.GracefulStop;
+
+    private string Situation => $"({address}, {profile.Nodes} nodes, {profile.Mode}, {Name(active)} active): {fault}";
 
     internal bool IsOfHost => fault is { IsOfHost: true };
 
@@ -32,8 +35,13 @@ public sealed class GuaranteeRule(SimulationProfile profile)
         profile.EarlyTakeover is null || (profile.Nodes > 2 && fault.Kind == FaultKind.CutPair)
             ? profile.Deadtime - (profile.Keepalive * 3 / 2) : profile.Deadtime) - Latency;
 
-    internal void Begin(Fault next, int serving) =>
-        (fault, active, servingAtEnd, outage, hasCutActive) = (next, serving, -1, 0, false);
+    /// <param name="serving">The node that serves this address. For it, every other node is a standby.</param>
+    /// <param name="isOfOtherOwner">Whether the fault's node serves another address.</param>
+    internal void Begin(Fault next, int serving, bool isOfOtherOwner)
+    {
+        (fault, active, hitsOtherOwner) = (next, serving, isOfOtherOwner);
+        (servingAtEnd, outage, hasCutActive) = (-1, 0, false);
+    }
 
     internal void Taken(long now, int node)
     {
@@ -54,10 +62,8 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     internal void Unserved(long now)
     {
         outage += SimulatedClients.Interval;
-        if (SparesActive) Fail("G1 outage", now, "a new client is not served");
-        // A node that is back before the early takeover makes it an ordinary failover.
+        if (SparesActive) Fail(hitsOtherOwner ? "G1 other address" : "G1 outage", now, "a new client is not served");
         if (profile.IsLeased && fault is { Kind: FaultKind.PowerLost }
-            && fault.End - fault.At >= Micros.From(profile.EarlyTakeover!.Value)
             && outage > Micros.From(profile.EarlyTakeover!.Value) + (2 * Latency))
             Fail("L11 lease", now, "no successor serves");
         if (IsOfHost && outage > MaxOutage) Fail("G11 outage", now, "a new client is not served");
@@ -81,25 +87,31 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     }
 
     /// <summary>Runs the same plan as after <c>ha-agent early-takeover off</c>, and compares its last fault.</summary>
-    internal Violation? CompareWithoutEarlyTakeover(FaultPlan plan, ulong seed, long until)
+    internal static Violation? CompareWithoutEarlyTakeover(SimulatedWorld world, FaultPlan plan, ulong seed, long until)
     {
-        if (profile.EarlyTakeover is null || profile.HasOverlappingFaults) return null;
-        // Only the kernel's lease then prevents two owners with a witness, and the oracle does not model that.
-        if (profile.Safety.HasArbiter && fault?.Duration >= Micros.From(profile.Deadtime) * 3 / 4
-            && fault.Kind is FaultKind.MachineFrozen or FaultKind.Pause or FaultKind.Hung or FaultKind.AgentKilled)
-            return null;
-        var world = new SimulatedWorld(
-            profile with { EarlyTakeover = null, StallTolerance = null }, plan, seed, new Trace(null));
-        if (world.Run(until) is { } broken) return broken with { Sentence = $"with off: {broken.Sentence}" };
-        var off = world.Clients!.Rule!;
+        if (world.Profile is not
+            { IsFromSetup: true, EarlyTakeover: not null, IsTracked: false, HasOverlappingFaults: false }) return null;
+        var off = new SimulatedWorld(
+            world.Profile with { EarlyTakeover = null, StallTolerance = null }, plan, seed, new Trace(null));
+        if (off.Run(until) is { } broken) return broken with { Sentence = $"with off: {broken.Sentence}" };
+        return world.Clients.Zip(off.Clients, (with, without) => with.Rule!.Compare(without.Rule!, off.Now))
+            .FirstOrDefault(static violation => violation is not null);
+    }
+
+    private Violation? Compare(GuaranteeRule off, long now)
+    {
         if (off.active != active) return null;
         // The phase of the heartbeats decides when a deadtime ends. A deaf owner also waits for guarantee 2.
         var isDeaf = fault is not null && (fault.Kind == FaultKind.Deaf || !HostPaths.Of(fault).ReceivesHeartbeats);
         var limit = Math.Max(off.outage + Micros.From(profile.Keepalive),
             isDeaf ? Micros.From(profile.Deadtime + (profile.Keepalive * 7 / 5)) : 0);
-        return outage > limit
-            ? new("G3 outage", world.Now, $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off: {fault}")
-            : hasCutActive && !off.hasCutActive ? new("G3 cut", world.Now, $"off cuts no connection: {fault}") : null;
+        if (outage > limit)
+        {
+            return new("G3 outage", now,
+                $"{Micros.Text(outage)}, but {Micros.Text(off.outage)} with off {Situation}");
+        }
+
+        return hasCutActive && !off.hasCutActive ? new("G3 cut", now, $"off cuts no connection {Situation}") : null;
     }
 
     // Protection comes first: an owner without quorum, or with neither its peer nor the witness, releases.
@@ -112,7 +124,6 @@ public sealed class GuaranteeRule(SimulationProfile profile)
     private void Fail(string rule, long now, string what)
     {
         if (profile.HasOverlappingFaults) return;
-        throw new ViolationException(new(rule, now,
-            $"{what} ({profile.Nodes} nodes, {profile.Mode}, {Name(active)} active): {fault}"));
+        throw new ViolationException(new(rule, now, $"{what} {Situation}"));
     }
 }

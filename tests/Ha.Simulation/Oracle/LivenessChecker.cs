@@ -35,7 +35,8 @@ public sealed class LivenessChecker
         StandbySeen = false;
         // An operator must pick one of two configurations. Until then the cluster may stand still and say so, but not
         // where nobody looks after it.
-        var conflict = !restored && nodes.All(node => node.Snapshot(now) is { HasConfigurationConflict: true });
+        var conflict = !restored && checker.Configuration.IsDivided
+            && nodes.All(node => node.Snapshot(now) is { HasConfigurationConflict: true });
         ClusterSnapshot? first = null;
         foreach (var node in nodes)
         {
@@ -161,7 +162,8 @@ public sealed class LivenessChecker
         }
 
         if (checker.Cluster.IsTied(group)) return WhatIsWrongWithTies(group, owner);
-        if (profile.Unattended && nodes[owner].Documents.Newest.Intents.Pins.ContainsKey(reported.Id)) return null;
+        var isPinned = checker.Cluster.MoveAsked && nodes[owner].Documents.Newest.Intents.Pins.ContainsKey(reported.Id);
+        if (profile.Unattended && isPinned) return null;
         var preferred = profile.Groups[group].PreferredNode;
         if (profile.AutoFailback == Core.Configuration.AutoFailback.Off || preferred == active) return null;
         return $"runs on {active}, though failback is on and {preferred} is online: {reported.Reason}";

@@ -51,8 +51,9 @@ public sealed class NodeRecords(int resources)
     /// <summary>Whether its last start of a resource was an early takeover.</summary>
     public bool[] TookEarly { get; } = new bool[resources];
 
-    /// <summary>From then on, its kernel lets no new client pass.</summary>
-    public long GateClosesAt { get; set; } = long.MaxValue;
+    /// <summary>From then on, its kernel accepts no new client of a virtual IP: the gate closes, or the lease ends.
+    /// </summary>
+    public long[] AcceptsUntil { get; } = [.. Enumerable.Repeat(long.MaxValue, resources)];
 
     /// <summary>When it was last started there while it was not active.</summary>
     public long[] ActiveSince { get; } = new long[resources];

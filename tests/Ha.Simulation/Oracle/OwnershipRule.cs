@@ -126,7 +126,7 @@ public sealed class OwnershipRule(ClusterRecords cluster, HandsOffRule handsOff,
         {
             if (other == node || !Nodes[other].MayBeActive[resource]) continue;
             // The former owner may restart an address before it learns of an early takeover.
-            if (Nodes[other].TookEarly[resource] || now >= Nodes[other].GateClosesAt) continue;
+            if (Nodes[other].TookEarly[resource] || now >= Nodes[other].AcceptsUntil[resource]) continue;
             // Whoever has left is gone for all that did not hear it come back.
             var isUnknown = Nodes[other].StartedInThisLife[resource] ? !Hearing.SeenCurrentGeneration(node, other)
                 : RestartsBesideUntold(Nodes[node], Nodes[other], resource);

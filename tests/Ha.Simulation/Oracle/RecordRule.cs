@@ -5,8 +5,10 @@ using Ha.Simulation.World;
 
 namespace Ha.Simulation.Oracle;
 
-/// <summary>Guarantee 6 of docs/concepts/guarantees.md: the recorded outages are those that clients had.</summary>
-internal sealed class RecordRule
+/// <summary>
+/// Guarantee 6 of docs/concepts/guarantees.md: the recorded outages of a virtual IP are those that its clients had.
+/// </summary>
+internal sealed class RecordRule(SimulatedWorld world, string address)
 {
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(0.5), Unrecorded = TimeSpan.FromSeconds(1);
 
@@ -37,8 +39,14 @@ internal sealed class RecordRule
     /// <summary>An owner could serve, but the router sends its clients to a node that is out of reach.</summary>
     public void NoteStranded(long now) => Extend(stranded, now);
 
-    /// <summary>Clients are served, but a node that is in contact with the owner says that they are not.</summary>
-    public void NoteMisjudged(long now) => Extend(misjudged, now);
+    /// <summary>Clients are served, so no node that can know it may say that they are not.</summary>
+    /// <param name="observers">A bit for each such node.</param>
+    public void NoteServed(long now, int observers)
+    {
+        var isMisjudged = world.Nodes.Any(node =>
+            (observers & (1 << node.Index)) != 0 && node.Incidents!.Tracker.LastingOutages.Any(IsOfAddress));
+        if (isMisjudged) Extend(misjudged, now);
+    }
 
     /// <summary>A node or its agent has crashed, and lost what it has observed since a time.</summary>
     public void Forget(int node, long since)
@@ -48,7 +56,7 @@ internal sealed class RecordRule
     }
 
     /// <summary>Call at the end of a run.</summary>
-    public Violation? Compare(SimulatedWorld world)
+    public Violation? Compare()
     {
         foreach (var (index, (at, observers, remembering, _)) in attempts.Index())
         {
@@ -60,7 +68,7 @@ internal sealed class RecordRule
 
         var trackers = world.Nodes.Select(static node => node.Incidents!.Tracker).ToList();
         var incidents = trackers[0].Own.Incidents;
-        var recorded = incidents.SelectMany(static incident => incident.Outages).ToList();
+        var recorded = incidents.SelectMany(static incident => incident.Outages).Where(IsOfAddress).ToList();
         // A shutdown waits for a drain, and these clients never close their connections.
         var open = incidents.FirstOrDefault(incident => incident.EndedAt is null
             && (!incident.Outages.IsEmpty || world.Nodes.All(static node => node.ShutdownAskedAt < 0)));
@@ -73,17 +81,20 @@ internal sealed class RecordRule
             : Compare(recorded);
         return rule is null ? null : new(rule, world.Now, string.Join("\n    ", (IEnumerable<string>)
         [
-            $"{what} ({world.Nodes.Length} nodes, {world.Profile.Mode})",
+            $"{what} ({address}, {world.Nodes.Length} nodes, {world.Profile.Mode})",
             .. world.Faults.Select(static fault => fault.ToString()),
             $"clients: {Text(outages)}; invisible: {Text(invisible)}; lost: {Text(lost)}",
             .. trackers.Select(Describe).Distinct(),
             .. trackers.SelectMany(static tracker => tracker.Own.Tracks)
-                .Where(static track => track.Subject.StartsWith("address/", StringComparison.Ordinal))
+                .Where(track => track.Subject == $"address/{address}")
                 .Select(static track => $"{track.Observer} saw: " + string.Join(", ", track.Runs
                     .OrderBy(static run => run.From)
                     .Select(static run => $"{run.Kind} {run.On} {Text([Period.Of(run.From, run.To)])}"))),
         ]));
     }
+
+    private bool IsOfAddress(ServiceOutage outage) =>
+        outage.Group == address || !world.Profile.SetupAddresses.Contains(outage.Group);
 
     private static void Extend(List<Period> periods, long now)
     {
@@ -93,7 +104,10 @@ internal sealed class RecordRule
     }
 
     private static string Describe(IncidentTracker tracker) => "recorded: " + string.Join(", ", tracker.Own.Incidents
-        .Select(static incident => $"{incident.Id} [{Text(incident.Outages.Select(PeriodOf))}]"));
+        .Select(static incident => $"{incident.Id} [{string.Join(' ', incident.Outages.Select(Text))}]"));
+
+    private static string Text(ServiceOutage outage) =>
+        $"{outage.Group} {(outage.IsUpperBound ? "up to " : "")}{Text([PeriodOf(outage)])}";
 
     private static Period PeriodOf(ServiceOutage outage) => Period.Of(outage.From, outage.To);
 

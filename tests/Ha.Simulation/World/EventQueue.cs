@@ -65,6 +65,9 @@ public enum WorldEventKind : byte
 
     /// <summary>A request of the lease by majority reaches the witness.</summary>
     WitnessVotes = 20,
+
+    /// <summary>An agent renews the lease of a virtual IP, or the kernel ends it.</summary>
+    LeaseTurn = 21,
 }
 
 /// <summary>One entry of the world's queue.</summary>

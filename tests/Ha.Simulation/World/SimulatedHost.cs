@@ -17,6 +17,7 @@ public sealed class SimulatedHost
     private readonly SplitMix64 random;
     private readonly ImmutableArray<ResourceDefinition> resources;
     private readonly ResourceTruth[] truth;
+    private readonly bool[] expired;
     private readonly List<Fault> active = [];
     private readonly List<OperationRun> underWay = [];
 
@@ -27,14 +28,26 @@ public sealed class SimulatedHost
     {
         this.resources = resources;
         truth = new ResourceTruth[resources.Length];
+        expired = new bool[resources.Length];
         this.random = random;
     }
 
     /// <summary>What is true of a resource.</summary>
-    public ResourceTruth this[int resource] => truth[resource];
+    public ResourceTruth this[int resource] => expired[resource] ? ResourceTruth.Stopped : truth[resource];
 
     /// <summary>Operations under way.</summary>
     public int OperationsUnderWay => underWay.Count;
+
+    /// <summary>Whether the kernel has removed a virtual IP at the end of its lease.</summary>
+    internal bool HasExpired(int resource) => expired[resource];
+
+    /// <summary>Whether an agent has added a virtual IP and not removed it. It may have expired.</summary>
+    internal bool IsAdded(int resource) => truth[resource] != ResourceTruth.Stopped;
+
+    internal void SetExpired(int resource, bool hasExpired) => expired[resource] = hasExpired;
+
+    /// <summary>No agent will restore an expired virtual IP.</summary>
+    internal void Remove(int resource) => truth[resource] = ResourceTruth.Stopped;
 
     /// <summary>A fault of this machine begins.</summary>
     public void Begin(Fault fault) => active.Add(fault);
@@ -211,7 +224,7 @@ public sealed class SimulatedHost
 
     private OperationOutcome ProbeOutcome(int resource)
     {
-        var runs = truth[resource] is ResourceTruth.Running or ResourceTruth.Stopping;
+        var runs = this[resource] is ResourceTruth.Running or ResourceTruth.Stopping;
         if (Strikes(FaultKind.LyingOperations)) runs = !runs;
         return runs ? OperationOutcome.Succeeded : OperationOutcome.NotRunning;
     }

@@ -28,8 +28,8 @@ internal sealed class SimulatedIncidents(SimulatedWorld world, SimulatedNode nod
 
     public IncidentTracker Tracker { get; private set; } = new(SimulationProfile.NodeName(node.Index));
 
-    /// <summary>A crash discards what the node has observed since then.</summary>
-    public long StoredUntil { get; private set; }
+    /// <summary>What the node has observed before this time was due on its disk, whether or not it got there.</summary>
+    public long LastWriteTurn { get; private set; }
 
     private DateTimeOffset Now => node.Clock.Read(world.Now).Wall;
 
@@ -129,8 +129,8 @@ internal sealed class SimulatedIncidents(SimulatedWorld world, SimulatedNode nod
     private void Write()
     {
         writeAt = world.Now + Micros.Second;
+        LastWriteTurn = world.Now - Interval;
         if (!isObserving) return;
         (file, unwritten, hasRebooted) = ((unwritten ?? file!.Value.State, Now), null, false);
-        StoredUntil = world.Now - Interval;
     }
 }

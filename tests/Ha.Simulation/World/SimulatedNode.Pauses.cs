@@ -39,7 +39,7 @@ public sealed partial class SimulatedNode
     public void Pause(long now)
     {
         if (State != AgentState.Running) return;
-        (State, RanUntil) = (AgentState.Paused, now);
+        State = AgentState.Paused;
         // An agent never sleeps longer than a quarter of a keepalive: only what is beyond that wake-up shows as a
         // stall.
         plannedWake = Math.Min(wakeAt, now + random.Next(0, (int)(Micros.From(profile.Keepalive) / 4)));
@@ -57,6 +57,7 @@ public sealed partial class SimulatedNode
         if (State != AgentState.Paused) return;
         if (hasClockStopped) Clock.Skip(now - pausedAt);
         State = AgentState.Running;
+        foreach (var lease in Leases) lease.ExpireIfDue();
         Watchdog?.PettingResumes(now);
         var gap = Math.Max(0, now - plannedWake);
         var noticed = !hasClockStopped && gap > Micros.From(profile.Keepalive) / 2;

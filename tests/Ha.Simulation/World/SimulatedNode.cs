@@ -40,7 +40,8 @@ public sealed partial class SimulatedNode
     private long snapshotVersion;
 
     /// <summary>A machine that is on, without an agent.</summary>
-    public SimulatedNode(SimulatedWorld world, int index, SplitMix64 random, StateDirectory documents)
+    public SimulatedNode(SimulatedWorld world, int index, SplitMix64 random, StateDirectory documents,
+        SplitMix64 kernel)
     {
         Documents = documents;
         this.world = world;
@@ -49,7 +50,6 @@ public sealed partial class SimulatedNode
         Index = index;
         Disk = new SimulatedDisk((uint)random.Next(1, 1000), random.Split());
         Clock = new SimulatedClock(random);
-        if (profile.IsLeased) Gate = new(Clock, new(profile.EarlyTakeover!.Value * (profile.HasSlowGate ? 2 : 1)));
         if (profile.IsTracked)
         {
             Clock.Synchronize();
@@ -58,6 +58,11 @@ public sealed partial class SimulatedNode
 
         ImmutableArray<ResourceDefinition> resources = [.. profile.Groups.SelectMany(group => group.Resources)];
         Host = new SimulatedHost(resources, random.Split());
+        Leases =
+        [
+            .. resources.Index().Where(static resource => resource.Item.IsVip)
+                .Select(address => new SimulatedLease(world, this, address.Index, kernel)),
+        ];
         carriersLost = new bool[profile.Media];
         conditionsSeen = [.. resources.Select(_ => WaitCondition.None)];
         if (profile.Safety.Watchdog is { } settings)
@@ -82,8 +87,17 @@ public sealed partial class SimulatedNode
     /// <summary>Its watchdog; null when it has none.</summary>
     public SimulatedWatchdog? Watchdog { get; }
 
-    /// <summary>Null unless the cluster has a lease by majority.</summary>
-    internal SimulatedGate? Gate { get; }
+    /// <summary>One for each virtual IP.</summary>
+    internal ImmutableArray<SimulatedLease> Leases { get; }
+
+    /// <summary>The generation of the agent that has installed the gates.</summary>
+    internal uint GatesInstalledBy { get; set; }
+
+    /// <summary>As in the agent's <c>LoopAuthority</c>, there is no deadline until the engine sets one.</summary>
+    internal MonotonicTime AuthorityUntil { get; set; }
+
+    /// <summary>Whether its agent may renew and announce virtual IPs.</summary>
+    internal bool HasAuthority => Clock.Read(world.Now).Monotonic < AuthorityUntil;
 
     /// <summary>Null unless the profile is tracked.</summary>
     internal SimulatedIncidents? Incidents { get; }
@@ -100,9 +114,6 @@ public sealed partial class SimulatedNode
     /// <summary>Generation of the present or last life.</summary>
     public uint Generation { get; private set; }
 
-    /// <summary>When the agent last stopped running, and so renewing its leases.</summary>
-    public long RanUntil { get; private set; }
-
     /// <summary>When the agent was asked to stop; -1: it was not.</summary>
     public long ShutdownAskedAt { get; private set; } = -1;
 
@@ -113,6 +124,8 @@ public sealed partial class SimulatedNode
         if (Disk.HasForgottenALife) world.Checker.Cluster.SetBack(Index);
         var generation = Disk.BeginGeneration(Clock.Read(now).UnixMilliseconds / 1000);
         Generation = generation;
+        AuthorityUntil = MonotonicTime.Never;
+        foreach (var lease in Leases) lease.AgentStarts();
         var options = profile.Options(Index, Documents.Read(now), generation, random.Next(), HasOtherKey) with
         {
             SeenFullView = SeenFullView, HasCededGrant = Disk.HasCededGrant,
@@ -154,6 +167,17 @@ public sealed partial class SimulatedNode
         }
     }
 
+    /// <summary>Null for a resource that is no virtual IP.</summary>
+    internal SimulatedLease? LeaseOf(int resource)
+    {
+        foreach (var lease in Leases)
+        {
+            if (lease.Resource == resource) return lease;
+        }
+
+        return null;
+    }
+
     /// <summary>The agent is asked to stop.</summary>
     public void Shutdown(long now)
     {
@@ -183,7 +207,7 @@ public sealed partial class SimulatedNode
         Incidents?.LosePower();
         SeenFullView = false;
         Host.PowerLost();
-        Gate?.LosePower();
+        foreach (var lease in Leases) lease.LosePower();
         world.Checker.PowerLost(now, Index);
         Clock.Boot(now, random);
     }
@@ -223,7 +247,6 @@ public sealed partial class SimulatedNode
     {
         if (engine is null) return;
         RepeatSteps(now);
-        if (State == AgentState.Running) RanUntil = now;
         foreach (var (packet, _) in socket) world.Network.Release(packet);
         socket.Clear();
         waiting.Clear();

@@ -10,7 +10,7 @@ namespace Ha.Simulation.World;
 /// A node's prober: the rounds of the agent's <c>ProbeRounds</c>, whose answers go into the agent's own types. Its
 /// frames bypass the node's own firewall, but not that of the probed node.
 /// </summary>
-internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, string resource) : TimeProvider
+internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node) : TimeProvider
 {
     public const long Interval = 100 * Micros.Millisecond;
 
@@ -20,26 +20,23 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
     /// <summary>The probes whose replies the next round reads.</summary>
     private readonly List<ProbeSeries> answered = [];
 
-    private List<SightedAddress> addresses = [];
+    private List<AddressWithoutPorts> addresses = [];
+    private List<LinkPeer> peers = [];
     private ImmutableArray<NodeSighting> posted = [];
     private ClusterSnapshot? followed;
     private SightReadings? readings;
-    private MonotonicTime now, linkAnsweredAt, nextEvidenceAt, nextSearchAt;
+    private MonotonicTime now, linkAnsweredAt, nextEvidenceAt;
     private bool hasReply, needsEvidence;
     private uint generation;
-
-    private SightedAddress Vip => addresses[0];
-
-    private SimulatedClients Clients => world.Clients!;
 
     private HostPaths Paths => world.PathsOf(world.Now, node);
 
     public override DateTimeOffset GetUtcNow() => node.Clock.Read(world.Now).Wall;
 
-    /// <summary>A client's SYN has arrived for the virtual IP.</summary>
-    public void NoteClient(bool isAnswered)
+    /// <summary>A client's SYN has arrived for a virtual IP.</summary>
+    public void NoteClient(string resource, bool isAnswered)
     {
-        if (addresses is [{ Own.NeedsCapture: true }]) NoteHandshake(isAnswered);
+        if (addresses.Exists(static vip => vip.Own.NeedsCapture)) NoteHandshake(resource, isAnswered);
     }
 
     public void Round()
@@ -48,41 +45,46 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         if (generation != node.Generation) Restart();
         ReadReplies();
         Follow(node.Snapshot(world.Now)!);
-        if (world.Holds(node, resource)) Vip.Own.EndRound(now, ProbeSeries.Round);
-        else Vip.Own.Restart();
-        foreach (var copy in Vip.Copies)
-        {
-            EndRound(copy.Address.Series);
-            EndRound(copy.Host.Series);
-            EndRound(copy.Peer.Resolution);
-        }
+        foreach (var vip in addresses) EndRound(vip);
+        foreach (var peer in peers) EndRound(peer.Resolution);
 
         var seeksEvidence = needsEvidence && now >= nextEvidenceAt;
         var canSee = world.Receives(world.Now, node) && world.Transmits(world.Now, node);
-        Vip.UplinkAnsweredAt = linkAnsweredAt;
-        Vip.Uplink = !needsEvidence ? Sight.Served
-            : linkAnsweredAt + HostInterval < nextEvidenceAt ? Sight.Failed : Sight.Blind;
+        foreach (var vip in addresses)
+        {
+            vip.UplinkAnsweredAt = linkAnsweredAt;
+            vip.Uplink = !needsEvidence ? Sight.Served
+                : linkAnsweredAt + HostInterval < nextEvidenceAt ? Sight.Failed : Sight.Blind;
+        }
+
         if (seeksEvidence) (nextEvidenceAt, hasReply) = (now + HostInterval, canSee);
         needsEvidence = false;
-        foreach (var copy in Vip.Copies) Probe(copy, canSee, seeksEvidence);
+        foreach (var peer in peers) Resolve(peer, canSee, seeksEvidence);
+        foreach (var vip in addresses)
+        {
+            foreach (var copy in vip.Copies) Probe(vip, copy, canSee);
+        }
+
         Publish();
     }
 
     private void Restart()
     {
         (generation, posted, followed, hasReply) = (node.Generation, [], null, false);
-        (addresses, readings) = ([new AddressWithoutPorts(resource, this)], new(this));
-        linkAnsweredAt = nextEvidenceAt = nextSearchAt = MonotonicTime.LongAgo;
+        readings = new(this);
+        linkAnsweredAt = nextEvidenceAt = MonotonicTime.LongAgo;
         answered.Clear();
-        Vip.Copies.AddRange(world.Nodes.Where(peer => peer != node)
-            .Select(static peer => new AddressCopy(new(SimulationProfile.NodeName(peer.Index)))));
+        peers = [.. world.Nodes.Where(peer => peer != node)
+            .Select(static peer => new LinkPeer(SimulationProfile.NodeName(peer.Index)))];
+        addresses = [.. world.Clients.Select(clients => new AddressWithoutPorts(clients, this))];
+        foreach (var vip in addresses) vip.Copies.AddRange(peers.Select(static peer => new AddressCopy(peer)));
     }
 
     private void ReadReplies()
     {
         if (hasReply || answered.Count > 0) linkAnsweredAt = now;
         (now, hasReply) = (node.Clock.Read(world.Now).Monotonic, false);
-        foreach (var copy in Vip.Copies)
+        foreach (var copy in addresses.SelectMany(static vip => vip.Copies))
         {
             if (!copy.Peer.IsUnresolved || !answered.Contains(copy.Peer.Resolution)) continue;
             copy.Address.Series.Restart();
@@ -97,8 +99,22 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
     {
         if (ReferenceEquals(cluster, followed)) return;
         followed = cluster;
-        var vip = cluster.Groups.SelectMany(static group => group.Resources).First(one => one.Id == resource);
-        foreach (var copy in Vip.Copies) copy.Follow(vip, cluster);
+        foreach (var vip in addresses)
+        {
+            var shown = cluster.Groups.SelectMany(static group => group.Resources).First(one => one.Id == vip.Resource);
+            foreach (var copy in vip.Copies) copy.Follow(shown, cluster);
+        }
+    }
+
+    private void EndRound(SightedAddress vip)
+    {
+        if (world.Holds(node, vip.Resource)) vip.Own.EndRound(now, ProbeSeries.Round);
+        else vip.Own.Restart();
+        foreach (var copy in vip.Copies)
+        {
+            EndRound(copy.Address.Series);
+            EndRound(copy.Host.Series);
+        }
     }
 
     private void EndRound(ProbeSeries series)
@@ -107,37 +123,66 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         needsEvidence |= series.NeedsEvidence(now, linkAnsweredAt);
     }
 
-    private void Probe(AddressCopy copy, bool canSee, bool seeksEvidence)
+    private void Resolve(LinkPeer peer, bool canSee, bool seeksEvidence)
     {
-        var peer = world.Nodes[SimulationProfile.NodeIndex(copy.Peer.Node!)];
-        var (paths, address, hasSource) = (world.PathsOf(world.Now, peer), copy.Address.Series, Paths.HasOwnAddress);
-        var (arrives, hasVip) = (canSee && world.Connects(node, peer), Clients.HasAddress(peer));
-        var (own, shared, resolves) = (copy.Peer.Resolution, copy.Peer.VirtualResolution, arrives && paths.AnswersArp);
-        var resolvesVip = resolves && world.Admits(peer);
-        if ((seeksEvidence && own.Misses == 0) || own.IsDue(now, HostInterval * Vip.Copies.Count, FirewallInterval))
+        var host = HostOf(peer);
+        var paths = world.PathsOf(world.Now, host);
+        var resolves = canSee && world.Connects(node, host) && paths.AnswersArp;
+        var (own, shared) = (peer.Resolution, peer.VirtualResolution);
+        if ((seeksEvidence && own.Misses == 0) || own.IsDue(now, HostInterval * peers.Count, FirewallInterval))
             Send(own, resolves && paths.HasOwnAddress);
-        if (own.Misses == 0 || !copy.IsHolder || address.Result != Sight.Served) shared.Restart();
-        else shared.EndRound(now, linkAnsweredAt);
-        if (own.Misses > 0 && copy.IsHolder && address is { Result: Sight.Served, Misses: 0 }
-            && shared.IsDue(now, Slow, FirewallInterval)) Send(shared, resolvesVip && hasVip);
 
-        if (copy.MayHaveResumed && !copy.Peer.IsUnresolved && now >= nextSearchAt)
+        // A holder that has lost its own address still answers for a virtual IP.
+        if (own.Misses == 0 || FindServedBy(peer) is not var (vip, copy))
         {
-            (nextSearchAt, copy.HasResumed) = (now + Slow, resolvesVip && world.Holds(peer, resource));
+            shared.Restart();
+            return;
+        }
+
+        shared.EndRound(now, linkAnsweredAt);
+        if (copy.Address.Series.Misses == 0 && shared.IsDue(now, Slow, FirewallInterval))
+            Send(shared, resolves && world.Admits(host, vip.Clients.Resource) && vip.Clients.HolderOn(host).HasAddress);
+    }
+
+    private (AddressWithoutPorts Vip, AddressCopy Copy)? FindServedBy(LinkPeer peer)
+    {
+        foreach (var vip in addresses)
+        {
+            var copy = vip.Copies[peers.IndexOf(peer)];
+            if (copy is { IsHolder: true, Address.Series.Result: Sight.Served }) return (vip, copy);
+        }
+
+        return null;
+    }
+
+    private void Probe(AddressWithoutPorts vip, AddressCopy copy, bool canSee)
+    {
+        var peer = HostOf(copy.Peer);
+        var holder = vip.Clients.HolderOn(peer);
+        var (paths, address, hasSource) = (holder.Paths, copy.Address.Series, Paths.HasOwnAddress);
+        var arrives = canSee && world.Connects(node, peer);
+        var resolvesVip = arrives && paths.AnswersArp && world.Admits(peer, vip.Clients.Resource);
+        if (copy.MayHaveResumed && !copy.Peer.IsUnresolved && now >= vip.NextSearchAt)
+        {
+            vip.NextSearchAt = now + Slow;
+            copy.HasResumed = resolvesVip && world.Holds(peer, vip.Resource);
             followed = null;
         }
 
         // A node without an address can only use ARP.
-        var slow = !hasSource && world.Holds(node, resource) ? HostInterval : Slow;
+        var slow = !hasSource && world.Holds(node, vip.Resource) ? HostInterval : Slow;
         if (copy.IsProbed && address.IsDue(now, !hasSource || copy.Peer.IsUnresolved ? slow : ProbeSeries.Round, slow))
         {
-            Send(address, hasVip && (hasSource ? arrives && Clients.Listens(peer) : resolvesVip));
-            if (hasSource && arrives) Clients.ProberOf(peer).NoteHandshake(hasVip && Clients.Listens(peer));
+            Send(address, holder.HasAddress && (hasSource ? arrives && holder.Listens : resolvesVip));
+            if (hasSource && arrives)
+                world.ProberOf(peer).NoteHandshake(vip.Resource, holder.HasAddress && holder.Listens);
         }
 
         if (hasSource && copy.Host.Series.IsDue(now, HostInterval, FirewallInterval))
             Send(copy.Host.Series, arrives && paths is { AcceptsConnections: true, HasOwnAddress: true });
     }
+
+    private SimulatedNode HostOf(LinkPeer peer) => world.Nodes[SimulationProfile.NodeIndex(peer.Node!)];
 
     private void Send(ProbeSeries series, bool isAnswered)
     {
@@ -145,28 +190,20 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         if (isAnswered) answered.Add(series);
     }
 
-    private void NoteHandshake(bool isAnswered)
+    private void NoteHandshake(string resource, bool isAnswered)
     {
-        if (addresses is not [var vip]) return;
-        if (isAnswered) vip.Own.NoteResponse();
-        else vip.Own.NoteArrival();
+        if (addresses.Find(vip => vip.Resource == resource) is not { Own: var own }) return;
+        if (isAnswered) own.NoteResponse();
+        else own.NoteArrival();
     }
 
     private void Publish()
     {
         readings!.Record(addresses, now);
         while (readings.Take() is { } reading) node.Incidents?.Observe(reading);
-        NodeSighting own = new(resource, SimulationProfile.NodeName(node.Index), Vip.Own.Result, Sight.Blind)
-        {
-            IsUnresolved = !Paths.HasOwnAddress,
-        };
         ImmutableArray<NodeSighting> seen =
         [
-            .. Vip.Copies.Select(copy => new NodeSighting(resource, copy.Peer.Node!, copy.AddressSight,
-                    copy.Peer.IsUnresolved ? Sight.Failed : copy.Host.Series.Result)
-                {
-                    IsUnresolved = copy.Peer.IsUnresolved,
-                }).Prepend(own)
+            .. addresses.SelectMany(SightingsOf)
                 .Where(static one => one is not { Address: Sight.Blind, Host: Sight.Blind, IsUnresolved: false }),
         ];
         if (seen.SequenceEqual(posted)) return;
@@ -174,8 +211,29 @@ internal sealed class SimulatedProber(SimulatedWorld world, SimulatedNode node, 
         node.Input(world.Now, new SightingsChanged(seen));
     }
 
-    private sealed class AddressWithoutPorts(string resource, SimulatedProber prober) : SightedAddress(resource, [])
+    private IEnumerable<NodeSighting> SightingsOf(SightedAddress vip)
     {
+        yield return new(vip.Resource, SimulationProfile.NodeName(node.Index), vip.Own.Result, Sight.Blind)
+        {
+            IsUnresolved = !Paths.HasOwnAddress,
+        };
+        foreach (var copy in vip.Copies)
+        {
+            var host = copy.Peer.IsUnresolved ? Sight.Failed : copy.Host.Series.Result;
+            yield return new(vip.Resource, copy.Peer.Node!, copy.AddressSight, host)
+            {
+                IsUnresolved = copy.Peer.IsUnresolved,
+            };
+        }
+    }
+
+    private sealed class AddressWithoutPorts(SimulatedClients clients, SimulatedProber prober)
+        : SightedAddress(clients.Address, [])
+    {
+        public SimulatedClients Clients { get; } = clients;
+
+        public MonotonicTime NextSearchAt { get; set; } = MonotonicTime.LongAgo;
+
         public override bool ReliesOnArp(AddressCopy copy) => !prober.Paths.HasOwnAddress;
     }
 }

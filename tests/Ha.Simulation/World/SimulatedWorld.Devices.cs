@@ -111,9 +111,9 @@ public sealed partial class SimulatedWorld
 
     private void RenewAuthority(long at, SimulatedNode node, RenewAuthority renew)
     {
-        var until = node.Clock.WorldTime(renew.Until);
-        node.Gate?.AuthorityUntil = Math.Max(node.Gate.AuthorityUntil, until);
+        node.AuthorityUntil = renew.Until;
         if (node.Watchdog is not { } watchdog) return;
+        var until = node.Clock.WorldTime(renew.Until);
         Checker.Fencing.AuthorityRenewed(at, node.Index, until);
         watchdog.Renew(at, until);
         WatchWatchdog(node);

@@ -52,10 +52,12 @@ public sealed partial class SimulatedWorld
         if (happened.Kind != EventKind.CommandSucceeded
             || happened.Fact("command") != Message.CodeOf(nameof(CommandKind.Standby))
             // Other nodes store the event too, possibly on the other side of a partition.
-            || happened.Node != SimulationProfile.NodeName(coordinator.Index)
-            || coordinator.Snapshot(at)?.View?.Members.Contains(happened.Subject) != true) return;
+            || happened.Node != SimulationProfile.NodeName(coordinator.Index)) return;
+        var node = nodes[IndexOfNode(happened.Subject)];
+        // A node that the coordinator cannot reach cannot report its clients.
+        if (node != coordinator && (!hearing.SeenCurrentGeneration(coordinator.Index, node.Index)
+            || hearing.MayHoldForLost(at, coordinator.Index, node.Index))) return;
         Coverage.Reach(CoverageMark.StandbyVerified);
-        var node = nodes.First(one => SimulationProfile.NodeName(one.Index) == happened.Subject);
         if (drains.Find(one => IsOpen(one, node)) is { } left)
         {
             throw new ViolationException(new Violation("L9 standby", at,

@@ -84,6 +84,7 @@ public sealed partial class SimulatedWorld
                     // Closed cleanly, a watchdog no longer counts; otherwise it resets what could not be stopped.
                     if (halt.Clean) node.Watchdog?.Disarm();
                     else node.Watchdog?.PettingStops(at);
+                    foreach (var lease in halt.Clean ? node.Leases : []) lease.MakePermanent();
                     ends = true;
                     break;
                 default:

@@ -38,14 +38,14 @@ public sealed partial class SimulatedWorld
             Queue.Schedule(calm.Ends, WorldEventKind.Phase, (int)CalmPhase.Over, index);
         }
 
-        if (Clients is not null) Queue.Schedule(0, WorldEventKind.ClientsSend, 0, 0);
+        if (!Clients.IsEmpty) Queue.Schedule(0, WorldEventKind.ClientsSend, 0, 0);
         Queue.Schedule(InspectEvery, WorldEventKind.Inspect, 0, 0);
     }
 
     private void Begin(Fault fault)
     {
         Trace.World(now, fault.Node, fault);
-        Clients?.Begin(fault);
+        foreach (var ofAddress in Clients) ofAddress.Begin(fault);
         Network.Begin(now, fault);
         fencing.Begin(fault);
         if (!LeavesRacesFair(fault.Kind))
@@ -153,7 +153,7 @@ public sealed partial class SimulatedWorld
         if (fault.Node < 0) return;
         var node = nodes[fault.Node];
         // Who is no member yet begins to wait for the others when it can hear them: a switch may need a while more.
-        if (fault.Kind is FaultKind.NoCarrier or FaultKind.MediumFails && node.Snapshot(now)?.View is null)
+        if (fault.Kind is FaultKind.NoCarrier or FaultKind.MediumFails && MayNotHaveJoined(node, fault))
             Checker.Cluster.LastLifeChange = now;
         switch (fault.Kind)
         {
@@ -178,6 +178,7 @@ public sealed partial class SimulatedWorld
                 break;
             case FaultKind.Pause or FaultKind.MachineFrozen or FaultKind.Hung:
                 node.Resume(now, fault.StopsClock);
+                CheckOneAccepts();
                 break;
             case FaultKind.MediumFails:
                 node.SetMedium(now, fault.Medium, works: true);
@@ -189,10 +190,16 @@ public sealed partial class SimulatedWorld
         }
     }
 
+    // Its agent had not run for initdead when the fault began, or has yet to hear from one of the others.
+    private bool MayNotHaveJoined(SimulatedNode node, Fault fault) => node.State == AgentState.Down
+        || Checker.Cluster.Nodes[node.Index].LifeSince > fault.At - Micros.From(Profile.Initdead)
+        || nodes.Any(other => other != node && !hearing.SeenInThisGeneration(node.Index, other.Index));
+
     private void Command(SimulatedNode node, OperatorCommand order)
     {
         if (node.State == AgentState.Down) return;
         Checker.Cluster.StandbyAsked |= order.Kind == CommandKind.Standby;
+        Checker.Cluster.MoveAsked |= order.Kind is CommandKind.Move or CommandKind.Takeover or CommandKind.Standby;
         commanded = order;
         node.Input(now, new OperatorCommanded(order, ++ticket));
     }

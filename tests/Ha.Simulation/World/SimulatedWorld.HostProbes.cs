@@ -1,14 +1,10 @@
-using Ha.Core.Configuration.Setup;
 using Ha.Core.Driver;
 using Ha.Simulation.Faults;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;
 
-/// <summary>
-/// Requests for a virtual IP, which a kernel answers without its agent. For a tolerated stall, leases never end here,
-/// which is the longest wait that a peer can get.
-/// </summary>
+/// <summary>Requests for a virtual IP, which a kernel answers without its agent.</summary>
 public sealed partial class SimulatedWorld
 {
     private const long NeighbourDelay = Micros.Millisecond;
@@ -53,10 +49,7 @@ public sealed partial class SimulatedWorld
 
     /// <summary>Whether a node's kernel has a virtual IP whose lease has not ended.</summary>
     internal bool Holds(SimulatedNode node, string resource) =>
-        node.Host[Checker.Cluster.IndexOf(resource)] == ResourceTruth.Running && HasLease(node);
-
-    internal bool HasLease(SimulatedNode node) => node.State == AgentState.Running
-        || now - node.RanUntil < Micros.From(Profile.StallTolerance ?? TimeSpan.FromSeconds(SetupTimers.Lease));
+        node.Host[Checker.Cluster.IndexOf(resource)] == ResourceTruth.Running;
 
     /// <summary>Whether frames pass between two hosts in both directions.</summary>
     internal bool Connects(SimulatedNode from, SimulatedNode to) =>
@@ -68,7 +61,7 @@ public sealed partial class SimulatedWorld
 
     /// <summary>Whether a probe finds a virtual IP served. A node without an address can only use ARP.</summary>
     internal bool Accepts(SimulatedNode from, SimulatedNode to, string resource) =>
-        Holds(to, resource) && Admits(to) && Connects(from, to)
+        Holds(to, resource) && Admits(to, Checker.Cluster.IndexOf(resource)) && Connects(from, to)
         && (PathsOf(now, from).HasOwnAddress ? PathsOf(now, to).AcceptsConnections : PathsOf(now, to).AnswersArp);
 
     internal HostPaths PathsOf(long at, SimulatedNode node)
@@ -95,6 +88,9 @@ public sealed partial class SimulatedWorld
     // A reboot, or the end of an overlapping pause, ends a freeze early.
     private bool IsFrozen(long at, SimulatedNode node) =>
         node.State != AgentState.Running && Suffers(at, node, FaultKind.MachineFrozen);
+
+    internal bool HasStoppedClock(SimulatedNode node) => node.State != AgentState.Running && plan.Faults.Any(
+        fault => fault.StopsClock && fault.Node == node.Index && fault.At <= now && now <= fault.End);
 
     /// <summary>Whether a fault affects the node as a whole, or the medium of its virtual IPs.</summary>
     internal bool Suffers(long at, SimulatedNode node, params ReadOnlySpan<FaultKind> kinds)

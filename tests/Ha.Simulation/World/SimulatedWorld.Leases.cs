@@ -1,63 +1,96 @@
-using Ha.Core.Configuration.Setup;
 using Ha.Core.Driver;
 using Ha.Core.Protocol;
 using Ha.Simulation.Oracle;
 
 namespace Ha.Simulation.World;
 
-/// <summary>The lease by majority: the gates in the kernels, and the votes of the witness.</summary>
+/// <summary>What keeps a second node from accepting clients: leases, gates, and the votes of the witness.</summary>
 public sealed partial class SimulatedWorld
 {
     /// <summary>A run of nft.</summary>
     private const long GateInstallation = 20 * Micros.Millisecond;
 
-    /// <summary>Whether a node's gate lets new clients pass.</summary>
-    internal bool Admits(SimulatedNode node) => node.Gate is null || now < node.Gate.ClosesAt;
+    /// <summary>Whether a node's gate lets new clients of a virtual IP pass.</summary>
+    internal bool Admits(SimulatedNode node, int address) =>
+        node.LeaseOf(address)!.Gate is not { } gate || now < gate.ClosesAt;
 
-    /// <summary>S20: no two nodes accept new connections at once.</summary>
-    internal void CheckOneAccepts()
+    /// <summary>Tells the oracle when a kernel will stop accepting clients by itself.</summary>
+    internal void NoteAcceptance(SimulatedNode node, SimulatedLease lease)
     {
-        if (!Profile.IsLeased) return;
+        if (!Profile.ReliesOnLeases) return;
+        Checker.Cluster.Nodes[node.Index].AcceptsUntil[lease.Resource] =
+            Math.Min(lease.EndsAt, lease.Gate?.ClosesAt ?? long.MaxValue);
+    }
+
+    internal void AddressRestored(SimulatedNode node, int address)
+    {
+        Trace.World(now, node.Index, $"restores {Checker.Cluster.IdOf(address)}");
+        ClientsOf(address)?.Restore(node);
+        CheckOneAccepts();
+    }
+
+    /// <summary>S20: no two nodes accept new connections to one virtual IP at once.</summary>
+    private void CheckOneAccepts()
+    {
+        if (!Profile.ReliesOnLeases) return;
+        foreach (var lease in nodes[0].Leases) CheckOneAccepts(lease.Resource);
+    }
+
+    private void CheckOneAccepts(int address)
+    {
         SimulatedNode? first = null;
         foreach (var node in nodes)
         {
-            RenewAddress(node);
-            if (now >= node.Gate!.AddressUntil || !Holds(node, SimulatedClients.Address) || !Admits(node)
-                || IsFrozen(now, node) || (first ??= node) == node) continue;
-            if (HasJustSkippedTime(first) || HasJustSkippedTime(node)) continue;
+            if (node.Host[address] != ResourceTruth.Running || !Admits(node, address)) continue;
+            if (IsFrozen(now, node) || HasJustSkippedTime(node, address)) continue;
+            first ??= node;
+            if (first == node) continue;
             throw new ViolationException(new("S20 one accepts", now, $"{SimulationProfile.NodeName(first.Index)} and "
-                + $"{SimulationProfile.NodeName(node.Index)} accept connections"));
+                + $"{SimulationProfile.NodeName(node.Index)} accept connections to {Checker.Cluster.IdOf(address)}"));
         }
     }
 
-    private void RenewAddress(SimulatedNode node)
-    {
-        var gate = node.Gate!;
-        if (node.State == AgentState.Down) gate.AuthorityUntil = 0;
-        // As in the agent's AddressLeases.
-        var mayRestore = now < gate.AddressUntil || gate.InstalledBy == node.Generation;
-        if (node.State == AgentState.Running && (gate.IsArmed || (now < gate.AuthorityUntil && mayRestore)))
-            gate.AddressUntil = now + (SetupTimers.Lease * Micros.Second);
-        Checker.Cluster.Nodes[node.Index].GateClosesAt = Math.Min(gate.ClosesAt, gate.AddressUntil);
-    }
-
     // A machine whose clock has stopped resumes with the rest of its gate's time, or of its authority.
-    private bool HasJustSkippedTime(SimulatedNode node) => plan.Faults.Any(fault => fault.StopsClock
-        && fault.Node == node.Index && fault.At <= now && now < fault.End
-        + Micros.From(node.Gate!.IsArmed ? kept.Active.EarlyTakeover.Lease!.Value.Promise : Profile.Deadtime));
+    private bool HasJustSkippedTime(SimulatedNode node, int address)
+    {
+        var isArmed = node.LeaseOf(address)!.Gate is { IsArmed: true };
+        var rest = Micros.From(isArmed ? kept.Active.EarlyTakeover.Lease!.Value.Promise : Profile.Deadtime);
+        foreach (var fault in plan.Faults)
+        {
+            if (fault.StopsClock && fault.Node == node.Index && fault.At <= now && now < fault.End + rest) return true;
+        }
+
+        return false;
+    }
 
     private void SetGate(long at, SimulatedNode node, SetGate order)
     {
-        var (gate, wasOpen, wasArmed) = (node.Gate!, Admits(node), node.Gate!.IsArmed);
-        gate.Obey(at, order);
-        RenewAddress(node);
-        if (wasOpen != Admits(node) || wasArmed != gate.IsArmed)
-            Trace.World(at, node.Index, order.Order == GateOrder.Free ? "frees its gate" : "arms or opens its gate");
-        if (!wasOpen) CheckOneAccepts();
-        if (order.Order != GateOrder.Free || gate.InstalledBy == node.Generation) return;
-        gate.InstalledBy = node.Generation;
+        foreach (var lease in node.Leases)
+        {
+            var place = Checker.Cluster.Places[lease.Resource];
+            var address = Profile.Groups[place.Group].Resources[place.Position].Vip!.Address;
+            if (order.Addresses.Contains(address)) SetGate(node, lease, order);
+        }
+
+        if (order.Order != GateOrder.Free || node.GatesInstalledBy == node.Generation) return;
+        node.GatesInstalledBy = node.Generation;
         Queue.Schedule(at + GateInstallation, WorldEventKind.HostResponds, node.Index, (int)node.Generation,
             new GateChanged(kept.Active.EarlyTakeover.Lease));
+    }
+
+    private void SetGate(SimulatedNode node, SimulatedLease lease, SetGate order)
+    {
+        var gate = lease.Gate!;
+        var (wasOpen, wasArmed) = (Admits(node, lease.Resource), gate.IsArmed);
+        gate.Obey(now, order, node.Generation);
+        NoteAcceptance(node, lease);
+        if (wasOpen != Admits(node, lease.Resource) || wasArmed != gate.IsArmed)
+        {
+            var change = gate.IsArmed ? "arms or opens" : "frees";
+            Trace.World(now, node.Index, $"{change} the gate of {Checker.Cluster.IdOf(lease.Resource)}");
+        }
+
+        if (!wasOpen) CheckOneAccepts();
     }
 
     private void AskWitness(long at, SimulatedNode node, LeaseMessage request)

@@ -17,6 +17,8 @@ public sealed partial class SimulatedWorld
         Checker.OperationAsked(at, node.Index, request);
         var (run, duration) = node.Host.Begin(at, request, Checker.Cluster.IndexOf(request.Resource.Id),
             node.Generation);
+        if (run is { Kind: OperationKind.Start, WaitsFor.IsNone: true })
+            node.LeaseOf(run.ResourceIndex)?.Add(run.Resource);
         Queue.Schedule(at + duration, WorldEventKind.OperationEnds, node.Index, 0, run);
     }
 
@@ -48,10 +50,11 @@ public sealed partial class SimulatedWorld
     private OperationCompleted? Complete(SimulatedNode node, OperationRun run)
     {
         if (!node.Host.End(run)) return null;
+        node.LeaseOf(run.ResourceIndex)?.Complete(run);
         Trace.Ended(now, node.Index, run);
         Checker.OperationEnded(now, node.Index, run);
-        if (Clients is null) LeaveClients(node, run);
-        else Clients.Complete(node.Index, run);
+        if (Clients.IsEmpty) LeaveClients(node, run);
+        else ClientsOf(run.ResourceIndex)?.Complete(node, run);
         CheckOneAccepts();
         return new OperationCompleted
         {

@@ -48,10 +48,11 @@ public sealed partial class SimulatedWorld
         Network = new SimulatedNetwork(profile, random.Split(), Queue, Coverage, replays);
         // Streams of their own: what came before them goes on as it did.
         var disks = new SplitMix64(seed ^ 0xD15C);
+        var kernels = new SplitMix64(seed ^ 0x1F71);
         nodes =
         [
-            .. Enumerable.Range(0, profile.Nodes).Select(index =>
-                new SimulatedNode(this, index, random.Split(), new StateDirectory(kept, disks.Split()))),
+            .. Enumerable.Range(0, profile.Nodes).Select(index => new SimulatedNode(
+                this, index, random.Split(), new StateDirectory(kept, disks.Split()), kernels.Split())),
         ];
         ended = [.. nodes.Select(_ => new List<OperationRun>())];
         chance = random.Split();
@@ -63,12 +64,11 @@ public sealed partial class SimulatedWorld
         heardGeneration = new uint[profile.Nodes, profile.Nodes];
         wasSilent = new bool[profile.Nodes, profile.Nodes];
         poweredOff = new bool[profile.Nodes];
-        if (profile.IsFromSetup)
-            Clients = new SimulatedClients(this, areBusy: profile.IsTracked || clients.Chance(1, 2));
+        if (!profile.IsFromSetup) return;
+        areClientsBusy = profile.IsTracked || clients.Chance(1, 2);
+        probers = [.. nodes.Select(node => new SimulatedProber(this, node))];
+        Clients = [.. profile.SetupAddresses.Select(address => new SimulatedClients(this, address))];
     }
-
-    /// <summary>The clients of a cluster that setup has generated; otherwise null.</summary>
-    public SimulatedClients? Clients { get; }
 
     /// <summary>The cluster.</summary>
     public SimulationProfile Profile { get; }
@@ -168,8 +168,10 @@ public sealed partial class SimulatedWorld
                 EndDrain((SimulatedDrain)next.Item!);
                 break;
             case WorldEventKind.ClientsSend:
-                Clients!.Send();
-                Queue.Schedule(now + SimulatedClients.Interval, WorldEventKind.ClientsSend, 0, 0);
+                SendClients();
+                break;
+            case WorldEventKind.LeaseTurn:
+                nodes[next.Node].LeaseOf(next.Index)!.Turn();
                 break;
             case WorldEventKind.HostResponds:
                 if (Lives(next.Node, (uint)next.Index)) nodes[next.Node].Input(now, (ClusterInput)next.Item!);
@@ -201,7 +203,7 @@ public sealed partial class SimulatedWorld
         // A new life knows nothing of what the last one heard.
         for (var sender = 0; sender < nodes.Length; sender++) heardGeneration[node.Index, sender] = 0;
         node.Start(now);
-        Clients?.ReportDrain(node.Index);
+        foreach (var ofAddress in Clients) ofAddress.ReportDrain(node);
         views.Started(node.Index, node.Generation);
         lastDisturbance = now;
     }

@@ -4,6 +4,8 @@ using Ha.Core.Configuration.Documents;
 using Ha.Core.Configuration.Reading;
 using Ha.Core.Configuration.Setup;
 using Ha.Core.Configuration.Versions;
+using Ha.Core.Model;
+using Ha.Core.Model.Safety;
 using Ha.Core.Policy.Model;
 using Ha.Core.Primitives;
 using Ha.Simulation.Oracle;
@@ -13,11 +15,16 @@ namespace Ha.Simulation.World;
 /// <summary>The cluster's first configuration, as a document that operators can edit.</summary>
 public sealed partial record SimulationProfile
 {
+    internal const string FirstVip = "vip", SecondVip = "vip-2";
+
     /// <summary>Whether what runs on every node is <c>builtin:haproxy</c> and no script.</summary>
     public bool ClonesAreHaproxy { get; init; }
 
     /// <summary>Whether setup generates the configuration, which then defines the groups.</summary>
     public bool IsFromSetup { get; init; }
+
+    /// <summary>Whether such a cluster has a second virtual IP, which prefers the second node.</summary>
+    public bool HasSecondAddress { get; init; }
 
     /// <summary>Whether such a cluster has synchronized clocks, and its agents record outages.</summary>
     public bool IsTracked { get; init; }
@@ -30,6 +37,16 @@ public sealed partial record SimulationProfile
 
     /// <summary>Whether such a cluster takes over early with a lease by majority.</summary>
     internal bool IsLeased => IsFromSetup && EarlyTakeover is not null && (Nodes > 2 || Safety.HasArbiter);
+
+    /// <summary>The lease of the virtual IPs of any other cluster, in seconds; null for the default.</summary>
+    public int? AddressLease { get; init; }
+
+    /// <summary>Whether only the kernel's gates and leases take the addresses from an agent that has stopped.</summary>
+    internal bool ReliesOnLeases => IsLeased || (Safety.HasArbiter && Safety.Watchdog is null && !Lies);
+
+    internal LeaseTimes? GateTimes => IsLeased ? new(EarlyTakeover!.Value * (HasSlowGate ? 2 : 1)) : null;
+
+    internal ImmutableArray<string> SetupAddresses => HasSecondAddress ? [FirstVip, SecondVip] : [FirstVip];
 
     /// <summary>What a document must fit.</summary>
     public ClusterFacts Facts => new([.. Names.Take(Nodes)], Deadtime, Keepalive);
@@ -46,7 +63,7 @@ public sealed partial record SimulationProfile
         foreach (var check in Checks) document = check.AddTo(document);
         return document with
         {
-            Resources = [.. document.Resources.Select(AsItsType)],
+            Resources = [.. document.Resources.Select(AsItsType).Select(WithLease)],
             Clones =
             [
                 .. Groups.Where(group => group.IsClone)
@@ -85,6 +102,7 @@ public sealed partial record SimulationProfile
             Addresses = [new() { Id = "", Type = ClusterLayout.VipType, Parameters = address }],
             Lease = SetupTimers.Lease, WarmHaproxy = ClusterLayout.Haproxy(unit: null),
         }.NewDocument(NodeName(0), Nodes);
+        if (HasSecondAddress) document = WithSecondAddress(document);
         if (EarlyTakeover is null) document = EarlyTakeoverDefaults.Disable(document);
         else if (IsLeased)
             document = document with { Options = document.Options! with { EarlyTakeover = EarlyTakeover } };
@@ -93,6 +111,28 @@ public sealed partial record SimulationProfile
         return Safety.HasArbiter ? document with { Fencing = Fencing() with { Arbiter = null, Witness = witness } }
             : document;
     }
+
+    // It depends on HAProxy as the first does.
+    private static ConfigurationDocument WithSecondAddress(ConfigurationDocument document)
+    {
+        var first = document.Resources.Single(static resource => resource.Id == FirstVip);
+        var second = first with { Id = SecondVip, Parameters = first.Parameters.SetItem("address", "192.168.1.101") };
+        var location = document.Locations[0] with { Id = "second-prefers", Resource = SecondVip, Node = NodeName(1) };
+        var colocation = document.Colocations[0] with { Id = "second-with-haproxy", Resource = SecondVip };
+        var order = document.Orders[0] with { Id = "haproxy-before-second", Then = SecondVip };
+        return document with
+        {
+            Resources = document.Resources.Add(second),
+            Locations = document.Locations.Add(location),
+            Colocations = document.Colocations.Add(colocation),
+            Orders = document.Orders.Add(order),
+        };
+    }
+
+    private ConfiguredResource WithLease(ConfiguredResource resource) =>
+        AddressLease is { } seconds && resource.Type == ClusterLayout.VipType
+            ? resource with { Parameters = resource.Parameters.SetItem(VirtualIpNumbers.Lease.Name, $"{seconds}") }
+            : resource;
 
     private ConfiguredResource AsItsType(ConfiguredResource resource) =>
         ClonesAreHaproxy && Groups.Any(group => group.IsClone && group.Resources[0].Id == resource.Id)
