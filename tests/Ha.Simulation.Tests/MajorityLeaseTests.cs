@@ -58,5 +58,6 @@ public sealed class MajorityLeaseTests
 
     private static (SimulationProfile Profile, FaultPlan Plan) Cluster(int nodes) => Enumerable.Range(1, 100)
         .Select(static seed => SimulationRun.Draw((ulong)seed, Options))
+        .Where(static drawn => !drawn.Profile.HasSecondAddress)
         .First(drawn => drawn.Profile.Nodes == nodes && drawn.Profile.EarlyTakeover == EarlyTakeoverDefaults.Delay);
 }

@@ -15,19 +15,19 @@ public sealed class PlanFileTests
     [Theory]
     [MemberData(nameof(Regressions))]
     [Trait(Category.Name, Category.Ci)]
-    public void ScheduleThatFailedOnce_KeepsEveryPromise(string name) => AssertPasses(name, offsets: 0);
+    public void ScheduleThatFailedOnce_KeepsEveryPromise(string name) => AssertPasses(name, firstOffset: 0, seeds: 1);
 
     // Most of what was found is a race: the neighbours of the seed count as well.
     [Theory]
     [MemberData(nameof(Regressions))]
     [Trait(Category.Name, Category.Extended)]
     public void ScheduleThatFailedOnce_KeepsEveryPromiseOnNeighbouringSeeds(string name) =>
-        AssertPasses(name, 1, 2, 3, 4, 5, 6, 7);
+        AssertPasses(name, FirstSeed.Or(1), seeds: 7);
 
-    private static void AssertPasses(string name, params ulong[] offsets)
+    private static void AssertPasses(string name, ulong firstOffset, ulong seeds)
     {
         var file = PlanFile.Read(Path.Combine(Folder, name + ".json"));
-        foreach (var offset in offsets)
+        for (var offset = firstOffset; offset < firstOffset + seeds; offset++)
         {
             var result = SimulationRun.Of(file.Cluster, file.Plan, file.Seed + offset);
 
@@ -40,10 +40,14 @@ public sealed class PlanFileTests
     [InlineData(ClusterMix.Ties)]
     [InlineData(ClusterMix.Checks)]
     [InlineData(ClusterMix.Warm)]
+    [InlineData(ClusterMix.Witness)]
+    [InlineData(ClusterMix.Outages)]
+    [InlineData(ClusterMix.Leases)]
     [Trait(Category.Name, Category.Extended)]
     public void PlanOfASeed_IsTheSameFromItsFile(ClusterMix mix)
     {
-        for (ulong seed = 40; seed < 52; seed++)
+        var first = FirstSeed.Or(40);
+        for (var seed = first; seed < first + 12; seed++)
         {
             var drawn = SimulationRun.Seed(seed, new SeedOptions { Length = 10 * Micros.Minute, Mix = mix });
             var path = Path.GetTempFileName();

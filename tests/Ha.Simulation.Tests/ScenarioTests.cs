@@ -11,13 +11,13 @@ namespace Ha.Simulation.Tests;
 /// Failures that seeds have found, shrunk to the few faults that matter and told in words. Each runs on several network
 /// seeds, because most of them were races.
 /// </summary>
-public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
+public abstract class ScenarioTests(ulong firstSeed, ulong seeds)
 {
     [Trait(Category.Name, Category.Ci)]
     public sealed class OnTheFirstSeed() : ScenarioTests(1, 1);
 
     [Trait(Category.Name, Category.Extended)]
-    public sealed class OnMoreSeeds() : ScenarioTests(2, 8);
+    public sealed class OnMoreSeeds() : ScenarioTests(FirstSeed.Or(2), 7);
 
     private static readonly SimulationProfile TwoNodes = new();
     private static readonly ResourceGroup Reference = TwoNodes.Groups[0];
@@ -224,7 +224,7 @@ public abstract class ScenarioTests(ulong firstSeed, ulong lastSeed)
     {
         var plan = FaultPlan.Of(profile, faults);
         var results = new List<SimulationResult>();
-        for (var seed = firstSeed; seed <= lastSeed; seed++)
+        for (var seed = firstSeed; seed < firstSeed + seeds; seed++)
         {
             var result = SimulationRun.Of(profile, plan, seed);
             Assert.True(result.Violation is null, Report.Failure(result, new SeedOptions { Nodes = profile.Nodes }));

@@ -8,7 +8,7 @@ namespace Ha.Simulation.Tests;
 
 /// <summary>
 /// Drawn clusters, with safety checked at every step and liveness in every calm phase: a few in CI, 1,800 in the
-/// full run. A failure prints its seed; each one found becomes a named scenario in <see cref="ScenarioTests"/>.
+/// full run. A failure prints its seed; each one found becomes a plan in <c>Regressions</c>.
 /// </summary>
 public sealed class SeedTests
 {
@@ -58,7 +58,7 @@ public sealed class SeedTests
     public void EverySeed_KeepsEveryPromiseAndReachesEveryMark()
     {
         var batch = new SeedBatch();
-        batch.Run(FirstOfHours, Seeds, new SeedOptions());
+        batch.Run(FirstSeed.Or(FirstOfHours), Seeds, new SeedOptions());
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, new SeedOptions()))
@@ -96,7 +96,7 @@ public sealed class SeedTests
     {
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10 };
         var batch = new SeedBatch();
-        batch.Run(First, seeds, options);
+        batch.Run(FirstSeed.Or(First), seeds, options);
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
@@ -115,7 +115,7 @@ public sealed class SeedTests
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
         var batch = new SeedBatch();
 
-        batch.Run(First, OtherSeeds, options);
+        batch.Run(FirstSeed.Or(First), OtherSeeds, options);
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
@@ -128,7 +128,7 @@ public sealed class SeedTests
         var options = new SeedOptions { Mix = ClusterMix.Stalls, Length = Micros.Hour / 10 };
         var batch = new SeedBatch();
 
-        batch.Run(First, OtherSeeds, options);
+        batch.Run(FirstSeed.Or(First), OtherSeeds, options);
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
@@ -137,12 +137,13 @@ public sealed class SeedTests
     }
 
     [Theory]
-    [InlineData(3)]
+    [InlineData(0)]
     [InlineData(1500)]
     [InlineData(77_777)]
     [Trait(Category.Name, Category.Extended)]
-    public void SameSeed_GivesTheSameRun(ulong first)
+    public void SameSeed_GivesTheSameRun(ulong offset)
     {
+        var first = FirstSeed.Or(First) + offset;
         for (var seed = first; seed < first + 8; seed++)
         {
             var one = SimulationRun.Seed(seed, new SeedOptions());
@@ -175,7 +176,7 @@ public sealed class SeedTests
     public void FailingPlan_IsShrunkToTheFaultsThatMatter()
     {
         var failures = new List<SimulationResult>();
-        for (ulong seed = 1; failures.Count < 3; seed++)
+        for (var seed = FirstSeed.Or(First); failures.Count < 3; seed++)
         {
             var (profile, plan) = SimulationRun.Draw(seed, new SeedOptions());
             var result = SimulationRun.Of(profile with { HidesStalls = true }, plan, seed);
