@@ -25,6 +25,10 @@ internal sealed class GuaranteeRule(SimulationProfile profile, string address)
     private bool SparesActive => fault is not null && !IsRequested && fault.Peer != active
         && fault.Kind != FaultKind.MediumDown && (fault.Node != active || (IsOfHost && MayKeep(HostPaths.Of(fault))));
 
+    // Of two owners that are cut apart, the one without the witness's grant releases its address. That is not the
+    // same node in each run, so an address is compared with the one that has fared worst.
+    private bool IsDecidedByGrant => profile.Safety.HasArbiter && fault is { Kind: FaultKind.CutPair };
+
     // A failover with a witness also waits for the lease of an owner that cannot return its grant.
     private long MaxOutage => Micros.From(profile.Deadtime) + Micros.Second
         + (profile.Safety.HasArbiter && !HostPaths.Of(fault!).ReachesWitness
@@ -94,13 +98,19 @@ internal sealed class GuaranteeRule(SimulationProfile profile, string address)
         var off = new SimulatedWorld(
             world.Profile with { EarlyTakeover = null, StallTolerance = null }, plan, seed, new Trace(null));
         if (off.Run(until) is { } broken) return broken with { Sentence = $"with off: {broken.Sentence}" };
-        return world.Clients.Zip(off.Clients, (with, without) => with.Rule!.Compare(without.Rule!, off.Now))
-            .FirstOrDefault(static violation => violation is not null);
+        foreach (var (with, without) in world.Clients.Zip(off.Clients))
+        {
+            var rule = with.Rule!;
+            if (rule.active != without.Rule!.active) continue;
+            var counterpart = rule.IsDecidedByGrant ? off.Clients.MaxBy(static one => one.Rule!.outage)! : without;
+            if (rule.Compare(counterpart.Rule!, off.Now) is { } worse) return worse;
+        }
+
+        return null;
     }
 
     private Violation? Compare(GuaranteeRule off, long now)
     {
-        if (off.active != active) return null;
         // The phase of the heartbeats decides when a deadtime ends. A deaf owner also waits for guarantee 2.
         var isDeaf = fault is not null && (fault.Kind == FaultKind.Deaf || !HostPaths.Of(fault).ReceivesHeartbeats);
         var limit = Math.Max(off.outage + Micros.From(profile.Keepalive),
