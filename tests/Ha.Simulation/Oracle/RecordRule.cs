@@ -86,8 +86,8 @@ internal sealed class RecordRule(SimulatedWorld world, string address)
             $"clients: {Text(outages)}; invisible: {Text(invisible)}; lost: {Text(lost)}",
             .. trackers.Select(Describe).Distinct(),
             .. trackers.SelectMany(static tracker => tracker.Own.Tracks)
-                .Where(track => track.Subject == $"address/{address}")
-                .Select(static track => $"{track.Observer} saw: " + string.Join(", ", track.Runs
+                .Where(static track => track.Subject.StartsWith("address/", StringComparison.Ordinal))
+                .Select(static track => $"{track.Observer} saw {track.Subject}: " + string.Join(", ", track.Runs
                     .OrderBy(static run => run.From)
                     .Select(static run => $"{run.Kind} {run.On} {Text([Period.Of(run.From, run.To)])}"))),
         ]));
