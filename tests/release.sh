@@ -11,8 +11,12 @@ release_parts="core Ha.Core.Tests extended core
 policy Ha.Policy.Tests extended policy
 simulation Ha.Simulation.Tests extended simulation
 seeds Ha.Simulation seeds 500 --from SEED
-outage-seeds Ha.Simulation seeds 5000 --profile outages
+outage-seeds Ha.Simulation seeds 2000 --profile outages --from SEED
+record-seeds Ha.Simulation seeds 2000 --profile records --from SEED
 guarantee-seeds Ha.Simulation seeds 2000 --profile guarantees --from SEED
+lease-seeds Ha.Simulation seeds 2000 --profile leases --from SEED
+witness-seeds Ha.Simulation seeds 500 --profile witness --from SEED
+reach-seeds Ha.Simulation seeds 500 --profile reach --from SEED
 api Ha.Api.Tests extended api
 web Ha.Web.Tests extended web
 agent Ha.Agent.Tests extended agent
