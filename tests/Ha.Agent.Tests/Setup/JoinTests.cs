@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
-using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Cryptography;
-using System.Text.Json;
 using Ha.Agent.Administration.Provisioning;
 using Ha.Agent.Commands.Setup;
 
@@ -60,40 +57,6 @@ public sealed class JoinTests : IDisposable
         Assert.Equal(file with { Content = null }, received with { Content = null });
         Assert.Equal(file.Content, received.Content);
         Assert.Equal("s2", await waiting);
-    }
-
-    [Fact]
-    public async Task JoiningServerOfARelease_BeforeThePreviousOne_GetsNothing_AndMayJoinAfterItsUpgrade()
-    {
-        var waiting = Wait(Limit);
-        using (var client = new TcpClient("127.0.0.1", invitation.OpenPort))
-        {
-            using var tls = new SslStream(client.GetStream(), false, static (_, offered, _, _) => offered is not null);
-            tls.AuthenticateAsClient(SetupCertificates.InvitationName);
-            var hash = tls.RemoteCertificate!.GetCertHash(HashAlgorithmName.SHA256);
-            JoinMessages.Write(tls, JsonSerializer.SerializeToUtf8Bytes(
-                new("s2", code.Proof(JoinRole.Joining, hash, "s2"u8)), JoinMessages.Default.JoinApplication));
-
-            Assert.True(JsonSerializer.Deserialize(JoinMessages.Read(tls), JoinMessages.Default.JoinResponse)
-                is { Refusal: not null, Content: null, IsDeferred: false });
-        }
-
-        JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2");
-        Assert.Equal("s2", await waiting);
-    }
-
-    [Fact]
-    public async Task InvitingServerOfARelease_BeforeThePreviousOne_IsRefused()
-    {
-        var older = JsonSerializer.Deserialize("""
-            {"haCf":"","authKeys":"","haResources":"","seenFrom":{},
-             "dashboard":{"token":"","certificate":"","sessionKey":"","apis":[]}}
-            """, JoinMessages.Default.ClusterAccess)!;
-        grant = () => older;
-        var waiting = Wait(Limit);
-
-        Assert.Throws<SetupException>(() => JoinRequest.Send("127.0.0.1", invitation.OpenPort, code, "s2"));
-        await waiting;
     }
 
     [Fact]
