@@ -16,7 +16,7 @@ record-seeds Ha.Simulation seeds 2000 --profile records --from SEED
 guarantee-seeds Ha.Simulation seeds 2000 --profile guarantees --from SEED
 lease-seeds Ha.Simulation seeds 2000 --profile leases --from SEED
 witness-seeds Ha.Simulation seeds 500 --profile witness --from SEED
-reach-seeds Ha.Simulation seeds 500 --profile reach --from SEED
+reach-seeds Ha.Simulation seeds 756 --profile reach --from SEED
 api Ha.Api.Tests extended api
 web Ha.Web.Tests extended web
 agent Ha.Agent.Tests extended agent

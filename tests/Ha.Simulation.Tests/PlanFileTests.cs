@@ -22,7 +22,7 @@ public sealed class PlanFileTests
     [MemberData(nameof(Regressions))]
     [Trait(Category.Name, Category.Extended)]
     public void ScheduleThatFailedOnce_KeepsEveryPromiseOnNeighbouringSeeds(string name) =>
-        AssertPasses(name, FirstSeed.Or(1), seeds: 7);
+        AssertPasses(name, Rounds.LongSeed(1), seeds: 7);
 
     private static void AssertPasses(string name, ulong firstOffset, ulong seeds)
     {
@@ -46,7 +46,7 @@ public sealed class PlanFileTests
     [Trait(Category.Name, Category.Extended)]
     public void PlanOfASeed_IsTheSameFromItsFile(ClusterMix mix)
     {
-        var first = FirstSeed.Or(40);
+        var first = Rounds.LongSeed(40);
         for (var seed = first; seed < first + 12; seed++)
         {
             var drawn = SimulationRun.Seed(seed, new SeedOptions { Length = 10 * Micros.Minute, Mix = mix });

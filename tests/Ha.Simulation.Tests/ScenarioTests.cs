@@ -17,7 +17,7 @@ public abstract class ScenarioTests(ulong firstSeed, ulong seeds)
     public sealed class OnTheFirstSeed() : ScenarioTests(1, 1);
 
     [Trait(Category.Name, Category.Extended)]
-    public sealed class OnMoreSeeds() : ScenarioTests(FirstSeed.Or(2), 7);
+    public sealed class OnMoreSeeds() : ScenarioTests(Rounds.LongSeed(2), 7);
 
     private static readonly SimulationProfile TwoNodes = new();
     private static readonly ResourceGroup Reference = TwoNodes.Groups[0];

@@ -58,7 +58,7 @@ public sealed class SeedTests
     public void EverySeed_KeepsEveryPromiseAndReachesEveryMark()
     {
         var batch = new SeedBatch();
-        batch.Run(FirstSeed.Or(FirstOfHours), Seeds, new SeedOptions());
+        batch.Run(Rounds.LongSeed(FirstOfHours), Seeds, new SeedOptions());
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, new SeedOptions()))
@@ -96,7 +96,7 @@ public sealed class SeedTests
     {
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10 };
         var batch = new SeedBatch();
-        batch.Run(FirstSeed.Or(First), seeds, options);
+        batch.Run(Rounds.LongSeed(First), seeds, options);
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
@@ -115,7 +115,7 @@ public sealed class SeedTests
         var options = new SeedOptions { Mix = mix, Length = Micros.Hour / 10, Large = large };
         var batch = new SeedBatch();
 
-        batch.Run(FirstSeed.Or(First), OtherSeeds, options);
+        batch.Run(Rounds.LongSeed(First), OtherSeeds, options);
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
@@ -128,7 +128,7 @@ public sealed class SeedTests
         var options = new SeedOptions { Mix = ClusterMix.Stalls, Length = Micros.Hour / 10 };
         var batch = new SeedBatch();
 
-        batch.Run(FirstSeed.Or(First), OtherSeeds, options);
+        batch.Run(Rounds.LongSeed(First), OtherSeeds, options);
 
         Assert.True(batch.Failed == 0, string.Join("\n\n", batch.Failures.Take(3)
             .Select(failed => Report.Failure(failed, options))));
@@ -143,7 +143,7 @@ public sealed class SeedTests
     [Trait(Category.Name, Category.Extended)]
     public void SameSeed_GivesTheSameRun(ulong offset)
     {
-        var first = FirstSeed.Or(First) + offset;
+        var first = Rounds.LongSeed(First) + offset;
         for (var seed = first; seed < first + 8; seed++)
         {
             var one = SimulationRun.Seed(seed, new SeedOptions());
@@ -176,7 +176,7 @@ public sealed class SeedTests
     public void FailingPlan_IsShrunkToTheFaultsThatMatter()
     {
         var failures = new List<SimulationResult>();
-        for (var seed = FirstSeed.Or(First); failures.Count < 3; seed++)
+        for (var seed = Rounds.LongSeed(First); failures.Count < 3; seed++)
         {
             var (profile, plan) = SimulationRun.Draw(seed, new SeedOptions());
             var result = SimulationRun.Of(profile with { HidesStalls = true }, plan, seed);
