@@ -140,8 +140,8 @@ public abstract class PackageScenario : IDisposable
     /// <returns>What the first server's setup said.</returns>
     protected string FollowReadme()
     {
-        // Where an operator has put the package.
-        var install = $"cd /run/lab/packages; {ReadmeCommands[0]}";
+        // The operator has put the package there, and confirms apt's question.
+        var install = $"cd /run/lab/packages; echo y | {ReadmeCommands[0]}";
         Parallel.Invoke(() => S1.Shell(install), () => S2.Shell(install));
         Assert.Equal("inactive\ninactive\ninactive\n",
             S1.Try("systemctl", "is-active", "ha-agent", "ha-api", "ha-web").Output);
