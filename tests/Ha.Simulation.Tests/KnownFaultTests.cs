@@ -4,7 +4,7 @@ namespace Ha.Simulation.Tests;
 
 /// <summary>
 /// Plans with which the product violates a rule today. Once one passes, move it from
-/// <c>tests/Ha.Simulation/KnownFaults</c> to <c>Regressions</c>.
+/// <c>KnownFaults</c> to <c>Regressions</c>.
 /// </summary>
 [Trait(Category.Name, Category.Ci)]
 public sealed class KnownFaultTests
