@@ -78,6 +78,7 @@ public sealed class UnknownObjectTests
         {
             if (option == wrong) yield return $"{option.Name}={value}";
             else if (option.Required) yield return $"{option.Name}={known[Placeholder(option)]}";
+            else if (Placeholder(option) == "PERMISSION") yield return $"{option.Name}=read";
             else if (known.TryGetValue(option.Name, out var needed)) yield return $"{option.Name}={needed}";
         }
     }
@@ -112,7 +113,7 @@ public sealed class UnknownObjectTests
             ["NODE"] = "one", ["GROUP"] = "lb", ["BACKEND/SERVER"] = "app/a", ["WEIGHT"] = "1", ["A"] = "1.0",
             ["PATH"] = config, ["FILE"] = document, ["KIND"] = "move", ["NAME"] = Unknown, ["SERVER"] = "192.0.2.1:80",
             ["ADDRESS"] = "192.0.2.1", ["NEW"] = "192.0.2.1", ["--reason"] = "test", ["--allow"] = "192.0.2.1",
-            ["--witness-dir"] = node.Root, ["ROLE"] = "viewer",
+            ["--witness-dir"] = node.Root, ["ROLE"] = "viewer", ["--enabled"] = "off",
         };
     }
 }
