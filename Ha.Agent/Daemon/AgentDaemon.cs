@@ -102,7 +102,6 @@ internal sealed partial class AgentDaemon : IDisposable
     {
         RuntimeThreads.Make();
         MemoryCeiling.Enforce();
-        DescriptorLimit.Restore();
         DescriptorReserve.Fill();
         var opening = WatchdogOpening.Of(configuration.HaCf, start.Active!.Safety, new WatchdogDriver());
         using var daemon = Begin();
