@@ -82,10 +82,15 @@ public static class FailoverCandidates
         NodeState.Unknown => Absent(node.Name, CandidateNeverSeen(node.Name)),
     };
 
-    /// <summary>A clone that the group needs has failed on a node that lacks the group; null otherwise.</summary>
-    internal static FailoverCandidate? FailedClone(ClusterSnapshot cluster, GroupSnapshot group, string node) =>
-        group.ActiveOn.Contains(node) ? null : cluster.Groups.Where(clone => group.Needs.Contains(clone.Id))
-            .Select(clone => Instance(clone, node)).FirstOrDefault(static found => found?.NeedsRepair == true);
+    /// <summary>A clone that the group needs does not run on a node that lacks the group; null otherwise.</summary>
+    /// <remarks>The first restart of a failed instance shows no failure, only that it is not started.</remarks>
+    internal static FailoverCandidate? MissingClone(ClusterSnapshot cluster, GroupSnapshot group, string node)
+    {
+        var shouldRun = cluster.Nodes.Any(member => member.Name == node && Membership(member) is null);
+        if (!shouldRun || group.ActiveOn.IsEmpty || group.ActiveOn.Contains(node)) return null;
+        return cluster.Groups.Where(clone => group.Needs.Contains(clone.Id))
+            .Select(clone => Instance(clone, node)).FirstOrDefault(static found => found is not null);
+    }
 
     private static FailoverCandidate Absent(string node, Message obstacle) =>
         new(node, obstacle) { Remedy = RemedyCheckNode(node) };

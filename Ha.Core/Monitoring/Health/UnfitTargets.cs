@@ -26,9 +26,9 @@ public static class UnfitTargets
 
     private static string? FaultOf(ClusterSnapshot cluster, GroupSnapshot group, string node)
     {
-        var unfit = FailoverCandidates.FailedClone(cluster, group, node)
+        var unfit = FailoverCandidates.MissingClone(cluster, group, node)
             ?? MissingRoutes.OfStandby(cluster, group, node) ?? MissingRoutes.WithSmallerMtu(cluster, group, node);
-        if (unfit is not null) return $"{unfit.Against}; {unfit.Remedy}";
+        if (unfit is not null) return unfit.Remedy is null ? unfit.Against : $"{unfit.Against}; {unfit.Remedy}";
         return FindingProblems.Find(cluster, ServiceFinding.ForwardingAtRisk, node) is { } blocked
             && !group.ActiveOn.Contains(node) && cluster.Services.Any(service => ServiceName.Carries(group, service))
             ? $"{blocked.Sentence}; {blocked.Remedy}" : null;

@@ -90,9 +90,12 @@ public sealed class OutcomeScenarios
     public void CloneHasFailedOnTheOtherNode_AMoveThereIsRejectedAtAnyTime_UnlessItIsForced(CommandKind kind)
     {
         var command = Ask(kind) with { Node = kind == CommandKind.Standby ? "s1" : "s2", Group = Address, To = "s2" };
-        Assert.Null(UnfitTargets.Refuse(command, Warm()["s1"].Snapshot));
-        var cluster = WarmWithFailureOnS2();
-        cluster["s2"].Takes = static run => run.Kind is OperationKind.Start or OperationKind.Stop ? Second / 4 : null;
+        var cluster = Warm();
+        Assert.Null(UnfitTargets.Refuse(command, cluster["s1"].Snapshot));
+        cluster["s2"].Takes = static run => run.Kind is OperationKind.Start or OperationKind.Stop ? Second : null;
+        cluster["s2"].BreakHaproxy();
+        cluster["s2"].TakeAway(Haproxy);
+        cluster.Run(Second / 2);
 
         for (var tenth = 0; tenth < 100; tenth++)
         {
