@@ -25,7 +25,7 @@ public sealed class OlderReleaseTests : PackageScenario
             set -e
             cp -r --no-preserve=mode /run/lab/releases/{release}/{"{etc,var}"} /
             chmod -R go-rwx /etc/ha.d/authkeys /var/lib/ha-api /var/lib/ha-web
-            find /etc/ha-appliance -name api-token -exec chown root:ha {"{}"} + -exec chmod 640 {"{}"} +
+            find /etc -name api-token -exec chown root:ha {"{}"} + -exec chmod 640 {"{}"} +
             chown -R ha-api:ha /var/lib/ha-api
             chown -R ha-web: /var/lib/ha-web
             """);
