@@ -9,7 +9,7 @@ namespace Ha.Packages.Tests;
 /// </summary>
 internal static class PreparedDisks
 {
-    private static readonly Lazy<string> Folder = new(Prepare);
+    public static Lazy<string> Folder { get; } = new(Prepare);
 
     /// <summary>Gives s1 or s2, which must be off, a disk with the package and no cluster.</summary>
     public static void CopyInstalledTo(Server server) =>
@@ -23,7 +23,6 @@ internal static class PreparedDisks
         var folder = Path.Combine(Programs.RepositoryRoot, "artifacts", "prepared-disks");
         if (Directory.Exists(folder)) Directory.Delete(folder, recursive: true);
         Directory.CreateDirectory(folder);
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
         using var pair = new Pair();
         pair.SaveTo(folder);
         return folder;
